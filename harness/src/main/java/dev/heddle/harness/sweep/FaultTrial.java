@@ -32,6 +32,11 @@ record FaultTrial(int requests, List<PlannedFault> faults) {
      */
     record PlannedFault(
             Row row, CallFault fault, Injection injection, boolean answered, long step, Call.Parties parties) {
+        /** Returns true if further requests are sent while this fault holds up its call. */
+        boolean isOvertaken() {
+            return fault == CallFault.SLOW && row.stage() == Stage.REQUEST;
+        }
+
         private String words() {
             return "'" + fault.words() + "' at " + row.site().words()
                     + (row.source().isEmpty() ? "" : " (" + row.source() + ")");

@@ -132,7 +132,8 @@ final class Injector {
             // Only a restart shows whether the reply ignores a failed write.
             return plan.parties().write() != null && plan.fault().isError() ? Stage.RETRY : null;
         }
-        boolean retry = call.site().equals(plan.row().site()) && plan.row().stage() != Stage.POLL && !calls.isEmpty();
+        boolean repeatsAnyway = plan.row().stage() == Stage.POLL || plan.isOvertaken();
+        boolean retry = call.site().equals(plan.row().site()) && !repeatsAnyway && !calls.isEmpty();
         // Other nodes may be about to make the same calls anyway.
         boolean concurrent = baseline.knows(call.site()) && !call.parties().caller().equals(caller)
                 && world.nowNanos() < injectedNanos + context.nanos(Span.GAP);

@@ -48,6 +48,12 @@ final class Observations {
         lastRequestNanos = context.world().nowNanos();
     }
 
+    void begin(long nanos) {
+        lastNewsNanos = nanos;
+        lastRequestNanos = nanos;
+        activeUntil(nanos);
+    }
+
     void add(Sighting seen) {
         calls.add(seen);
         open.add(seen);

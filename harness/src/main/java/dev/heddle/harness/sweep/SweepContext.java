@@ -86,7 +86,7 @@ public record SweepContext(Coordinator coordinator, FuzzSettings settings, long 
                 : settings.commands() < 0 ? Integer.MAX_VALUE : settings.commands();
     }
 
-    /** Returns the number of requests that show whether the system still works after a trial. */
+    /** Returns the number of requests that follow a trial, or overtake its slow call. */
     int checkRequests() {
         return maxCommands() == Integer.MAX_VALUE ? CHECK_REQUESTS : Math.min(1, maxCommands());
     }

@@ -128,7 +128,10 @@ final class TrialExecution implements Strategy {
     }
 
     private void beginFaults() {
-        phase = new TrialPhase(context, baseline, attempt.trial, requests::next);
+        // The requests that overtake a slow call begin with one of its own kind.
+        int leading = attempt.trial.requests();
+        phase = new TrialPhase(context, baseline, attempt.trial,
+                number -> requests.next(number < leading ? number : (number - 1) % SweepContext.SURVEY_REQUESTS));
         attempt.faults = phase;
     }
 

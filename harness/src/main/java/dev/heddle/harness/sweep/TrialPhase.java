@@ -31,6 +31,7 @@ final class TrialPhase {
 
     private Deadline end;
     private Deadline nextRequest;
+    private int plannedRequests;
     private long steps;
     private long lastOpenStep;
     private long earliestNanos;
@@ -43,6 +44,7 @@ final class TrialPhase {
         this.context = context;
         this.trial = trial;
         this.requests = requests;
+        plannedRequests = trial.requests();
         world = context.world();
         fresh = world.readiness().booting();
         lastOpenStep = context.coordinator().target().newReadiness() == null ? 0 : -1;
@@ -74,9 +76,7 @@ final class TrialPhase {
         roundEndNanos = end.nanos();
         earliestNanos = nanos;
         nextRequest = context.after(fresh ? Span.OUTAGE : Span.GAP, nanos);
-        seen.lastNewsNanos = nanos;
-        seen.lastRequestNanos = nanos;
-        seen.activeUntil(nanos);
+        seen.begin(nanos);
     }
 
     boolean hasBegun() {
@@ -113,7 +113,7 @@ final class TrialPhase {
 
     /** Returns a request, repair or fault that is due between the given times, or null. */
     private Action perturbation(long fromNanos, long limitNanos) {
-        while (seen.requests < trial.requests() && requestNanos() < limitNanos) {
+        while (seen.requests < plannedRequests && requestNanos() < limitNanos) {
             long nanos = soon(Math.max(fromNanos, requestNanos()), limitNanos);
             Action request = requests.apply(seen.requests);
             seen.requested(nanos);
@@ -137,6 +137,10 @@ final class TrialPhase {
         Action fault = injectors.get(injected).injectBefore(steps, nanos);
         if (fault == null) {
             return null;
+        }
+        if (trial.faults().get(injected).isOvertaken()) {
+            plannedRequests += context.checkRequests();
+            nextRequest = context.after(Span.GAP, nanos);
         }
         injectors.subList(0, injected).forEach(earlier -> earlier.repairSoon(nanos));
         awaitReactionTo(injectors.get(injected++).noticedNanos());
@@ -163,7 +167,7 @@ final class TrialPhase {
 
     /** Returns true if there is no more reason to wait. After other trials, a call that has not come is given up. */
     private boolean isOver() {
-        return !isSurvey() && seen.requests == trial.requests() && (!fresh || injected == injectors.size())
+        return !isSurvey() && seen.requests == plannedRequests && (!fresh || injected == injectors.size())
                 && allServe() && !seen.awaitsMore();
     }
 

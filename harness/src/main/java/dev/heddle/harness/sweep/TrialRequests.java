@@ -40,7 +40,7 @@ final class TrialRequests {
         Workload.Draw draw = number == sent || surveyed == null ? surveyed : drawLike(surveyed);
         List<String> receivers = world.nodes().stream().filter(Node::up).map(Node::name)
                 .filter(node -> draw != null && workload.addresses(node) && draw.receivers().test(node)).toList();
-        if (receivers.isEmpty()) {
+        if (receivers.isEmpty() || left() == 0) {
             return null;
         }
         sent++;

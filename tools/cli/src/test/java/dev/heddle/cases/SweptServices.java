@@ -95,6 +95,14 @@ public final class SweptServices {
         });
     }
 
+    static Scenario overtaken() {
+        return booking(ledger -> {
+            AtomicInteger open = new AtomicInteger();
+            return id -> ledger.book(open.getAndIncrement() > 0 ? "wrong" : id)
+                    .whenComplete((done, lost) -> open.decrementAndGet());
+        });
+    }
+
     static Scenario migration() {
         return booking(ledger -> {
             ledger.book("schema").exceptionallyCompose(lost -> ledger.book("wrong"));

@@ -68,6 +68,12 @@ class SweepTest {
     }
 
     @Test
+    void otherRequestsOvertakeASlowCall() {
+        assertEquals("sweep, 'slow' at n*: Ledger.book (_)", line(
+                fuzz("overtaken", ExitCode.VIOLATION, "--executions 1 --faults slow-service"), "search profile: "));
+    }
+
+    @Test
     void aCrashHitsTheMiddleOfAFileWrite() {
         assertEquals("sweep, 'crash after' at n*: create a file (_)",
                 line(fuzz("overwritesFile", ExitCode.VIOLATION, "--executions 1"), "search profile: "));
