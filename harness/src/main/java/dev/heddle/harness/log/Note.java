@@ -21,6 +21,8 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
     public enum Kind {
         /** A message or data that is lost. */
         LOSS,
+        /** Something that is refused or called off: an error status, a dead connection, a cancelled timer. */
+        SETBACK,
         /**
          * A change to a value that a node exposes, or that a property reads. The note's subject is the value's name.
          */
@@ -37,6 +39,12 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
         /** A log line. The note's value is the message, and its subject is the log level. */
         LOG,
         WAIT,
+        /**
+         * The start of something that should end, such as a request or a stay in a stash. The note's subject is a
+         * unique id. Its clause is shown only if no {@link #COMPLETION} with that id follows.
+         */
+        EXPECTATION,
+        COMPLETION,
         /** The start or the end of a handler. The note's subject is the actor that runs from then on. */
         ACTOR,
         /** An executed line of application code. */

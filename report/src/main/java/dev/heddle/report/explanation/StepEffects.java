@@ -53,6 +53,8 @@ final class StepEffects {
     private final Map<String, Set<Object>> users = new HashMap<>();
     private final Set<String> written = new HashSet<>();
     private final Map<Integer, List<Message>> ended;
+    /** The last expectation or completion with each id. */
+    private final Map<String, Note> unmet = new HashMap<>();
     /** The last step in which each node goes down. Only the writes and syncs before that step matter. */
     private final Map<String, Integer> lastCrashes = new HashMap<>();
 
@@ -68,6 +70,9 @@ final class StepEffects {
                 lastCrashes.put(node.node(), step);
             }
             for (Note note : execution.notes(step)) {
+                if (step <= end && (note.kind() == Kind.EXPECTATION || note.kind() == Kind.COMPLETION)) {
+                    unmet.put(note.about(), note);
+                }
                 if (note.kind() == Kind.READ || note.kind() == Kind.WRITE) {
                     uses.computeIfAbsent(note.about(), any -> new HashSet<>()).add(step);
                     users.computeIfAbsent(note.about(), any -> new HashSet<>())
@@ -144,7 +149,8 @@ final class StepEffects {
         return switch (note.kind()) {
             case LOSS -> !note.about().equals(LogLine.DISK) ? note
                     : with(note, Kind.LOSS, Clause.of(Type.CONSEQUENCE, "%s", note.clause()));
-            case CHANGE, EVENT, ACTION -> note;
+            case SETBACK, CHANGE, EVENT, ACTION -> note;
+            case EXPECTATION -> unmet.get(note.about()) == note ? with(note, Kind.LOSS, note.clause()) : null;
             case CREATION ->
                 execution.event(step) instanceof Command || execution.step(step).node() == null
                         || execution.owner(step).endsWith(Sentences.JOURNAL)
