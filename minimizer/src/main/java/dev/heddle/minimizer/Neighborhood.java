@@ -60,20 +60,21 @@ public final class Neighborhood {
     /**
      * Returns the passing neighbors lazily, smallest change first.
      *
+     * @param cost the cost of one replay, in steps
      * @param movable the steps of the failing execution that others may overtake, in the order in which to try them
      * @param ids the name of each step in a test's default schedule, or null
      */
-    public Stream<Neighbor> passing(ExecutionRecord execution, List<Integer> movable, List<StepId> ids) {
+    public Stream<Neighbor> passing(ExecutionRecord execution, long cost, List<Integer> movable, List<StepId> ids) {
         Predicate<Event> fault = event -> EventShape.external(event) && !event.faultFree() && !event.last()
                 && events.stream().map(At::plain).noneMatch(event::ends) && !(event instanceof Boot);
         // A delay takes two replays, and most delays fail and therefore run in full.
-        boolean delaysFit = 2L * execution.steps().size() <= Tuning.MAX_REPLAY_STEPS;
+        boolean delaysFit = 2 * cost <= Tuning.MAX_REPLAY_STEPS;
         Stream<Stream<Neighbor>> small = Stream.of(
                 last(List.of(SpuriousWakeup.class::isInstance,
                         event -> event instanceof Preempt preempt && preempt.location().contains(":"),
                         Postpone.class::isInstance, event -> event instanceof Preempt || event instanceof Hold))
                         .map(this::removed),
-                last(List.of(fault)).flatMap(this::milder),
+                last(List.of(fault)).filter(any -> cost <= Tuning.EXPENSIVE_STEPS).flatMap(this::milder),
                 last(List.of(fault, Command.class::isInstance)).limit(delaysFit ? 1 : 0).flatMap(this::later),
                 movable.stream().flatMap(step -> overtaken(execution, step, ids.get(step)))
                         .limit(Tuning.MAX_REPLAY_STEPS / Tuning.START_STEPS));

@@ -7,7 +7,7 @@ public final class Tuning {
     /** The cost of starting a system in simulated time, in steps. */
     static final long START_STEPS = 1_500;
     /** In simulated time, an execution that costs more steps than this is expensive: a replay takes seconds. */
-    static final long EXPENSIVE_STEPS = 64_000;
+    public static final long EXPENSIVE_STEPS = 64_000;
     /** The maximum cost of one replay, and the step limit of a {@link Neighborhood} and of testing settings. */
     public static final long MAX_REPLAY_STEPS = 100_000;
     /** Minimization ends after this many steps without improvement. Mutation may use half of this budget. */

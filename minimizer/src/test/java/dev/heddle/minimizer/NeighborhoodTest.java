@@ -37,7 +37,7 @@ class NeighborhoodTest {
     }
 
     private static List<Neighbor> passing(Neighborhood neighborhood, StepId... ids) {
-        return neighborhood.passing(NO_STEPS, List.of(), Arrays.asList(ids)).toList();
+        return neighborhood.passing(NO_STEPS, 0, List.of(), Arrays.asList(ids)).toList();
     }
 
     private static Minimized minimized(String end) {
@@ -87,14 +87,15 @@ class NeighborhoodTest {
 
         assertEquals(Change.LATER, passing(neighborhood).get(0).change());
         assertEquals(List.of(Change.REMOVED),
-                neighborhood.passing(execution, List.of(), List.of()).map(Neighbor::change).toList());
+                neighborhood.passing(execution, execution.steps().size(), List.of(), List.of())
+                        .map(Neighbor::change).toList());
     }
 
     @Test
     void replaysNothingAfterTheFirstPass() {
         List<Schedule> replayed = new ArrayList<>();
         new Neighborhood(Fake.commands(1, 2, 3), Map.of(), (schedule, any) -> replayed.add(schedule))
-                .passing(NO_STEPS, List.of(), List.of()).findFirst();
+                .passing(NO_STEPS, 0, List.of(), List.of()).findFirst();
         assertEquals(List.of(Fake.commands(1, 2)), replayed);
     }
 

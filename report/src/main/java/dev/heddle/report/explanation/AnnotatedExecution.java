@@ -2,7 +2,6 @@ package dev.heddle.report.explanation;
 
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.Deliver;
@@ -16,6 +15,7 @@ import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.external.Command;
+import dev.heddle.harness.external.Settle;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
@@ -47,8 +47,6 @@ import java.util.stream.Stream;
 final class AnnotatedExecution implements StepListener {
     /** The maximum number of recorded steps, which keeps their notes from exhausting memory. */
     static final int MAX_STEPS = 300_000;
-    /** The id of the note saying that a node has restarted as a new process. */
-    static final String PROCESS = "<process>";
 
     private static final int ROUTINE = 4;
 
@@ -68,6 +66,7 @@ final class AnnotatedExecution implements StepListener {
      */
     private final Map<Clause, Integer> actions = new HashMap<>();
     private final Map<String, String> shortNames = new HashMap<>();
+    private final Map<String, Integer> incarnations = new HashMap<>();
     private final BitSet ofServers = new BitSet();
     private final BitSet ofClients = new BitSet();
     private final BitSet ofServices = new BitSet();
@@ -81,22 +80,12 @@ final class AnnotatedExecution implements StepListener {
      *
      * @param delayNanos the delay of a timer, or else 0
      */
-    record Creation(int step, Note.Site site, long delayNanos, Pending created) {
-        static final Creation NONE = new Creation(-1, Note.Site.NONE, 0, null);
-
-        boolean periodic() {
-            return created instanceof Timer timer && timer.isPeriodic();
-        }
-
-        /** Returns true for an exchange with a journal or a service that has no node. */
-        boolean external() {
-            return created instanceof Task task && task.isServiceExchange() && !task.isInternal();
-        }
-
-        boolean protocol() {
-            return created != null && created.isProtocol();
-        }
+    record Creation(int step, Note.Site site, long delayNanos, Traits traits) {
+        static final Creation NONE = new Creation(-1, Note.Site.NONE, 0, new Traits(false, false, false, false));
     }
+
+    /** @param service true for an exchange with a journal, a database or a service */
+    record Traits(boolean periodic, boolean internal, boolean service, boolean protocol) {}
 
     /** @param monitor a monitor of the violated property that is used for nothing else */
     AnnotatedExecution(Monitor monitor) {
@@ -129,7 +118,7 @@ final class AnnotatedExecution implements StepListener {
         if (acting != null
                 && (acting.isBlackBox() || action instanceof Pending step && step.receiver().isInBlackBox())) {
             ofServers.set(size());
-            own.removeIf(note -> note.kind() != Kind.LOSS);
+            own.removeIf(note -> note.kind() != Kind.LOSS && note.kind() != Kind.COMPLETION);
         }
         own.stream().filter(note -> note.kind() == Kind.ACTION).forEach(note -> actions.put(note.clause(), size()));
         if (world.acted() >= 0) {
@@ -157,19 +146,21 @@ final class AnnotatedExecution implements StepListener {
         }
         String receiver = shortNames.computeIfAbsent(created.receiver().name(), ShortForms::name);
         Integer sent = actions.remove(Clause.send(created.text(), receiver));
+        Traits traits = new Traits(created instanceof Timer timer && timer.isPeriodic(), created.isInternal(),
+                created.isServiceExchange(), created.isProtocol());
         origins.put(created.toEvent(),
-                new Creation(sent == null ? size() : sent, creation.site(), creation.nanos(), created));
+                new Creation(sent == null ? size() : sent, creation.site(), creation.nanos(), traits));
     }
 
     /** Returns the changes to a node's fields, and to the values that the property reads. */
     private List<Note> changes(NodeChange node, World world, List<Note> others) {
         NodeView view = world.cluster().view(world.acted());
         List<Note> changes = new ArrayList<>();
-        if (view != null && node.before() != null && node.before().up() && !node.before().shown()
-                && !node.before().fields().isEmpty()) {
-            // A process exposes its state a few steps after it starts. Report a restart, not changes to the previous
-            // process's fields.
-            changes.add(new Note(Kind.CHANGE, Clause.of("restarts as a new process"), PROCESS, Note.Site.NONE));
+        Node acting = world.nodes().get(world.acted());
+        Integer shown = view == null ? null : incarnations.put(acting.name(), acting.incarnation());
+        if (shown != null && shown != acting.incarnation() && acting.host().isProcess() && node.before().up()) {
+            // A process exposes its state a few steps after it starts. These are not changes to the old one's fields.
+            changes.add(new Note(Kind.EVENT, Clause.of("is up again as a new process"), "", Note.Site.NONE));
         } else if (view != null && node.before() != null) {
             node.fields().forEach(change -> changes.add(ChangeWords.note(change, view, others)));
         }
@@ -241,6 +232,15 @@ final class AnnotatedExecution implements StepListener {
         return origins.getOrDefault(EventShape.handover(event), Creation.NONE);
     }
 
+    Traits traits(Event event) {
+        return origin(event).traits;
+    }
+
+    /** Returns true for an exchange with a journal or a service that has no node. */
+    boolean isExternal(Event event) {
+        return event.delivery() instanceof Run && traits(event).service && !traits(event).internal;
+    }
+
     /** Returns true for a periodic timer, and for a message or timer that occurs repeatedly. */
     boolean isRoutine(Event event) {
         Event again = null;
@@ -250,12 +250,17 @@ final class AnnotatedExecution implements StepListener {
         } else if (event.delivery() instanceof Fire fire) {
             again = new Fire(fire.owner(), fire.timer(), ROUTINE);
         }
-        return origin(event).periodic() || origins.containsKey(again);
+        return traits(event).periodic() || origins.containsKey(again);
     }
 
     /** Returns the step that created the message, timer or task that a step handles, or -1. */
     int cause(int step) {
         return origin(event(step)).step();
+    }
+
+    /** Returns a step, its cause, the cause of that, and so on. */
+    IntStream causes(int step) {
+        return IntStream.iterate(step, known -> known >= 0, known -> Math.min(cause(known), known - 1));
     }
 
     /** Returns the actor, thread, node or client of a step, as schedules name it, or an empty string. */
@@ -307,8 +312,8 @@ final class AnnotatedExecution implements StepListener {
      * Returns true if a step calls a service or receives its reply. The service's own step shows what the call does.
      */
     boolean callsService(int step) {
-        Pending waking = cause(step) < 0 ? null : origin(event(cause(step))).created();
-        return toServices.get(step) || waking != null && waking.isInternal() && waking.isServiceExchange();
+        Traits waking = cause(step) < 0 ? Creation.NONE.traits : traits(event(cause(step)));
+        return toServices.get(step) || waking.internal && waking.service;
     }
 
     /** Returns the node of a step or, for a service step, the node whose request caused it. */
@@ -324,7 +329,13 @@ final class AnnotatedExecution implements StepListener {
     boolean isIntervention(int step) {
         Event event = event(step);
         return event instanceof Event.External && !event.last() && !(event instanceof SpuriousWakeup)
-                && !(event instanceof Boot || event instanceof Preempt || event instanceof Postpone);
+                && !(event instanceof Settle.NextRound || event instanceof Boot)
+                && !(event instanceof Preempt || event instanceof Postpone);
+    }
+
+    /** Returns true for a fault, for the end of one, and for a call that a fault hits. */
+    boolean isFault(int step) {
+        return isIntervention(step) && !event(step).faultFree() || has(step, Kind.FAILED_CALL);
     }
 
     /** Returns the step of the unanswered command that a violation refers to, or -1 if there is none. */

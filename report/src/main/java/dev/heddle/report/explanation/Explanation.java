@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  *     empty if none was found
  */
 public record Explanation(String headline, List<Line> failing, List<Line> passing, Conclusion conclusion) {
-    public static final int MAX_LINES = 15;
+    /** The most steps that are told. */
+    static final int MAX_STEPS = 16;
     /** The empty explanation, for executions that need none. */
     public static final Explanation NONE = new Explanation("", List.of(), List.of(), Conclusion.of());
 

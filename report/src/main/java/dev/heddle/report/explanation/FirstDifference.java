@@ -63,8 +63,7 @@ public record FirstDifference(
 
     /** Returns the steps to compare. Omits startup steps, whose differences say nothing about the bug. */
     private static List<Integer> compared(Sentences sentences) {
-        return IntStream.range(0, sentences.execution().size())
-                .filter(step -> sentences.of(step).weight() == Sentences.OWN).boxed().toList();
+        return sentences.steps().filter(step -> sentences.of(step).weight() == Sentences.OWN).boxed().toList();
     }
 
     /** Returns the fields that already differ between the two programs at startup. */
@@ -79,7 +78,7 @@ public record FirstDifference(
     /** Returns the application messages sent in a step, with their full contents. */
     private static List<Clause> sends(AnnotatedExecution execution, int step) {
         return execution.step(step).output().sent().stream().filter(sent -> sent instanceof Deliver
-                && !execution.origin(sent).created().isInternal() && !execution.origin(sent).protocol())
+                && !execution.traits(sent).internal() && !execution.traits(sent).protocol())
                 .map(sent -> Clause.send(((Deliver) sent).message().text(), sent.owner())).toList();
     }
 
@@ -102,6 +101,6 @@ public record FirstDifference(
     }
 
     String words() {
-        return "It first goes wrong at step " + event + ". Without " + defect + ", that step " + without + ".";
+        return "Without " + defect + ", the first difference is that step " + event + " " + without + ".";
     }
 }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
@@ -82,12 +83,9 @@ public final class Narrator {
         try {
             AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()));
             Outcome outcome = replays.run(schedule, execution);
-            if (execution.size() == AnnotatedExecution.MAX_STEPS) {
-                return Narration.untold(violation, "the execution has over " + Quantity.of(execution.size(), "step"));
-            }
             return outcome instanceof Outcome.Violated end && end.violation().sameSignature(violation)
                     ? new Narration(new Narrator(replays, schedule, end, execution).explanation(withoutBugs, passed),
-                            execution.record(), end)
+                            execution.size() < AnnotatedExecution.MAX_STEPS ? execution.record() : null, end)
                     : Narration.untold(violation, "the violation does not occur when step recording is enabled");
         } catch (CancellationException cutShort) {
             return Narration.untold(violation, Objects.toString(cutShort.getMessage(), "the time limit was reached"));
@@ -99,7 +97,7 @@ public final class Narrator {
     /** Returns the first step that differs without the seeded bugs, or null if none can be found. */
     private FirstDifference difference(Replays withoutBugs) {
         try {
-            return withoutBugs == null ? null : FirstDifference.between(failing,
+            return withoutBugs == null || execution.cost() > Tuning.EXPENSIVE_STEPS ? null : FirstDifference.between(failing,
                     record(withoutBugs, schedule), String.join(", ", schedule.header().bugs()));
         } catch (HookError | CancellationException unfit) {
             return null;
@@ -119,35 +117,36 @@ public final class Narrator {
         Neighborhood neighborhood = new Neighborhood(schedule, passed, replays::passes);
         List<Integer> movable = Stream.iterate(execution.end(violation), step -> step >= 0, step -> step - 1)
                 .filter(step -> failing.of(step).weight() > 0).toList();
-        Optional<NearestPass.Found> pass = neighborhood.passing(execution.record(), movable, execution.ids())
+        Optional<NearestPass.Found> pass = neighborhood
+                .passing(execution.record(), execution.cost(), movable, execution.ids())
                 .map(other -> new NearestPass(schedule.events(), failing, record(replays, other.schedule()), violation)
                         .describe(other, variant -> record(replays, variant)))
                 .filter(Objects::nonNull).findFirst();
         FirstDifference difference = difference(withoutBugs);
+        boolean complete = execution.size() < AnnotatedExecution.MAX_STEPS;
         Relevance relevance = new Relevance(failing, execution.end(violation));
-        relevance.require(end.liveness() ? -1 : execution.end(violation));
+        relevance.require(end.liveness() || !complete ? -1 : execution.end(violation));
         relevance.require(difference == null ? -1 : difference.event() - 1);
-        pass.ifPresent(found -> found.decisive().forEach(relevance::require));
-        List<String> ending = new ArrayList<>(stacks());
-        if (end.liveness() && execution.unanswered(violation) >= 0) {
-            int last = relevance.follow(execution.unanswered(violation));
-            ending.add("The unanswered command is last seen in step " + (last + 1) + ".");
-        }
-        relevance.addWriters(violation);
-        relevance.addMentions(violation.evidence());
-        pass.filter(found -> end.liveness())
-                .ifPresent(found -> relevance.addSubstitutes(violation.evidence(), found.passing()));
-        relevance.addLandmarks(pass.map(found -> texts(found.passing())).orElse(Set.of()));
+        relevance.follow(execution.unanswered(violation), 2);
+        relevance.addEvidence(violation);
+        relevance.addLandmarks();
+        Contrast contrast = pass.map(found -> new Contrast(failing, found, violation)).orElse(null);
+        pass.ifPresent(found -> contrast.addTo(relevance));
+        relevance.spread();
+        SortedSet<Integer> told = relevance.choose(Explanation.MAX_STEPS, step -> true);
 
-        Stream.ofNullable(difference).map(FirstDifference::words).forEach(ending::add);
-        decisiveSetting(relevance.choose(Explanation.MAX_LINES)).ifPresent(ending::add);
+        List<String> ending = new ArrayList<>(stacks());
+        if (!complete) {
+            ending.add("Only the first " + Quantity.of(execution.size(), "step") + " were examined.");
+        }
+        ending.addAll(difference != null ? List.of(difference.words())
+                : contrast == null ? List.of() : contrast.words(told));
+        decisiveSetting(told).ifPresent(ending::add);
         ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
                 .orElse("No similar passing execution was found"
                         + (neighborhood.isExhausted() ? " (search limit reached)." : ".")));
-        Set<Integer> told = relevance.choose(Explanation.MAX_LINES - 1 - ending.size());
-        return new Explanation(violation.headline(),
-                tellable(failing).mapToObj(step -> failing.line(step, told.contains(step))).toList(),
-                pass.map(found -> counterparts(found.passing(), told)).orElse(List.of()),
+        return new Explanation(violation.headline(), new Lines(failing, told, null).all(),
+                contrast == null ? List.of() : contrast.counterparts(told),
                 new Explanation.Conclusion(ending, pass.isPresent(), difference));
     }
 
@@ -158,27 +157,6 @@ public final class Narrator {
                 .map(line -> "The stack of " + ShortForms.name(line.source()) + ": " + line.text()).toList();
     }
 
-    private static IntStream tellable(Sentences sentences) {
-        return IntStream.range(0, sentences.execution().size()).filter(step -> sentences.of(step).weight() > 0);
-    }
-
-    private static Set<String> texts(Sentences sentences) {
-        return tellable(sentences).mapToObj(step -> sentences.of(step).text()).collect(Collectors.toSet());
-    }
-
-    /**
-     * Returns the steps of a passing execution that the explanation also shows, plus the first few that are unique to
-     * that execution.
-     */
-    private List<Explanation.Line> counterparts(Sentences passing, Set<Integer> told) {
-        Set<Event> events = told.stream().map(execution::event).collect(Collectors.toCollection(HashSet::new));
-        Set<String> known = texts(failing);
-        IntStream novel = tellable(passing).filter(step -> passing.of(step).weight() == Sentences.OWN
-                && !known.contains(passing.of(step).text())).limit(Explanation.MAX_LINES / 2);
-        return IntStream.concat(tellable(passing).filter(step -> events.remove(passing.execution().event(step))), novel)
-                .distinct().sorted().mapToObj(step -> passing.line(step, true)).toList();
-    }
-
     /**
      * Looks for a setting that determines the outcome by extending durations: those set by the user, and defaults that
      * match the delay of a timer in the explanation.
@@ -187,7 +165,7 @@ public final class Narrator {
         Set<String> delays = told.stream().map(step -> execution.origin(execution.event(step)).delayNanos())
                 .filter(nanos -> nanos > 0).map(ShortForms::duration).collect(Collectors.toSet());
         String values =
-                told.stream().flatMap(failing::values).collect(Collectors.joining(" ")).toLowerCase(Locale.ROOT);
+                told.stream().map(step -> failing.of(step).text()).collect(Collectors.joining(" ")).toLowerCase(Locale.ROOT);
         ToLongFunction<Note> mentions = setting -> Stream.of(setting.about().split("[.-]")).skip(1)
                 .filter(word -> word.length() > 3 && values.contains(word)).count();
         Set<String> paths = new HashSet<>();

@@ -49,7 +49,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
             case LATER -> changedStep < 0 ? null : at(step, subject(event, step) + " "
                     + ShortForms.duration(changed.atNanos() - events.get(index).atNanos()) + " later"
                     + (index < events.size() - 2 ? ", as do all later steps" : ""));
-            case REORDERED -> changedStep == step ? before(step, step) : null;
+            case REORDERED -> changedStep == step && passing.of(step).weight() > 0 ? before(step, step) : null;
             case POSTPONED -> swapped(recorder.apply(neighbor.failing()), null);
             case DEFAULT_SCHEDULE -> new Found(passing, "the test runs in the default schedule"
                     + (neighbor.schedule().header().equals(neighbor.failing().header()) ? "" : " with another seed"),
@@ -99,7 +99,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
         Run resumption = failing.execution().step(preempted).output().resumption();
         return IntStream.range(preempted + 1, failing.execution().size())
                 .takeWhile(step -> !failing.execution().event(step).equals(resumption))
-                .anyMatch(step -> !failing.of(step).location().isEmpty());
+                .anyMatch(step -> failing.locations(step).findAny().isPresent());
     }
 
     /** @param near a failing execution that may be closer to the passing one than the one being explained */

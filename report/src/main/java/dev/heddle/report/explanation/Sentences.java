@@ -22,6 +22,7 @@ import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Clause.Type;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
+import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.SessionPlan;
@@ -35,11 +36,10 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,7 +50,7 @@ final class Sentences {
     static final double OWN = 1;
     static final double MINOR = 0.5;
     /** The weight of a step that is shown only if it decides the outcome. */
-    static final double FAINT = 0.1;
+    static final double FAINT = 0.01;
     static final double SILENT = 0;
 
     static final String JOURNAL = "/journal";
@@ -69,6 +69,8 @@ final class Sentences {
 
     private final AnnotatedExecution execution;
     private final StepEffects effects;
+    private final Fields fields;
+    private final Map<Integer, List<Integer>> alike = new HashMap<>();
     private final List<Sentence> all = new ArrayList<>();
     /** The number of steps at each source location. A rare location says more about a step than a frequent one. */
     private final Map<String, Long> visits;
@@ -83,14 +85,23 @@ final class Sentences {
      * @param opening the step's trigger, with its subject
      * @param effects everything that the step does, even if the text has no room for it
      */
-    record Sentence(String actor, String opening, String text, String location, double weight, List<Note> effects) {}
+    record Sentence(String actor, String opening, String text, String location, double weight, List<Note> effects) {
+        static final Sentence NONE = new Sentence("", "", "", "", SILENT, List.of());
+    }
 
     Sentences(AnnotatedExecution execution, Violation violation) {
         this.execution = execution;
         effects = new StepEffects(execution, violation);
         visits = IntStream.range(0, execution.size()).boxed().flatMap(this::locations)
                 .collect(Collectors.groupingBy(location -> location, Collectors.counting()));
+        fields = new Fields(execution.record().messages().stream().map(ExecutionRecord.Message::delivery)
+                .filter(sent -> sent instanceof Deliver && !execution.traits(sent).internal())
+                .map(sent -> ((Deliver) sent).message().text()), violation.evidence());
         IntStream.range(0, execution.size()).forEach(step -> all.add(describe(step)));
+        int end = execution.end(violation);
+        steps().filter(step -> step <= end).boxed().collect(Collectors.groupingBy(step -> List.of(isAbsence(step),
+                Objects.toString(execution.step(step).nodeName()), ShortForms.shape(of(step).text))))
+                .values().forEach(group -> group.forEach(step -> alike.put(step, group)));
     }
 
     AnnotatedExecution execution() {
@@ -101,44 +112,52 @@ final class Sentences {
         return all.get(step);
     }
 
-    /** Returns the application-defined names and values that appear in a step's sentence. */
-    Stream<String> values(int step) {
-        Event event = execution.event(step);
-        Stream<String> ofOccasion = !namesOccasion.get(step) ? Stream.empty()
-                : event instanceof Command command ? Stream.of(command.text()) : values(EventShape.handover(event));
-        return Stream.of(Stream.of(of(step).actor), ofOccasion,
-                kept(of(step).effects).stream().flatMap(effect -> effect.clause().values().stream()))
-                .flatMap(Function.identity()).map(ShortForms::plain);
+    /** Returns the steps that have a description. */
+    IntStream steps() {
+        return IntStream.range(0, all.size()).filter(step -> of(step).weight > SILENT);
     }
 
-    private Stream<String> values(Handover handover) {
-        if (handover instanceof Deliver deliver) {
-            return Stream.of(Excerpt.of(plain(deliver.message().text()), MAX_RECEIVED_LENGTH),
-                    name(deliver.message().from()));
-        } else if (handover instanceof Fire fire) {
-            return Stream.of(fire.kind() == TimerKind.WAKE_UP ? execution.origin(fire).site().callee() : fire.timer());
-        }
-        return handover instanceof Run run && execution.origin(run).external() ? Stream.of(run.task()) : Stream.empty();
+    /** Returns the steps, up to the violation, that differ from a step only in numbers and ids. */
+    List<Integer> alike(int step) {
+        return alike.getOrDefault(step, List.of());
     }
 
-    Explanation.Line line(int step, boolean told) {
-        long nanos = execution.step(step).nanos();
-        String time = nanos == Event.UNTIMED ? "" : String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
-        return new Explanation.Line(step + 1, time, of(step).actor, of(step).text, of(step).location, told);
+    /** Returns true if something is lost, refused, cancelled or left unfinished in a step. */
+    boolean isAbsence(int step) {
+        return of(step).effects.stream().anyMatch(effect -> effect.kind().compareTo(Kind.SETBACK) <= 0);
+    }
+
+    /** Returns a new set with the application's lines that any step reaches. */
+    Set<String> reachedLines() {
+        return new HashSet<>(visits.keySet());
+    }
+
+    /** Returns the text of the message, timer or exchange that a step's sentence names, or an empty string. */
+    String label(int step) {
+        Event event = namesOccasion.get(step) ? EventShape.handover(execution.event(step)) : null;
+        return event instanceof Deliver deliver ? plain(deliver.message().text())
+                : event instanceof Fire fire ? fire.timer()
+                : event instanceof Run run && execution.isExternal(run) ? run.task() : "";
     }
 
     private Sentence describe(int step) {
         Event event = execution.event(step);
         List<Note> done = effects.of(step);
         String rarest = rarestLocation(step);
+        double weight = weight(step, done, !rarest.isEmpty());
+        if (weight == SILENT) {
+            return Sentence.NONE;
+        }
         Handover handover = event instanceof Arrive arrive && !done.isEmpty() ? arrive.handover()
                 : event instanceof Handover own ? own : null;
         // Attribute a view or connection change to the node, because the library actor that made it means nothing to
         // the reader.
         boolean ofNode = handover != null && !effects.isOwn(handover) && (isMachinery(handover)
-                || rarest.isEmpty() && execution.has(step, Kind.CHANGE) && !execution.origin(handover).protocol())
+                || rarest.isEmpty() && execution.has(step, Kind.CHANGE) && !execution.traits(handover).protocol())
                 || handover != null && execution.isOfServer(step);
-        String actor = ofNode && !execution.owner(step).startsWith(TestProgram.NODE + "/")
+        String actor = handover != null && isMachinery(handover) && !rarest.isEmpty()
+                ? execution.prefix(step) + ShortForms.uniqueName(execution.owner(step))
+                : ofNode && !execution.owner(step).startsWith(TestProgram.NODE + "/")
                 ? name(Event.nodeOf(execution.owner(step)))
                 : execution.prefix(step) + name(execution.owner(step));
         if (ofNode && done.size() == 1 && done.get(0).kind() == Kind.CHANGE) {
@@ -158,11 +177,10 @@ final class Sentences {
                         ? execution.origin(handover).site().location() : rarest);
         String text = plain(join(actor, opening, kept, location));
         return new Sentence(actor, handover instanceof Deliver && !opening.isEmpty() ? plain(opening) : text, text,
-                location,
-                weight(step, done, !rarest.isEmpty()), done);
+                location, opening.isEmpty() && done.isEmpty() ? FAINT : weight, done);
     }
 
-    private Stream<String> locations(int step) {
+    Stream<String> locations(int step) {
         return execution.notes(step).stream().map(Note::location).filter(location -> !location.isEmpty()).distinct();
     }
 
@@ -182,7 +200,7 @@ final class Sentences {
         Integer last = bursts.put(List.of(node, done.get(0).about()), step);
         if (last != null && of(last).effects.size() < MAX_EFFECTS
                 && execution.step(step).nanos() - execution.step(last).nanos() < BURST_NANOS) {
-            done.addAll(0, all.set(last, new Sentence(node, "", "", "", SILENT, List.of())).effects);
+            done.addAll(0, all.set(last, Sentence.NONE).effects);
         }
     }
 
@@ -195,7 +213,7 @@ final class Sentences {
         } else if (!(event instanceof Deliver) && execution.callsService(step) && !execution.isIntervention(step)
                 && done.stream().allMatch(effect -> effect.kind() == Kind.WAIT || effect.kind() == Kind.CREATION)) {
             return SILENT;
-        } else if (onlyCarriesSql(step, done)) {
+        } else if (onlyCarriesSql(step, done) || own && !runsApplication && onlyForwards(step, done)) {
             return FAINT;
         } else if (execution.isIntervention(step)
                 || done.stream().anyMatch(effect -> effect.kind().compareTo(Kind.LOG) < 0)) {
@@ -207,7 +225,7 @@ final class Sentences {
                 && origin.delayNanos() < StepEffects.MOMENT_NANOS) {
             return runsApplication ? FAINT : SILENT;
         } else if (event instanceof Deliver) {
-            boolean unusual = origin.protocol() && !execution.isRoutine(event);
+            boolean unusual = origin.traits().protocol() && !execution.isRoutine(event);
             return own ? OWN : unusual || runsApplication || !done.isEmpty() ? MINOR : SILENT;
         } else if (event instanceof Fire fire) {
             boolean placed = runsApplication || !origin.site().callee().matches("|create|apply");
@@ -215,7 +233,7 @@ final class Sentences {
             return own && (placed || execution.step(step).chosen()) ? OWN : routine && done.isEmpty() ? SILENT : MINOR;
         } else if (event instanceof Run run) {
             boolean resumesAtLine = run.resumesAt() != null && run.resumesAt().contains(":");
-            return origin.external() || resumesAtLine || runsApplication && run.kind() != TaskKind.START ? OWN
+            return execution.isExternal(run) || resumesAtLine || runsApplication && run.kind() != TaskKind.START ? OWN
                     : !done.isEmpty() || runsApplication ? MINOR : own && run.kind() == TaskKind.START ? FAINT : SILENT;
         }
         return event instanceof Arrive && own && execution.step(step).chosen() ? OWN : SILENT;
@@ -229,6 +247,13 @@ final class Sentences {
         return execution.event(step) instanceof Run run && !execution.has(step, Kind.FAILED_CALL)
                 && done.stream().allMatch(effect -> effect.clause().is(Type.SQL_REQUEST))
                 && (!done.isEmpty() || run.kind() == TaskKind.SQL || run.kind() == TaskKind.SQL_RESULT);
+    }
+
+    /** Returns true if a library's step only passes on a message of the application. */
+    private boolean onlyForwards(int step, List<Note> done) {
+        return !visits.isEmpty() && !execution.step(step).chosen() && !execution.isExternal(execution.event(step))
+                && done.stream().allMatch(effect -> effect.clause().is(Type.SEND) && effect.kind() == Kind.ACTION)
+                && (!done.isEmpty() || execution.owner(step).endsWith("/ask"));
     }
 
     /** Returns true if a step does nothing but poll in a busy loop. */
@@ -295,7 +320,7 @@ final class Sentences {
 
     private static String join(String actor, String opening, List<Note> kept, String location) {
         if (kept.isEmpty()) {
-            return opening.isEmpty() ? actor + " runs" : opening;
+            return opening.isEmpty() ? actor + " continues" + (location.isEmpty() ? "" : " at " + location) : opening;
         }
         StringBuilder text = new StringBuilder(opening);
         boolean actorIsNamed = opening.startsWith(actor + " ");
@@ -334,7 +359,7 @@ final class Sentences {
             if (SessionPlan.parse(deliver.message().text()).isPresent()) {
                 return actor + " starts a session";
             }
-            String text = Excerpt.of(plain(deliver.message().text()), MAX_RECEIVED_LENGTH);
+            String text = Excerpt.of(fields.shorten(plain(deliver.message().text())), MAX_RECEIVED_LENGTH);
             return text.equals("AsyncInput") ? "" : actor + " gets " + text
                     + (from.equals(actor) ? "" : " from " + from);
         } else if (handover instanceof Fire fire) {
@@ -353,7 +378,7 @@ final class Sentences {
             };
         }
         Run run = (Run) handover;
-        return origin.external() ? exchangeEnds(run) : switch (run.kind()) {
+        return execution.isExternal(run) ? exchangeEnds(run) : switch (run.kind()) {
             case START -> actor + " starts";
             case RESTART -> actor + " restarts";
             case DEATH_WATCH -> actor + " learns that a child or a watched actor has stopped";

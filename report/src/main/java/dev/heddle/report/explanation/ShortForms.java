@@ -21,6 +21,8 @@ public final class ShortForms {
     /** Matches the name of a dispatcher's thread. The group omits the actor system and the configuration path. */
     private static final Pattern DISPATCHER = Pattern.compile("(?<![^/])[^/]*\\.([\\w-]*dispatcher-\\d+)$");
     private static final Pattern UNIQUE_ADDRESS = Pattern.compile("UniqueAddress\\(([^,]+),-?\\d+\\)");
+    private static final Pattern NUMBER = Pattern.compile("\\b[-\\da-f]{32,}|(?=\\d)(?<!status=|HTTP |\\d)\\d+");
+    private static final Pattern ASK_FIELD = Pattern.compile(", replyTo=[\\w/-]*ask\\b|\\[replyTo=[\\w/-]*ask]");
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
     private static final String IN_TEST = TestProgram.NODE + "/";
 
@@ -41,9 +43,17 @@ public final class ShortForms {
             return "the guardian";
         }
         name = name.startsWith(IN_TEST) ? name.substring(IN_TEST.length()) : name;
-        int flow = name.lastIndexOf("/~flow");
-        name = flow < 0 ? name : "a stream of " + name.substring(0, flow);
         return name.contains("dispatcher-") ? DISPATCHER.matcher(name).replaceFirst("$1") : name;
+    }
+
+    /** Returns the name of a stream or library thread that runs application code, as distinct from its node's. */
+    static String uniqueName(String owner) {
+        return name(owner) + owner.substring(owner.lastIndexOf('/'));
+    }
+
+    /** Returns a text without its numbers and generated ids. HTTP statuses stay. */
+    static String shape(String text) {
+        return NUMBER.matcher(text).replaceAll("");
     }
 
     /** Returns the text of a message, or only its kind if the text is long. The receiver's step shows the full text. */
@@ -62,7 +72,7 @@ public final class ShortForms {
 
     /** Returns a string on one line, with packages removed and addresses replaced by node names. */
     static String plain(String text) {
-        String plain = QUALIFIER.matcher(text).replaceAll("");
+        String plain = QUALIFIER.matcher(ASK_FIELD.matcher(text).replaceAll("")).replaceAll("");
         plain = plain.contains("://") ? ADDRESS.matcher(plain).replaceAll("$1") : plain;
         return WHITESPACE.matcher(UNIQUE_ADDRESS.matcher(plain).replaceAll("$1")).replaceAll(" ");
     }

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -88,10 +89,10 @@ final class StepEffects {
     /** Returns true if the application is the sender or receiver of a message, or the owner of a timer. */
     boolean isOwn(Handover handover) {
         return !outline.isInternal(handover) && !outline.isOfLibrary(handover.owner())
-                && !execution.origin(handover).protocol()
+                && !execution.traits(handover).protocol()
                 || handover instanceof Deliver && SENDING.matcher(execution.origin(handover).site().callee()).matches()
                         && !handover.owner().matches(".*(deadLetterListener|log\\d+-\\w+)")
-                || execution.origin(handover).external();
+                || execution.isExternal(handover);
     }
 
     /** Returns the effects of a step in order, each as a note with its final wording. */
@@ -150,7 +151,8 @@ final class StepEffects {
             case LOSS -> !note.about().equals(LogLine.DISK) ? note
                     : with(note, Kind.LOSS, Clause.of(Type.CONSEQUENCE, "%s", note.clause()));
             case SETBACK, CHANGE, EVENT, ACTION -> note;
-            case EXPECTATION -> unmet.get(note.about()) == note ? with(note, Kind.LOSS, note.clause()) : null;
+            case EXPECTATION -> unmet.get(note.about()) == note && isLongBeforeTheEnd(step)
+                    ? with(note, Kind.LOSS, note.clause()) : null;
             case CREATION ->
                 execution.event(step) instanceof Command || execution.step(step).node() == null
                         || execution.owner(step).endsWith(Sentences.JOURNAL)
@@ -167,6 +169,12 @@ final class StepEffects {
                             : note;
             default -> null;
         };
+    }
+
+    /** Returns false if something that begins in a step may be unfinished only because the execution ends. */
+    private boolean isLongBeforeTheEnd(int step) {
+        long nanos = execution.step(step).nanos();
+        return nanos == Event.UNTIMED ? step < end : execution.step(end).nanos() - nanos >= TimeUnit.SECONDS.toNanos(1);
     }
 
     /** Returns true for a note that duplicates a fault, change or send in the same step. */
@@ -227,7 +235,7 @@ final class StepEffects {
                     ShortForms.brief(deliver.message().text()),
                     lost ? Clause.of("%s (lost in transit)", shown) : shown);
             return !isOwn(created) || passedOn ? null : new Note(Kind.ACTION, send, receiver, note.site());
-        } else if (execution.origin(created).external()) {
+        } else if (execution.isExternal(created)) {
             // The database's response is created on the caller's thread, but is not the caller's effect.
             return ((Run) created).kind() == TaskKind.SQL_RESULT ? null
                     : with(note, Kind.ACTION, Sentences.exchangeBegins((Run) created));
@@ -240,7 +248,9 @@ final class StepEffects {
                             ShortForms.duration(note.nanos())))
                     : null;
         }
-        return !isOwn(created) ? null : switch (((Run) created).kind()) {
+        boolean runsApplication = message.ended() == 0
+                || execution.notes(message.ended() - 1).stream().anyMatch(later -> !later.location().isEmpty());
+        return !isOwn(created) || !runsApplication ? null : switch (((Run) created).kind()) {
             case FUTURE -> with(note, Kind.CREATION, Clause.of("starts %s", execution.nameOfTask((Run) created)));
             case START -> with(note, Kind.CREATION, Clause.of("starts %s", ShortForms.name(created.owner())));
             case RESUME -> note.site().callee().matches(SENDING + "|shutdown")
@@ -287,7 +297,7 @@ final class StepEffects {
         } else if (lost instanceof Fire fire && isForgotten(fire, step)) {
             return Clause.of(Type.CONSEQUENCE, "the timer %s is lost", fire.timer());
         }
-        return execution.origin(lost).external() ? Clause.of(Type.CONSEQUENCE, "\"%s\" is lost", ((Run) lost).task())
+        return execution.isExternal(lost) ? Clause.of(Type.CONSEQUENCE, "\"%s\" is lost", ((Run) lost).task())
                 : null;
     }
 

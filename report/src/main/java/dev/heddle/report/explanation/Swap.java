@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -63,8 +62,7 @@ record Swap(int early, int late) {
     }
 
     private static List<Integer> tellable(Sentences sentences) {
-        return IntStream.range(0, sentences.execution().size()).filter(step -> sentences.of(step).weight() > 0
-                && sentences.execution().event(step) instanceof Handover).boxed().toList();
+        return sentences.steps().filter(step -> sentences.execution().event(step) instanceof Handover).boxed().toList();
     }
 
     /** Returns the position of an event, or the end of the list if the event is missing. */

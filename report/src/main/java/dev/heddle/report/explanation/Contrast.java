@@ -1,0 +1,122 @@
+package dev.heddle.report.explanation;
+
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Note.Kind;
+import dev.heddle.harness.schedule.Event;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The differences between an execution and a similar one with another outcome (Renieris and Reiss, ASE 2003). Steps are
+ * compared by their facts: the message that they handle, their effects and the lines that they reach. Times and
+ * actors are ignored, because any change to a schedule shifts the former and may move work between the latter.
+ */
+final class Contrast {
+    /** The novelty of a fact that the other execution has with other numbers, or less often. */
+    private static final double VARIANT = 0.5;
+
+    /** The novelty multiplier after the other execution has ended, since it might have done the same. */
+    private static final double OVERTIME = 0.3;
+
+    private static final int MAX_MISSING = 3;
+
+    private final Sentences failing;
+    private final Sentences passing;
+    private final List<Integer> decisive;
+    private final double[] novelty;
+    /** The most relevant steps of the passing execution that the failing one lacks. */
+    private final SortedSet<Integer> missing;
+
+    Contrast(Sentences failing, NearestPass.Found pass, Violation violation) {
+        this.failing = failing;
+        passing = pass.passing();
+        decisive = pass.decisive();
+        novelty = novelty(failing, passing);
+        double[] ofPassing = novelty(passing, failing);
+        Set<String> known = texts(failing);
+        Relevance relevance = new Relevance(passing, ofPassing.length - 1);
+        relevance.addContrast(ofPassing);
+        relevance.addEvidence(violation);
+        missing = relevance.choose(MAX_MISSING, step -> ofPassing[step] > OVERTIME * VARIANT
+                && passing.of(step).weight() == Sentences.OWN && !passing.execution().isIntervention(step)
+                && known.add(passing.of(step).text()));
+    }
+
+    /** Adds the steps that only the failing execution has, and those from which it fails to go on. */
+    void addTo(Relevance relevance) {
+        decisive.forEach(relevance::require);
+        relevance.addContrast(novelty);
+        missing.forEach(step -> relevance.addCausesOf(step, passing.execution()));
+    }
+
+    /** Returns the told steps that the passing execution lacks. */
+    List<Integer> unique(SortedSet<Integer> told) {
+        Set<String> known = texts(passing);
+        return told.stream().filter(step -> (novelty[step] > 0 || failing.execution().isIntervention(step))
+                && !known.contains(failing.of(step).text())).toList();
+    }
+
+    /** Returns the sentences that say where the executions part, and what only the passing one does. */
+    List<String> words(SortedSet<Integer> told) {
+        String parting = unique(told).stream().findFirst()
+                .map(step -> "Step " + (step + 1) + " is the first of these that the nearest passing execution lacks.")
+                .map(sentence -> sentence + (missing.isEmpty() ? "" : " Only there:"))
+                .orElse(missing.isEmpty() ? null : "Only in the nearest passing execution:");
+        return Stream.concat(Stream.ofNullable(parting), missing.stream().map(passing::of)
+                .map(step -> "- " + step.text() + (step.location().isEmpty() ? "" : " (" + step.location() + ")")))
+                .toList();
+    }
+
+    /** Returns the missing steps, and the steps of the passing execution that correspond to told ones. */
+    List<Explanation.Line> counterparts(SortedSet<Integer> told) {
+        Set<Event> events = told.stream().map(failing.execution()::event).collect(Collectors.toSet());
+        SortedSet<Integer> shown = new TreeSet<>(missing);
+        passing.steps().filter(step -> events.remove(passing.execution().event(step))).forEach(shown::add);
+        return new Lines(passing, shown, null).all().stream().filter(Explanation.Line::told).toList();
+    }
+
+    private static Set<String> texts(Sentences sentences) {
+        return sentences.steps().mapToObj(step -> sentences.of(step).text()).collect(Collectors.toSet());
+    }
+
+    /** Returns the number of steps with which both executions begin. */
+    static int commonSteps(AnnotatedExecution one, AnnotatedExecution other) {
+        return (int) IntStream.range(0, Math.min(one.size(), other.size()))
+                .takeWhile(step -> one.step(step).scheduled().equals(other.step(step).scheduled())).count();
+    }
+
+    /** Returns a number for each step: 1 if it has a fact unlike any in the other execution, 0 if all occur there. */
+    private static double[] novelty(Sentences one, Sentences other) {
+        Map<String, Integer> unmatched = new HashMap<>();
+        Map<String, Integer> shapes = new HashMap<>();
+        other.steps().boxed().flatMap(step -> facts(other, step)).forEach(fact -> {
+            unmatched.merge(fact, 1, Integer::sum);
+            shapes.merge(ShortForms.shape(fact), 1, Integer::sum);
+        });
+        Set<String> lines = other.reachedLines();
+        long endNanos = other.execution().step(other.execution().size() - 1).nanos();
+        double[] novelty = new double[one.execution().size()];
+        one.steps().forEach(step -> {
+            novelty[step] = lines.addAll(one.locations(step).toList()) ? 1 : 0;
+            facts(one, step).filter(fact -> unmatched.merge(fact, -1, Integer::sum) < 0).forEach(fact -> {
+                int alike = shapes.merge(ShortForms.shape(fact), 1, Integer::sum);
+                novelty[step] = Math.max(novelty[step], alike == 1 ? 1 : alike < Relevance.ROUTINE ? VARIANT : 0);
+            });
+            novelty[step] *= one.execution().step(step).nanos() > endNanos ? OVERTIME : 1;
+        });
+        return novelty;
+    }
+
+    private static Stream<String> facts(Sentences sentences, int step) {
+        Stream<String> effects = sentences.of(step).effects().stream().filter(effect -> effect.kind() != Kind.CREATION)
+                .map(effect -> effect.kind() + effect.clause().words());
+        return Stream.concat(Stream.of(sentences.label(step)).filter(label -> !label.isEmpty()), effects);
+    }
+}
