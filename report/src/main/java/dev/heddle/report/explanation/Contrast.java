@@ -59,7 +59,8 @@ final class Contrast {
     /** Returns the told steps that the passing execution lacks. */
     List<Integer> unique(SortedSet<Integer> told) {
         Set<String> known = texts(passing);
-        return told.stream().filter(step -> (novelty[step] > 0 || failing.execution().isIntervention(step))
+        return told.tailSet(commonSteps(failing.execution(), passing.execution())).stream()
+                .filter(step -> (novelty[step] > 0 || failing.execution().isIntervention(step))
                 && !known.contains(failing.of(step).text())).toList();
     }
 
@@ -78,7 +79,8 @@ final class Contrast {
     List<Explanation.Line> counterparts(SortedSet<Integer> told) {
         Set<Event> events = told.stream().map(failing.execution()::event).collect(Collectors.toSet());
         SortedSet<Integer> shown = new TreeSet<>(missing);
-        passing.steps().filter(step -> events.remove(passing.execution().event(step))).forEach(shown::add);
+        passing.steps().filter(step -> events.remove(passing.execution().event(step))
+                || passing.execution().isFault(step)).limit(Explanation.MAX_STEPS).forEach(shown::add);
         return new Lines(passing, shown, null).all().stream().filter(Explanation.Line::told).toList();
     }
 
@@ -102,6 +104,7 @@ final class Contrast {
         });
         Set<String> lines = other.reachedLines();
         long endNanos = other.execution().step(other.execution().size() - 1).nanos();
+        int common = commonSteps(one.execution(), other.execution());
         double[] novelty = new double[one.execution().size()];
         one.steps().forEach(step -> {
             novelty[step] = lines.addAll(one.locations(step).toList()) ? 1 : 0;
@@ -109,7 +112,9 @@ final class Contrast {
                 int alike = shapes.merge(ShortForms.shape(fact), 1, Integer::sum);
                 novelty[step] = Math.max(novelty[step], alike == 1 ? 1 : alike < Relevance.ROUTINE ? VARIANT : 0);
             });
-            novelty[step] *= one.execution().step(step).nanos() > endNanos ? OVERTIME : 1;
+            // In a shared step, only the outcome of an expectation can differ.
+            novelty[step] *= step < common && !one.isAbsence(step) ? 0
+                    : one.execution().step(step).nanos() > endNanos ? OVERTIME : 1;
         });
         return novelty;
     }

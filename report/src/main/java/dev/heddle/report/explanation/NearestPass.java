@@ -49,7 +49,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
             case LATER -> changedStep < 0 ? null : at(step, subject(event, step) + " "
                     + ShortForms.duration(changed.atNanos() - events.get(index).atNanos()) + " later"
                     + (index < events.size() - 2 ? ", as do all later steps" : ""));
-            case REORDERED -> changedStep == step && passing.of(step).weight() > 0 ? before(step, step) : null;
+            case REORDERED -> changedStep == step ? before(step, step) : null;
             case POSTPONED -> swapped(recorder.apply(neighbor.failing()), null);
             case DEFAULT_SCHEDULE -> new Found(passing, "the test runs in the default schedule"
                     + (neighbor.schedule().header().equals(neighbor.failing().header()) ? "" : " with another seed"),
@@ -117,7 +117,8 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
         Sentences.Sentence early = passing.of(passingStep);
         Event event = passing.execution().event(passingStep);
         int step = failing.execution().indexOf(event);
-        return new Found(passing, "this happens before step " + (failingStep + 1) + ": " + early.opening()
+        return new Found(passing, "this happens before step " + (failingStep + 1) + ": "
+                + (early.opening().isEmpty() ? passing.happening(event) : early.opening())
                 + (early.location().isEmpty() ? "" : " (" + early.location() + ")"),
                 List.of(failingStep, step < 0 ? failing.execution().origin(event).step() : step));
     }

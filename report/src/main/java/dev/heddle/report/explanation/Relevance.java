@@ -192,7 +192,8 @@ final class Relevance {
             chosen.removeAll(chosen.stream().filter(step -> execution.event(step) instanceof Deliver)
                     .map(execution::cause).filter(cause -> cause >= 0 && execution.event(cause) instanceof Command)
                     .toList());
-            sentences.alike(best).stream().filter(step -> !execution.isFault(step))
+            sentences.alike(best).stream()
+                    .filter(step -> !execution.isFault(step) || execution.event(step).equals(execution.event(best)))
                     .forEach(step -> scores.computeIfPresent(step, (any, score) -> score / 2));
         }
         return chosen;
