@@ -60,6 +60,7 @@ final class Contrast {
     List<Integer> unique(SortedSet<Integer> told) {
         Set<String> known = texts(passing);
         return told.tailSet(commonSteps(failing.execution(), passing.execution())).stream()
+                .filter(step -> failing.of(step).weight() == Sentences.OWN)
                 .filter(step -> (novelty[step] > 0 || failing.execution().isIntervention(step))
                 && !known.contains(failing.of(step).text())).toList();
     }

@@ -52,6 +52,7 @@ public record FirstDifference(
             List<Clause> due = sends(right.execution(), others.get(i));
             boolean alike = clauses(effects(with, ignored)).equals(clauses(effects(without, ignored)));
             if (!alike || !sent.equals(due)) {
+                wrong.locate(own.get(i), right.locations(others.get(i)).toList());
                 return new FirstDifference(own.get(i) + 1, bugs,
                         words(alike ? sent.stream().map(Clause::words) : shown(with)),
                         words(alike ? due.stream().map(Clause::words) : shown(without)),

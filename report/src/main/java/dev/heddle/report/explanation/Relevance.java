@@ -205,6 +205,9 @@ final class Relevance {
         boolean automatic = !execution.step(step).chosen();
         boolean routine = automatic && sentences.alike(step).size() >= ROUTINE && !sentences.isAbsence(step);
         boolean setup = automatic && starting && (sentence.location().isEmpty() || sentence.effects().isEmpty());
-        return sentence.weight() * (routine ? BACKGROUND : 1) * (setup ? THRESHOLD : 1);
+        // A library's message counts in full if no code of the application could explain the step that it causes.
+        boolean protocol = sentence.weight() == Sentences.MINOR && execution.event(step) instanceof Deliver
+                && !sentences.runsApplication();
+        return (protocol ? 1 : sentence.weight()) * (routine ? BACKGROUND : 1) * (setup ? THRESHOLD : 1);
     }
 }

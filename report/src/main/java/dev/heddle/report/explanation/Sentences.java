@@ -30,6 +30,7 @@ import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -37,7 +38,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -100,7 +100,8 @@ final class Sentences {
         IntStream.range(0, execution.size()).forEach(step -> all.add(describe(step)));
         int end = execution.end(violation);
         steps().filter(step -> step <= end).boxed().collect(Collectors.groupingBy(step -> List.of(isAbsence(step),
-                Objects.toString(execution.step(step).nodeName()), ShortForms.shape(of(step).text))))
+                execution.record().nodes().stream().filter(of(step).text::contains).toList(),
+                ShortForms.shape(of(step).text))))
                 .values().forEach(group -> group.forEach(step -> alike.put(step, group)));
     }
 
@@ -125,6 +126,17 @@ final class Sentences {
     /** Returns true if something is lost, refused, cancelled or left unfinished in a step. */
     boolean isAbsence(int step) {
         return of(step).effects.stream().anyMatch(effect -> effect.kind().compareTo(Kind.SETBACK) <= 0);
+    }
+
+    /** Attributes a step to the last line that it reaches before it parts from the same step of another execution. */
+    void locate(int step, Collection<String> others) {
+        Sentence old = of(step);
+        locations(step).takeWhile(others::contains).reduce((first, second) -> second).ifPresent(
+                line -> all.set(step, new Sentence(old.actor, old.opening, old.text, line, old.weight, old.effects)));
+    }
+
+    boolean runsApplication() {
+        return !visits.isEmpty();
     }
 
     /** Returns a new set with the application's lines that any step reaches. */
