@@ -10,6 +10,8 @@ import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.external.Command;
 import dev.heddle.harness.fault.HandoverFault;
 import dev.heddle.harness.fault.Hold;
+import dev.heddle.harness.fault.NetworkFault;
+import dev.heddle.harness.fault.ServiceFault;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Event;
@@ -113,7 +115,9 @@ public final class Neighborhood {
     }
 
     private Stream<Neighbor> later(int index) {
-        return Tuning.DELAY_MILLIS.stream().filter(any -> events.get(index) instanceof At)
+        // A fault that is aimed at a call would merely miss it.
+        return Tuning.DELAY_MILLIS.stream().filter(any -> events.get(index) instanceof At at
+                && !(at.event() instanceof ServiceFault || at.event() instanceof NetworkFault))
                 .map(millis -> neighbor(Change.LATER, index, Edits.shifted(events, index, millis * 1_000_000L)));
     }
 

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  *
  * @param call the number of the failing request or reply, where 1 is the next
  */
-record ServiceFault(String node, int call) implements NodeAction {
+public record ServiceFault(String node, int call) implements NodeAction {
 
     /** The highest value of {@code call} that a search chooses. */
     private static final int MAX_CALL = 8;

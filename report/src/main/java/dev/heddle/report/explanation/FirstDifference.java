@@ -52,7 +52,8 @@ public record FirstDifference(
             List<Clause> due = sends(right.execution(), others.get(i));
             boolean alike = clauses(effects(with, ignored)).equals(clauses(effects(without, ignored)));
             if (!alike || !sent.equals(due)) {
-                wrong.locate(own.get(i), right.locations(others.get(i)).toList());
+                // The lines that only the wrong step reaches are mostly consequences of the decision.
+                wrong.locate(own.get(i), without.location());
                 return new FirstDifference(own.get(i) + 1, bugs,
                         words(alike ? sent.stream().map(Clause::words) : shown(with)),
                         words(alike ? due.stream().map(Clause::words) : shown(without)),

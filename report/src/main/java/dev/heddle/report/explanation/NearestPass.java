@@ -58,11 +58,14 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
     }
 
     private String subject(Event event, int step) {
-        boolean repeated = events.stream().map(At::plain).filter(event::equals).count() > 1;
         return event instanceof Command command
-                ? command.client() + " sends " + (repeated ? "the last " : "") + command.text() + " to "
+                ? command.client() + " sends " + (isRepeated(event) ? "the last " : "") + command.text() + " to "
                         + command.node()
                 : "step " + (step + 1) + " happens";
+    }
+
+    private boolean isRepeated(Event event) {
+        return events.stream().map(At::plain).filter(event::equals).count() > 1;
     }
 
     private Found without(Event event, int step) {
@@ -77,7 +80,8 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
             return swapped(failing, sooner(hold.owner()));
         } else if (event instanceof Command command) {
             return at(step, command.startsSession() ? "the session of " + command.node() + " is skipped"
-                    : command.client() + " does not send " + command.text());
+                    : command.client() + " does not send " + command.text()
+                            + (isRepeated(event) ? " in step " + (step + 1) : ""));
         }
         return at(step,
                 "step " + (step + 1) + (event instanceof HandoverFault ? " runs without a fault" : " does not happen"));

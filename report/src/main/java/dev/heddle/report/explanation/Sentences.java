@@ -30,7 +30,6 @@ import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -128,11 +127,12 @@ final class Sentences {
         return of(step).effects.stream().anyMatch(effect -> effect.kind().compareTo(Kind.SETBACK) <= 0);
     }
 
-    /** Attributes a step to the last line that it reaches before it parts from the same step of another execution. */
-    void locate(int step, Collection<String> others) {
+    /** Attributes a step to a line, if it reaches that line. */
+    void locate(int step, String line) {
         Sentence old = of(step);
-        locations(step).takeWhile(others::contains).reduce((first, second) -> second).ifPresent(
-                line -> all.set(step, new Sentence(old.actor, old.opening, old.text, line, old.weight, old.effects)));
+        if (locations(step).anyMatch(line::equals)) {
+            all.set(step, new Sentence(old.actor, old.opening, old.text, line, old.weight, old.effects));
+        }
     }
 
     boolean runsApplication() {
