@@ -46,7 +46,7 @@ public final class AccessInstructions {
         SimulatedThread thread = SharedAccesses.watching == 0 ? null : SimulatedThread.current();
         if (thread != null) {
             thread.process.jvm.accesses.synchronize(thread, object, variable, writes, location);
-            thread.process.jvm.accesses.noteOperation(thread, location);
+            thread.process.jvm.accesses.noteSynchronization(thread, object, writes, location);
         }
     }
 

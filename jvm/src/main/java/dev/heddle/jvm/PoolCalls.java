@@ -1,5 +1,8 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.nio.channels.AsynchronousFileChannel;
 import java.util.concurrent.CompletableFuture;
@@ -136,6 +139,17 @@ public final class PoolCalls {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null && thread.executor == executor) {
             thread.feedsExecutor = true;
+        }
+    }
+
+    /** Records for explanations that the application cancels a scheduled task. */
+    @Intercept.BeforeBody({"java.util.concurrent.ScheduledThreadPoolExecutor$ScheduledFutureTask.cancel",
+            "java.util.TimerTask.cancel"})
+    public static void beforeCancel(Object task) {
+        StepNotes notes = SimulatedThread.current() == null ? null : StepNotes.current();
+        if (notes != null && notes.site().callee().equals("cancel")
+                && !(task instanceof Future<?> future && SimulatedJvm.outside(future::isDone))) {
+            notes.add(Note.Kind.SETBACK, Clause.of("cancels a scheduled task"), "");
         }
     }
 }

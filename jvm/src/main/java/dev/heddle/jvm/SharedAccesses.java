@@ -176,6 +176,14 @@ final class SharedAccesses {
         }
     }
 
+    /** Records an operation on a thread-safe object for explanations, with the value of an atomic variable. */
+    void noteSynchronization(SimulatedThread thread, Object object, boolean writes, String location) {
+        if (isNoted(thread)) {
+            notes.operation(location);
+            SimulatedJvm.runOutside(() -> notes.atomic(object, writes, location));
+        }
+    }
+
     /** Records a call for explanations if its receiver is a concurrent collection. */
     void noteConcurrentCall(SimulatedThread thread, Object receiver, String method, Object key, String location) {
         if (isNoted(thread) && isConcurrent(receiver) && !(receiver instanceof Iterator)) {

@@ -10,7 +10,6 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.suite.LeftoverWork;
 import dev.heddle.harness.world.Port;
@@ -246,8 +245,7 @@ public final class SimulatedThread {
         if (nanos < LONGEST_WAIT_NANOS) {
             armTimeout(spinning.isPausing() ? nanos : Math.max(SHORTEST_WAIT_NANOS, nanos));
         }
-        process.jvm.port.log().notes().add(Note.Kind.WAIT,
-                why == State.BLOCKED ? Clause.of("waits for a lock") : Clause.NONE, "");
+        WaitCalls.noteWait(this);
         suspend();
     }
 
@@ -374,6 +372,7 @@ public final class SimulatedThread {
     private void leaveSuspension() {
         process.jvm.suspended.remove(this);
         process.jvm.locks.resumed(this);
+        process.jvm.port.log().notes().complete(this, null);
         state = State.RUNNING;
         timeout = null;
     }

@@ -4,6 +4,7 @@ import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.jvm.race.LockedStateException;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
@@ -48,6 +49,33 @@ public final class WaitCalls {
         }
         thread.permit = false;
         thread.blocker = null;
+    }
+
+    /** Records for explanations that the calling thread begins to wait. */
+    static void noteWait(SimulatedThread thread) {
+        StepNotes notes = thread.process.jvm.port.log().notes();
+        if (!notes.areWanted()) {
+            return;
+        }
+        Note.Site site = notes.site();
+        SimulatedThread holder = thread.state == SimulatedThread.State.BLOCKED
+                ? thread.process.jvm.locks.holder(thread.lock)
+                : SimulatedThread.on(RealThread.ownerOf(thread.blocker));
+        boolean locked = holder != null && holder != thread && holder.owner() != null;
+        notes.add(Note.Kind.WAIT,
+                locked ? Clause.of("waits for a lock held by %s", nameOf(holder, thread)) : Clause.NONE, "", site);
+        if (thread.waitsForever() && !site.location().isEmpty()) {
+            notes.expect(thread, null,
+                    locked ? Clause.of("never gets the lock") : Clause.of("never returns from %s", site.callee()),
+                    site);
+        }
+    }
+
+    private static Clause nameOf(SimulatedThread holder, SimulatedThread waiter) {
+        String owner = holder.owner().name();
+        Clause name = TestProgram.isTestThread(owner) ? Clause.of("the test")
+                : Clause.value(owner.replaceFirst("^" + TestProgram.NODE + "/", ""));
+        return holder.owner() == waiter.owner() ? Clause.of("another task of %s", name) : name;
     }
 
     /** Returns true if the calling thread's next wait should end immediately with a spurious wake-up. */

@@ -1,6 +1,9 @@
 package dev.heddle.harness.disk;
 
 import dev.heddle.harness.disk.DiskPoint.Operation;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -103,6 +106,7 @@ public final class NodeDisk {
 
     private void fail(DiskError error, String what) {
         if (fails(error)) {
+            StepNotes.note(Note.Kind.SETBACK, () -> Clause.of("gets a disk error (%s)", what));
             throw new DiskException(what);
         }
     }

@@ -23,6 +23,11 @@ public final class StepNotes {
     private ObjIntConsumer<boolean[]> branches = (flags, probe) -> {};
     private boolean wanted;
     private String prolonged = "";
+    /** The unmet expectations. They are in a list, because asking for an identity hash would change the execution. */
+    private final List<Expectation> unmet = new ArrayList<>();
+    private int expectations;
+
+    private record Expectation(Object holder, Object subject, String id) {}
 
     /** Returns the notes of the calling thread's execution, or null if notes are disabled. */
     public static StepNotes current() {
@@ -65,6 +70,8 @@ public final class StepNotes {
         prolonged = setting;
         notes.clear();
         queuedRequests.clear();
+        unmet.clear();
+        expectations = 0;
     }
 
     public QueuedRequests queuedRequests() {
@@ -82,9 +89,36 @@ public final class StepNotes {
 
     /** Adds a note at the line that the calling thread is executing, if notes are enabled. */
     public void add(Note.Kind kind, Clause clause, String about) {
+        add(kind, clause, about, site());
+    }
+
+    /** Adds a note at the given line, if notes are enabled. */
+    public void add(Note.Kind kind, Clause clause, String about, Note.Site site) {
         if (wanted) {
-            Note note = new Note(kind, clause, about, sites.get());
+            Note note = new Note(kind, clause, about, site);
             notes.add(() -> note);
+        }
+    }
+
+    /**
+     * Adds an {@linkplain Note.Kind#EXPECTATION expectation}, if notes are enabled. It is identified by two objects,
+     * such as a stash and a message, which are compared by identity.
+     */
+    public void expect(Object holder, Object subject, Clause ifUnmet, Note.Site site) {
+        if (wanted) {
+            String id = "<expectation>" + expectations++;
+            unmet.add(new Expectation(holder, subject, id));
+            add(Note.Kind.EXPECTATION, ifUnmet, id, site);
+        }
+    }
+
+    /** Completes the oldest unmet {@linkplain #expect expectation} with these objects, if there is one. */
+    public void complete(Object holder, Object subject) {
+        for (int i = 0; i < unmet.size(); i++) {
+            if (unmet.get(i).holder == holder && unmet.get(i).subject == subject) {
+                add(Note.Kind.COMPLETION, Clause.NONE, unmet.remove(i).id, Note.Site.NONE);
+                return;
+            }
         }
     }
 

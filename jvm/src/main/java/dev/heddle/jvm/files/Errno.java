@@ -1,6 +1,9 @@
 package dev.heddle.jvm.files;
 
 import dev.heddle.harness.disk.DiskException;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
 
 /** File operation errors, with their Linux names, numbers and messages. */
 public enum Errno {
@@ -30,6 +33,9 @@ public enum Errno {
     /** Throws this error if the condition holds. */
     public void raiseIf(boolean condition) throws ErrnoException {
         if (condition) {
+            if (this == EIO || this == ENOSPC) {
+                StepNotes.note(Note.Kind.SETBACK, () -> Clause.of("gets the disk error \"%s\"", text));
+            }
             throw new ErrnoException(this);
         }
     }

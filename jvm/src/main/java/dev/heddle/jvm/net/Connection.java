@@ -3,8 +3,6 @@ package dev.heddle.jvm.net;
 import dev.heddle.harness.delivery.Impairments;
 import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.host.Impairment;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
 import dev.heddle.harness.world.Port;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
@@ -31,6 +29,7 @@ public final class Connection implements Impairments.Flow {
     final Retransmission retransmission;
     final NetworkPath path;
     final DelayLine outgoing;
+    final ConnectionNotes notes;
 
     /** The observer of this end, or null. */
     Wiretap tap;
@@ -70,6 +69,7 @@ public final class Connection implements Impairments.Flow {
         this.peerNode = peerNode;
         local = addresses.local();
         remote = addresses.remote();
+        notes = new ConnectionNotes(this);
         transmitter = new Transmitter(this);
         retransmission = new Retransmission(this, port);
         if (node != null && peerNode != null && peerNode != node) {
@@ -225,10 +225,15 @@ public final class Connection implements Impairments.Flow {
         if (inputShutDown || inputEnded && received.isEmpty()) {
             return -1;
         } else if (reset && received.isEmpty()) {
-            resetReported = true;
-            throw new SocketException(retransmission.timedOut ? "Connection timed out" : "Connection reset");
+            throw reportReset("Connection reset");
         }
-        return received.read(into);
+        return notes.read(received.read(into), into);
+    }
+
+    private SocketException reportReset(String message) {
+        resetReported = true;
+        notes.fails();
+        return new SocketException(retransmission.timedOut ? "Connection timed out" : message);
     }
 
     private void wakeWriter() {
@@ -261,8 +266,7 @@ public final class Connection implements Impairments.Flow {
     int write(ByteBuffer from) throws SocketException {
         requireOpen();
         if (reset && !resetReported && !inputEnded) {
-            resetReported = true;
-            throw new SocketException(retransmission.timedOut ? "Connection timed out" : "Connection reset by peer");
+            throw reportReset("Connection reset by peer");
         } else if (reset || outputShutDown) {
             throw new SocketException("Broken pipe");
         }
@@ -283,6 +287,7 @@ public final class Connection implements Impairments.Flow {
             if (tap != null) {
                 tap.sent(data);
             }
+            notes.sends(data);
             peer.received.reserve(data.length);
             Runnable arrives = () -> peer.receive(data);
             String name = tap == null ? reply : tap.request();
@@ -293,12 +298,13 @@ public final class Connection implements Impairments.Flow {
     void receive(byte[] data) {
         transmitter.markUsed();
         if (closed) {
-            port.log().notes().add(Note.Kind.EVENT, Clause.of("discards data sent to a closed connection"), "");
+            notes.discards();
             abort();
         } else if (!reset && data.length > 0) {
             if (tap != null) {
                 tap.received(data);
             }
+            notes.receives();
             hear(() -> received.add(data));
         }
     }
@@ -356,10 +362,7 @@ public final class Connection implements Impairments.Flow {
         }
     }
 
-    /**
-     * Closes this end without notifying the peer, as a power loss does. This end responds to later segments with a
-     * reset.
-     */
+    /** Closes this end without notifying the peer, as a power loss does. Later segments get a reset. */
     void losePower() {
         if (peerNode == null || peerNode == node) {
             abort();

@@ -16,7 +16,7 @@ final class NetworkPath {
     private final Node client;
     private final Node server;
     private final int clientMoves;
-    private final int serverMoves;
+    private int serverMoves;
     private State state = State.CLEAR;
 
     /** Creates a path between the current addresses of two nodes, either of which may be null. */
@@ -33,7 +33,18 @@ final class NetworkPath {
 
     /** Returns the state for segments sent to a node. Nothing responds at the node's former addresses. */
     State towards(Node node) {
-        return moves(node) == (node == server ? serverMoves : clientMoves) ? state : State.DARK;
+        return hasMoved(node) ? State.DARK : state;
+    }
+
+    /** Returns true if the path leads to a former address of a node. */
+    boolean hasMoved(Node node) {
+        return moves(node) != (node == server ? serverMoves : clientMoves);
+    }
+
+    /** Records that the server had left its address before the path was created. */
+    void vacate() {
+        serverMoves = -1;
+        state = State.DARK;
     }
 
     boolean isClear() {

@@ -7,7 +7,6 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
-import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.AlreadyConnectedException;
 import java.nio.channels.AsynchronousCloseException;
@@ -84,7 +83,7 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
             throw new NoConnectionPendingException();
         } else if (!awaitIfBlocking(state.connection::isSettled, timeoutMillis)) {
             close();
-            throw new SocketTimeoutException("Connect timed out");
+            throw state.timeout("Connect", timeoutMillis);
         } else if (state.connection.isSettled()) {
             connected = state.connection.isEstablished();
             if (!connected) {
@@ -124,7 +123,7 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
     int read(ByteBuffer into, int timeoutMillis) throws IOException {
         Connection connection = connection();
         if (!awaitIfBlocking(() -> !into.hasRemaining() || connection.isReadable(), timeoutMillis)) {
-            throw new SocketTimeoutException("Read timed out");
+            throw state.timeout("Read", timeoutMillis);
         }
         return into.hasRemaining() || connection.isInputShutDown() ? connection.read(into) : 0;
     }

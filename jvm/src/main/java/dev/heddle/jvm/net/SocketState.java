@@ -72,7 +72,7 @@ class SocketState {
         try {
             while (!await(condition, millis)) {
                 if (!Thread.interrupted()) {
-                    throw new SocketTimeoutException(operation + " timed out");
+                    throw timeout(operation, millis);
                 }
                 interrupted = true;
             }
@@ -82,6 +82,14 @@ class SocketState {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /** Records that an operation has timed out, and returns the exception to throw. */
+    SocketTimeoutException timeout(String operation, int millis) {
+        if (connection != null) {
+            connection.notes.timesOut(millis);
+        }
+        return new SocketTimeoutException(operation + " timed out");
     }
 
     void requireOpen() throws SocketException {
@@ -138,9 +146,11 @@ class SocketState {
 
     /** Throws unless the other end has accepted the connection. */
     void requireEstablished() throws ConnectException {
-        if (!connection.isEstablished() && connection.retransmission.timedOut) {
-            throw new ConnectException("Connection timed out");
-        } else if (!connection.isEstablished()) {
+        if (!connection.isEstablished()) {
+            connection.notes.fails();
+            if (connection.retransmission.timedOut) {
+                throw new ConnectException("Connection timed out");
+            }
             throw new ConnectException(host.network().mayBeReal(connection.remote)
                     ? "Connection refused: no simulated node or service is listening at " + connection.remote
                             + (denied ? " " + UncontrolledBehavior.REFUSED : "")

@@ -224,7 +224,7 @@ public final class TcpNetwork implements Impairments.Sockets {
                 bound == null ? freePort() : bound.getPort());
         Connection connection = new Connection(port, from, node, new Connection.Addresses(local, to));
         if (hosts.isVacated(to.getAddress())) {
-            connection.path.set(NetworkPath.State.DARK);
+            connection.path.vacate();
         }
         if (node != null) {
             port.remark((port.impairments().reach(from, node) ? Protocol.TCP : Protocol.LOOPBACK).remark());

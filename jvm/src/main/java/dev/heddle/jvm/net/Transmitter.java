@@ -51,8 +51,10 @@ final class Transmitter {
 
     void send(Segment.Kind kind, Runnable arrives) {
         boolean ends = kind == Segment.Kind.CLOSE || kind == Segment.Kind.RESET;
-        if (ends && node != null && peerNode != null && !isRoutineEnd(kind)) {
-            StepNotes.note(Note.Kind.EVENT, () -> describeEnd(kind));
+        // Within a node, a reset may be sent in a step of the other end, whose own notes report it.
+        boolean resets = kind == Segment.Kind.RESET;
+        if (ends && node != null && peerNode != null && !isRoutineEnd(kind) && !(resets && peerNode == node)) {
+            StepNotes.note(resets ? Note.Kind.SETBACK : Note.Kind.EVENT, () -> describeEnd(kind));
         }
         transmit(kind, () -> new Segment(connection, kind, arrives), arrives);
     }
@@ -61,8 +63,11 @@ final class Transmitter {
         markUsed();
         if (!port.impairments().reach(node, peerNode)) {
             arrives.run();
-        } else if (!Segment.isOff(node) && passes(kind)) {
-            port.send(segment.get());
+        } else if (!Segment.isOff(node)) {
+            connection.notes.transmits(kind);
+            if (passes(kind)) {
+                port.send(segment.get());
+            }
         }
     }
 
@@ -142,6 +147,8 @@ final class Transmitter {
         if (!connection.isEstablished()) {
             return Clause.of(connection.isClient() ? "gives up connecting to %s" : "refuses a connection from %s",
                     peerNode.name());
+        } else if (connection.retransmission.timedOut) {
+            return Clause.of("gives up its dead connection with %s", peerNode.name());
         }
         long idleSeconds = TimeUnit.NANOSECONDS.toSeconds(port.nowNanos() - usedNanos);
         return Clause.of("closes its connection with %s%s%s", peerNode.name(),

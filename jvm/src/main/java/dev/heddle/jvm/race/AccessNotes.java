@@ -16,6 +16,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -97,16 +101,49 @@ public final class AccessNotes {
 
     /** Records the first read and the last write of a variable in a step. Must be called before the access. */
     public void access(Access access, String variable, boolean writes, String location) {
-        String about = variable + "#" + number(variable, access.target());
+        add(variable + "#" + number(variable, access.target()), writes, location, () -> clause(access));
+    }
+
+    /** Like {@link #access}, for a call to an atomic variable. Ignores other objects. */
+    public void atomic(Object object, boolean writes, String location) {
+        if (!ConcurrentObjects.contains(object) || valueOfAtomic(object) == null) {
+            return;
+        }
+        String type = object.getClass().getSimpleName();
+        String about = type + "#" + number(type, object);
+        Object before = valueOfAtomic(object);
+        Optional<String> old = text(before);
+        add(about, writes, location, () -> {
+            Object value = valueOfAtomic(object);
+            Clause shown = text(value).map(Clause::value).orElse(Clause.of("an object"));
+            if (!writes) {
+                return Clause.of("reads %s from an %s", shown, type);
+            }
+            // A compare-and-set may have failed.
+            boolean same = value == before || old.isPresent() && old.equals(text(value));
+            return Clause.of(same ? "leaves an %s at %s" : "sets an %s to %s", type, shown);
+        });
+    }
+
+    /** Like {@link #valueOf}, for an atomic variable. */
+    private static Object valueOfAtomic(Object object) {
+        if (object instanceof AtomicInteger || object instanceof AtomicLong) {
+            return ((Number) object).longValue();
+        } else if (object instanceof AtomicReference<?> reference) {
+            return Objects.requireNonNullElse(reference.get(), Void.class);
+        }
+        return object instanceof AtomicBoolean flag ? flag.get() : null;
+    }
+
+    private void add(String about, boolean writes, String location, Supplier<Clause> clause) {
         Note.Site site = new Note.Site(location, "");
         if (writes) {
             // The value of a field is known only after the write.
-            if (lastWrites.put(about, () -> new Note(Note.Kind.WRITE, clause(access), about, site)) == null) {
+            if (lastWrites.put(about, () -> new Note(Note.Kind.WRITE, clause.get(), about, site)) == null) {
                 notes.addLazily(() -> lastWrites.remove(about).get());
             }
         } else if (noted.add(about)) {
-            Note read = new Note(Note.Kind.READ, clause(access), about, site);
-            notes.addLazily(() -> read);
+            notes.add(Note.Kind.READ, clause.get(), about, site);
         }
     }
 

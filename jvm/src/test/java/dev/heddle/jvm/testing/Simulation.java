@@ -43,6 +43,7 @@ public final class Simulation implements Target {
     private boolean preempts;
     private int execution;
     private boolean traces;
+    private boolean explains;
 
     /** The code of a thread. */
     @FunctionalInterface
@@ -84,6 +85,12 @@ public final class Simulation implements Target {
         return this;
     }
 
+    /** Adds the notes for explanations to the transcript, except for expectations that are met. */
+    public Simulation withStepNotes() {
+        explains = true;
+        return this;
+    }
+
     /** Returns the transcript of a program on one node, which must be the same for several seeds. */
     public static String transcript(Program main) {
         return new Simulation(main).transcript();
@@ -112,7 +119,7 @@ public final class Simulation implements Target {
     private String run(Coordinator coordinator, long seed) {
         Strategy replay = ScheduleReplay.strict(
                 Stream.concat(events.stream(), Stream.of(END)).map(Faults.VOCABULARY::parse).toList());
-        Transcript transcript = new Transcript(traces);
+        Transcript transcript = new Transcript(traces, explains);
         Outcome outcome =
                 coordinator.run(seed, preempts ? preempting(replay, new Rng(seed)) : replay, transcript);
         if (outcome instanceof Outcome.Unsupported rejected) {

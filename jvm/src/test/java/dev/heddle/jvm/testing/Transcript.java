@@ -4,6 +4,7 @@ import dev.heddle.harness.event.Action;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.log.LogLine;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
@@ -15,15 +16,29 @@ final class Transcript implements StepListener {
 
     final List<String> lines = new ArrayList<>();
     private final boolean withSteps;
+    private final boolean withNotes;
     private Failure failure;
     private Deadlock deadlock;
 
-    Transcript(boolean withSteps) {
+    Transcript(boolean withSteps, boolean withNotes) {
         this.withSteps = withSteps;
+        this.withNotes = withNotes;
+    }
+
+    @Override
+    public void begins(World world) {
+        world.log().notes().begin(withNotes, "");
     }
 
     @Override
     public void stepped(Action action, World world) {
+        for (Note note : world.log().notes().take()) {
+            if (note.kind() == Note.Kind.COMPLETION) {
+                lines.removeIf(line -> line.endsWith(note.about()));
+            } else if (!note.clause().isEmpty()) {
+                lines.add(note.kind() + " " + note.clause() + " at " + note.location() + " " + note.about());
+            }
+        }
         if (withSteps) {
             lines.add(world.nowNanos() - World.EPOCH_NANOS + " " + action.toEvent().line());
         }

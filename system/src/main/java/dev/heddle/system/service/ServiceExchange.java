@@ -41,7 +41,7 @@ public final class ServiceExchange extends Task {
     protected void perform() {
         process.run(owner(), () -> {
             if (process.jvm().port().losesCall()) {
-                fails.accept(new InjectedException());
+                fails.accept(InjectedException.ofLostCall());
             } else {
                 arrives.run();
             }

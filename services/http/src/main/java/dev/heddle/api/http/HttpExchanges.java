@@ -6,6 +6,7 @@ import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.net.Connection;
+import dev.heddle.jvm.net.HttpNotes;
 import dev.heddle.jvm.tls.TlsServerStream;
 import dev.heddle.system.http.HttpMessage;
 import dev.heddle.system.http.HttpParser;
@@ -55,9 +56,9 @@ final class HttpExchanges {
         if (impairment == Impairment.CLOSE_ON_REUSE) {
             connection.close();
             return;
-        } else if (tls != null) {
-            StepNotes.note(Note.Kind.EVENT,
-                    () -> Clause.of("gets %s from %s", request.word(0) + " " + request.word(1), connection.peerNode()));
+        } else if (notes() != null) {
+            notes().add(Note.Kind.EVENT, Clause.of("gets %s from %s", name(request), connection.peerNode()), "");
+            notes().expect(this, request, Clause.of("never responds to %s", name(request)), Note.Site.NONE);
         }
         busy = true;
         reused = true;
@@ -89,11 +90,22 @@ final class HttpExchanges {
         } catch (SSLException e) {
             connection.abort();
         }
-        if (tls != null) {
-            StepNotes.note(Note.Kind.EVENT, () -> Clause.send(status, connection.peerNode()));
+        if (notes() != null) {
+            notes().complete(this, request);
+            notes().addLazily(() -> HttpNotes.response(
+                    name(request), Integer.parseInt(response.word(1)), response.text(), Note.Site.NONE));
         }
         if ("close".equalsIgnoreCase(request.headers().get("Connection")) || request.firstLine().endsWith("1.0")) {
             connection.close();
         }
+    }
+
+    /** Returns the notes, or null if they are disabled or the connection can read the exchanges itself. */
+    private StepNotes notes() {
+        return tls == null ? null : StepNotes.current();
+    }
+
+    private static String name(HttpMessage request) {
+        return request.word(0) + " " + request.word(1);
     }
 }

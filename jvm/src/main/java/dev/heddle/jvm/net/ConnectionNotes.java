@@ -1,0 +1,122 @@
+package dev.heddle.jvm.net;
+
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import java.nio.ByteBuffer;
+import java.util.LinkedList;
+import java.util.Queue;
+
+/** The notes about the traffic and the failures at one end of a connection. */
+final class ConnectionNotes {
+    /** The longest timeout that is not reported. Connection pools test their sockets with very short reads. */
+    private static final int POLL_MILLIS = 10;
+
+    private final Connection end;
+    private final StepNotes notes;
+    /** The lengths of the peer's writes that are not fully read, and the number of bytes read from the first. */
+    private final Queue<Integer> writes = new LinkedList<>();
+    private int consumed;
+    /** The exchanges of a client's end, or null before its first write. */
+    private HttpNotes http;
+
+    ConnectionNotes(Connection end) {
+        this.end = end;
+        notes = end.port.log().notes();
+    }
+
+    /** Returns false for a connection to an external client, whose commands and replies are steps already. */
+    private boolean areWanted() {
+        return notes.areWanted() && end.client() != null;
+    }
+
+    private boolean isImmediate() {
+        return !end.port.impairments().reach(end.node(), end.peerNode);
+    }
+
+    private String peer() {
+        return end.peerNode != null && end.peerNode != end.node() ? end.peerNode.name()
+                : end.remote.getAddress().isLoopbackAddress() ? "localhost" : end.remote.getHostString();
+    }
+
+    /** @param template the wording, with a placeholder for the peer */
+    void setback(String template) {
+        if (areWanted()) {
+            notes.add(Note.Kind.SETBACK, Clause.of(template, peer()), "");
+        }
+    }
+
+    void sends(byte[] data) {
+        if (!areWanted()) {
+            return;
+        }
+        ConnectionNotes other = end.peer().notes;
+        other.writes.add(data.length);
+        if (end.isClient()) {
+            http = http == null ? new HttpNotes(notes) : http;
+            http.clientSends(data, peer(), isImmediate());
+        } else if (other.http != null) {
+            other.http.serverSends(data);
+        }
+    }
+
+    void receives() {
+        if (http != null) {
+            http.clientReceives();
+        }
+    }
+
+    /** Called when data arrives at a closed end. Within a node, that happens in the writer's step. */
+    void discards() {
+        if (isImmediate()) {
+            notes.add(Note.Kind.SETBACK, Clause.of("writes to a connection that the other end has closed"), "");
+        } else {
+            setback("discards data that %s sent to a closed connection");
+        }
+    }
+
+    /** Records a read that leaves room in its buffer, but ends in the middle of a write. Returns the count. */
+    int read(int count, ByteBuffer into) {
+        if (count > 0 && areWanted()) {
+            consumed += count;
+            while (!writes.isEmpty() && consumed >= writes.element()) {
+                consumed -= writes.remove();
+            }
+            if (consumed > 0 && into.hasRemaining()) {
+                notes.add(Note.Kind.SETBACK, Clause.of("reads only part of what %s wrote", peer()), "");
+            }
+        }
+        return count;
+    }
+
+    /** Called before a segment is sent to another node. */
+    void transmits(Segment.Kind kind) {
+        if (!areWanted() || kind != Segment.Kind.CONNECT && kind != Segment.Kind.DATA) {
+            return;
+        }
+        String action = kind == Segment.Kind.CONNECT ? "tries to connect to %s" : "sends data to %s";
+        if (end.path.hasMoved(end.peerNode)) {
+            setback(action + " at its former address, where nothing responds");
+        } else if (Segment.isOff(end.peerNode)) {
+            setback(action + ", which has no power");
+        } else if (end.path.towards(end.peerNode) != NetworkPath.State.CLEAR) {
+            setback(action + " on a dead connection");
+        }
+    }
+
+    void timesOut(int millis) {
+        if (millis > POLL_MILLIS) {
+            setback(end.isEstablished() ? "times out reading from %s" : "times out connecting to %s");
+        }
+    }
+
+    /** Called when the application learns that the connection has failed. */
+    void fails() {
+        if (end.retransmission.timedOut) {
+            setback("finds that its connection with %s has timed out");
+        } else {
+            setback(end.isEstablished() ? "finds that its connection with %s was reset"
+                    : "cannot connect to %s (connection refused)");
+        }
+    }
+}

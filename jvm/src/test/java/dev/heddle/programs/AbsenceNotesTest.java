@@ -1,0 +1,125 @@
+package dev.heddle.programs;
+
+import static dev.heddle.jvm.testing.Simulation.start;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.files.Errno;
+import dev.heddle.jvm.testing.Rewritten;
+import dev.heddle.jvm.testing.Simulation;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The notes about things that fail, or fail to happen, in plain JDK code. */
+@ExtendWith(Rewritten.class)
+class AbsenceNotesTest {
+    /** Asserts that the notes have the facts, each with a source line, and change no step. Returns the notes. */
+    private static String assertNotes(Simulation simulation, String... facts) {
+        String plain = simulation.withSteps().transcripts(1).get(0);
+        String noted = simulation.withStepNotes().transcripts(1).get(0);
+        assertEquals(plain.lines().toList(), noted.lines().filter(line -> !line.matches("[A-Z_]+ .*")).toList());
+        for (String fact : facts) {
+            assertTrue(noted.contains(fact + " at AbsenceNotesTest.java"), fact + " is missing from\n" + noted);
+        }
+        return noted;
+    }
+
+    private static void write(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void waitsNameTheHolderAndMayNeverEnd() {
+        String notes = assertNotes(new Simulation(() -> {
+            ReentrantLock lock = new ReentrantLock();
+            start("keeper", () -> {
+                lock.lock();
+                Thread.sleep(2_000);
+                lock.unlock();
+            });
+            Thread.sleep(1_000);
+            lock.lock();
+            new Semaphore(0).acquire();
+        }), "waits for a lock held by n1/keeper", "EXPECTATION never returns from acquire");
+        assertFalse(notes.contains("never gets the lock"), notes);
+    }
+
+    @Test
+    void aCancelledTaskIsASetback() {
+        assertNotes(new Simulation(
+                () -> Executors.newScheduledThreadPool(1).schedule(() -> 1, 1, TimeUnit.SECONDS).cancel(false)),
+                "SETBACK cancels a scheduled task");
+    }
+
+    @Test
+    void atomicsShowTheirValues() {
+        assertNotes(new Simulation(() -> {
+            AtomicInteger count = new AtomicInteger(3);
+            count.set(count.get() + 1);
+            new AtomicBoolean(true).compareAndSet(false, true);
+        }), "READ reads 3 from an AtomicInteger", "WRITE sets an AtomicInteger to 4",
+                "leaves an AtomicBoolean at true");
+    }
+
+    @Test
+    void loopbackConnectionsShowHttpAndFailures() {
+        String notes = assertNotes(new Simulation(() -> start("peer", () -> {
+            ServerSocket server = new ServerSocket(80);
+            Socket client = new Socket("localhost", 80);
+            Socket accepted = server.accept();
+            write(client, "PUT /lease HTTP/1.1\r\n\r\n");
+            write(accepted, "HTTP/1.1 409 Conflict\r\nContent-Length: 5\r\n\r\n");
+            write(accepted, "taken");
+            write(client, "GET /owner HTTP/1.1\r\n\r\n");
+            client.setSoTimeout(1_000);
+            assertThrows(IOException.class, () -> client.getInputStream().readAllBytes());
+            server.close();
+            new Socket("localhost", 80).close();
+        })), "SETBACK responds to PUT /lease with HTTP 409 (taken)", "never gets a response to GET /owner",
+                "times out reading from localhost", "cannot connect to localhost (connection refused)");
+        assertFalse(notes.contains("response to PUT") || notes.contains("refuses"), notes);
+    }
+
+    private static Simulation sending(String fault) {
+        return new Simulation(2, () -> {
+            if (SimulatedProcess.current().node().index() == 0) {
+                new ServerSocket(80).accept().getInputStream().read(new byte[100]);
+            } else {
+                Thread.sleep(2_000);
+                Socket socket = new Socket("n1", 80);
+                Thread.sleep(5_000);
+                write(socket, "a message");
+            }
+            Thread.sleep(10_000);
+        }).with("at 5s " + fault);
+    }
+
+    @Test
+    void bytesThatDoNotArriveAreSetbacks() {
+        assertNotes(sending("crash n1 with power loss"), "sends data to n1, which has no power");
+        assertNotes(sending("split-write n2 -> n1 3 bytes"), "reads only part of what n2 wrote");
+    }
+
+    @Test
+    void aFailedWriteIsASetback() {
+        assertNotes(new Simulation(() -> {
+            Thread.sleep(5_000);
+            Files.writeString(Path.of("/tmp/value"), "1");
+        }).with("at 2s storage-error n1 write"), "SETBACK gets the disk error \"" + Errno.EIO.text + "\"");
+    }
+}
