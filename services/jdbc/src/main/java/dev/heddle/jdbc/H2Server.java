@@ -37,6 +37,7 @@ public final class H2Server {
     private final String url;
     private final ServiceCalls calls;
     private final Driver driver;
+    private final StaleReads staleReads = new StaleReads();
 
     /**
      * Starts an empty database. All nodes then share H2's static fields, and their connections are redirected to this
@@ -72,7 +73,7 @@ public final class H2Server {
         }
         // Closing the connection would need a lock that a crashed thread may still hold.
         RemoteSession remote =
-                new RemoteSession(opened, () -> rows(server.admin, "SELECT ABORT_SESSION(" + id + ")"), server.calls);
+                new RemoteSession(opened, () -> rows(server.admin, "SELECT ABORT_SESSION(" + id + ")"), server.calls, server.staleReads.open("another connection", server.jvm.port().log().notes()));
         // The session ends in the background process, because an observer could not wake the threads waiting for the
         // session's locks.
         server.calls.onCrash(

@@ -70,7 +70,7 @@ final class RemoteJdbc implements InvocationHandler {
         }
         String sql = arguments != null && arguments[0] instanceof String given ? given : prepared;
         if (name.startsWith("execute") || name.equals("commit") || name.equals("rollback")) {
-            return exchange(method, arguments, SqlText.summary(sql.isEmpty() ? name : sql));
+            return exchange(method, arguments, sql.isEmpty() ? name : sql);
         }
         Object result = Internals.call(method, real, arguments);
         return result instanceof Statement && method.getReturnType().isInterface()
@@ -78,24 +78,43 @@ final class RemoteJdbc implements InvocationHandler {
                 : result;
     }
 
-    private Object exchange(Method method, Object[] arguments, String command) throws Throwable {
-        Clause shown =
-                values.isEmpty() ? Clause.NONE : Clause.of(" with (%s)", Excerpt.ofValue(String.join(", ", values)));
+    private Object exchange(Method method, Object[] arguments, String sql) throws Throwable {
+        String command = SqlText.summary(sql);
+        StepNotes notes = StepNotes.current();
+        Clause shown = notes == null ? Clause.NONE : quoted(prepared.isEmpty() ? sql : command);
         values.clear();
         session.send(command);
-        Object result = Internals.call(method, real, arguments);
-        note(command, shown);
+        Object result;
+        try {
+            result = Internals.call(method, real, arguments);
+        } catch (SQLException e) {
+            session.reader.forgetTransaction();
+            StepNotes.note(Note.Kind.SETBACK, () -> Clause.of("fails to run %s (%s)", shown,
+                    Excerpt.ofValue(String.valueOf(e.getMessage()).split("[:;\n]", 2)[0])));
+            throw e;
+        }
+        if (notes != null) {
+            note(notes, sql, shown, result instanceof Number rows && rows.longValue() > 0);
+        }
         session.receive(command);
         return result;
     }
 
+    private Clause quoted(String sql) {
+        return Clause.of("\"%s\"%s", Excerpt.ofValue(sql.strip().replaceAll("\\s+", " ")),
+                values.isEmpty() ? Clause.NONE : Clause.of(" with (%s)", Excerpt.ofValue(String.join(", ", values))));
+    }
+
     /** Records an executed statement, so that explanations can link a query to earlier writes. */
-    private static void note(String summary, Clause shownValues) {
-        StepNotes notes = StepNotes.current();
-        if (notes != null) {
-            notes.add(summary.startsWith("select") ? Note.Kind.READ : Note.Kind.ACTION,
-                    Clause.of("runs \"%s\"%s", summary, shownValues),
-                    summary.contains(" ") ? Note.TABLE + summary.replaceAll(".* ", "") : "");
+    private void note(StepNotes notes, String sql, Clause shown, boolean changedRows) {
+        String summary = SqlText.summary(sql);
+        notes.add(summary.startsWith("select") ? Note.Kind.READ : Note.Kind.ACTION, Clause.of("runs %s", shown),
+                summary.contains(" ") ? Note.TABLE + summary.replaceAll(".* ", "") : "");
+        session.reader.ran(sql, changedRows, shown, notes.site());
+        if (summary.equals("rollback")) {
+            session.reader.forgetTransaction();
+        } else if (!session.isInTransaction()) {
+            session.reader.committed();
         }
     }
 

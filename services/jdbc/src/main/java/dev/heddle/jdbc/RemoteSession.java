@@ -18,6 +18,7 @@ final class RemoteSession {
     private static final String CONNECTION_FAILURE = "08006";
 
     final Connection server;
+    final StaleReads.Reader reader;
     /** Closes the connection and rolls its transaction back, even in the middle of a statement. */
     private final Runnable abort;
     private final ServiceCalls network;
@@ -27,7 +28,8 @@ final class RemoteSession {
     /** The exception that broke the connection, or null. */
     private SQLException failure;
 
-    RemoteSession(Connection server, Runnable abort, ServiceContext network) {
+    RemoteSession(Connection server, Runnable abort, ServiceContext network, StaleReads.Reader reader) {
+        this.reader = reader;
         this.server = server;
         this.abort = abort;
         this.network = (ServiceCalls) network;

@@ -81,6 +81,11 @@ final class Conversation implements Wiretap {
                     .parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(frame)).request.data();
             byCorrelationId.put(header.correlationId(), new OpenRequest(header, request));
             note(() -> words.request(request));
+            if (notes.areWanted() && (key == ApiKeys.OFFSET_COMMIT.id || key == ApiKeys.END_TXN.id
+                    || request instanceof ProduceRequestData produce && produce.acks() != 0)) {
+                notes.expect(this, request, Clause.of("never gets a response to its %s request", header.apiKey().name),
+                        Note.Site.NONE);
+            }
         }
     }
 
@@ -90,7 +95,9 @@ final class Conversation implements Wiretap {
             return;
         }
         AbstractResponse response = AbstractResponse.parseResponse(frame, open.header);
+        notes.complete(this, open.request);
         note(() -> words.response(open.request, response));
+        note(Note.Kind.SETBACK, "", () -> words.refusal(response));
         note(Note.Kind.CHANGE, Note.ASSIGNMENT, () -> words.assignment(open.request, response.data()));
         if (open.request instanceof ProduceRequestData request) {
             produced(request, (ProduceResponseData) response.data());

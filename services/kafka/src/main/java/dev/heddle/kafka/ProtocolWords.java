@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
@@ -113,14 +114,20 @@ final class ProtocolWords {
     }
 
     Clause response(ApiMessage request, AbstractResponse response) {
-        List<Errors> errors =
-                response.errorCounts().keySet().stream().filter(error -> error.code() != 0).sorted().toList();
         if (response.data() instanceof FetchResponseData fetch) {
             return clause("fetches %s", fetched(fetch));
-        } else if (errors.isEmpty() && request instanceof OffsetCommitRequestData commit) {
+        } else if (error(response).isEmpty() && request instanceof OffsetCommitRequestData commit) {
             return commit("has committed %s", commit);
         }
-        return errors.isEmpty() ? Clause.NONE : refusal(response.apiKey(), errors.get(0));
+        return Clause.NONE;
+    }
+
+    Clause refusal(AbstractResponse response) {
+        return error(response).map(error -> refusal(response.apiKey(), error)).orElse(Clause.NONE);
+    }
+
+    private static Optional<Errors> error(AbstractResponse response) {
+        return response.errorCounts().keySet().stream().filter(error -> error.code() != 0).sorted().findFirst();
     }
 
     /** Describes the end of a rebalance, in either consumer group protocol. */

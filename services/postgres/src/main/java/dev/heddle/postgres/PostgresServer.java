@@ -4,6 +4,7 @@ import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.world.World;
+import dev.heddle.jdbc.StaleReads;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.net.Connection;
 import dev.heddle.jvm.service.ServiceProcess;
@@ -37,6 +38,7 @@ public final class PostgresServer {
     private final Map<String, Integer> sessions = new HashMap<>();
     /** The name of each session, by process id. */
     private final Map<Integer, String> clients = new HashMap<>();
+    private final StaleReads staleReads = new StaleReads();
     private ServerDirectory directory;
     private ServiceProcess host;
     private ProcessTree tree;
@@ -138,7 +140,7 @@ public final class PostgresServer {
         ClientSession(Connection connection) {
             this.connection = connection;
             requests = new SqlRequests(host.port().log().notes());
-            notes = new SqlNotes(requests, host, clientName());
+            notes = new SqlNotes(requests, host, clientName(), staleReads);
             connection.tapClient(requests);
         }
 

@@ -8,6 +8,7 @@ import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.jdbc.SqlText;
+import dev.heddle.jdbc.StaleReads;
 import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.postgres.WireMessage.MessageStream;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ final class SqlNotes {
     private final SqlRequests requests;
     private final ServiceProcess host;
     private final StepNotes notes;
+    private final StaleReads.Reader reader;
     /** The summaries of the statements that have succeeded. */
     private final Set<String> succeeded = new HashSet<>();
     private final MessageStream stream = new MessageStream();
@@ -50,11 +52,12 @@ final class SqlNotes {
     /** The subject of the last write. The commit's note has the same subject, so that later reads link to that note. */
     private String written = "";
 
-    SqlNotes(SqlRequests requests, ServiceProcess host, String client) {
+    SqlNotes(SqlRequests requests, ServiceProcess host, String client, StaleReads staleReads) {
         this.requests = requests;
         this.host = host;
         notes = host.port().log().notes();
         this.client = client;
+        reader = staleReads.open(client, notes);
     }
 
     /** Reads the server's output. Returns its name in schedules, or null if it completes no statement. */
@@ -87,6 +90,9 @@ final class SqlNotes {
                 inTransaction = message.body().get() == 'T';
                 requests.finish(batch++);
                 confirm();
+                if (!inTransaction && notes.areWanted()) {
+                    reader.committed();
+                }
             }
             default -> {}
         }
@@ -122,6 +128,11 @@ final class SqlNotes {
             Clause clause =
                     Clause.of(commits ? "commits %s%s" : "runs %s%s", forClient(statement), outcome(summary, tag));
             unconfirmed.add(() -> note(reads ? Note.Kind.READ : Note.Kind.ACTION, clause, statement));
+            unconfirmed.add(() -> reader.ran(
+                    statement.parsed().sql, !NO_ROW.matcher(tag).matches(), forClient(statement), statement.site()));
+            if (tag.equals("ROLLBACK") || tag.equals("PREPARE TRANSACTION")) {
+                unconfirmed.add(reader::forgetTransaction);
+            }
             if (!simple && !commits) {
                 confirm();
             }
@@ -146,13 +157,14 @@ final class SqlNotes {
 
     private void failed(Optional<SqlStatement> failing, WireMessage.ServerError error) {
         unconfirmed.clear();
+        reader.forgetTransaction();
         failing.ifPresentOrElse(statement -> {
             reply = TaskKind.SQL_RESULT.label(statement.parsed().summary);
             remark(Remark.Topic.SOUGHT, statement);
             if (notes.areWanted()) {
-                note(Note.Kind.EVENT, Clause.of("rejects %s: %s", forClient(statement), error), statement);
+                note(Note.Kind.SETBACK, Clause.of("rejects %s: %s", forClient(statement), error), statement);
             }
-        }, () -> notes.add(Note.Kind.EVENT, Clause.of("reports to %s: %s", client, error), ""));
+        }, () -> notes.add(Note.Kind.SETBACK, Clause.of("reports to %s: %s", client, error), ""));
         forgetRows();
     }
 
@@ -187,7 +199,7 @@ final class SqlNotes {
                 .orElse(requests.open.element());
         if (statement != waiting) {
             waiting = statement;
-            note(Note.Kind.EVENT, Clause.of("blocks %s on a lock held by %s", forClient(statement),
+            note(Note.Kind.SETBACK, Clause.of("blocks %s on a lock held by %s", forClient(statement),
                     Clause.join(" and ", holders)), statement);
         }
     }
@@ -210,7 +222,6 @@ final class SqlNotes {
     private void note(Note.Kind kind, Clause clause, SqlStatement statement) {
         String table = statement.parsed().summary.equals("commit") ? written : table(statement);
         written = kind == Note.Kind.ACTION ? table : written;
-        Note note = new Note(kind, clause, table, statement.site());
-        notes.addLazily(() -> note);
+        notes.add(kind, clause, table, statement.site());
     }
 }
