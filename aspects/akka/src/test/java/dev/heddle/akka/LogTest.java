@@ -3,15 +3,22 @@ package dev.heddle.akka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.event.Action;
+import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.LogLine;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.run.ExecutionRecorder;
 import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.world.World;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Application log lines are attributed to the step that wrote them. */
+/** Application log lines, and notes for explanations, are attributed to the step that wrote them. */
 class LogTest {
     private static List<LogLine> logged(String caseName) {
         try (Rig rig = Rig.of("Logged", caseName)) {
@@ -60,5 +67,41 @@ class LogTest {
             System.setOut(terminal);
         }
         assertEquals("ours", printed.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            typed-absences | set set cancel | replaces the pending timer tick; cancels the timer tick
+            typed-absences | set fail       | loses the timer tick; is restarted by .*IllegalStateException: no
+            typed-absences | a unstash b    | never unstashes b
+            absences       | ask            | never gets a reply to its ask; never handles the stashed question
+            absences       | ask unstash    | ''
+            absences       | fail           | is restarted by its supervisor because of .*IllegalStateException: no
+            """)
+    void setbacksAndUnmetExpectationsAreNoted(String caseName, String commands, String expected) {
+        Script script = Script.start();
+        List.of(commands.split(" ")).forEach(script::command);
+        List<Note> notes = new ArrayList<>();
+        try (Rig rig = Rig.of("Logged", caseName)) {
+            rig.coordinator().run(1, script, new StepListener() {
+                @Override
+                public void begins(World world) {
+                    world.log().notes().begin(true, "");
+                }
+
+                @Override
+                public void stepped(Action action, World world) {
+                    for (Note note : world.log().notes().take()) {
+                        switch (note.kind()) {
+                            case SETBACK, EXPECTATION -> notes.add(note);
+                            case COMPLETION -> notes.removeIf(open -> open.about().equals(note.about()));
+                            default -> {}
+                        }
+                    }
+                }
+            });
+        }
+        String words = Clause.join("; ", notes.stream().map(Note::clause).toList()).words();
+        assertTrue(words.matches(expected), words);
     }
 }

@@ -1,9 +1,13 @@
 package dev.heddle.scenarios;
 
+import akka.actor.AbstractActorWithStash;
+import akka.actor.Props;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.pattern.Patterns;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
@@ -27,6 +31,8 @@ public final class Logged extends Cases {
             }
         });
         addProps("typed", node -> Adapter.props(Logged::failing));
+        addProps("typed-absences", node -> Adapter.props(Logged::forgetful));
+        addProps("absences", node -> Props.create(Forgetful.class, Forgetful::new));
         add("flood", node -> (me, m) -> {
             for (int i = 0; i < 5_000; i++) {
                 LOG.info("line {}", i);
@@ -39,5 +45,35 @@ public final class Logged extends Cases {
             context.getLog().info("typed {}", m);
             throw new IllegalArgumentException("no");
         }))).onFailure(SupervisorStrategy.restart());
+    }
+
+    private static Behavior<String> forgetful() {
+        return Behaviors.withTimers(timers -> Behaviors.withStash(9, stash -> Behaviors.supervise(
+                Behaviors.<String>receiveMessage(command -> {
+                    switch (command) {
+                        case "set" -> timers.startTimerWithFixedDelay("tick", Duration.ofSeconds(1));
+                        case "cancel" -> timers.cancel("tick");
+                        case "fail" -> throw new IllegalStateException("no");
+                        case "unstash" -> stash.unstashAll(Behaviors.ignore());
+                        default -> stash.stash(command);
+                    }
+                    return Behaviors.same();
+                })).onFailure(SupervisorStrategy.restart())));
+    }
+
+    private static final class Forgetful extends AbstractActorWithStash {
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .matchEquals("ask", any -> Patterns.ask(getSelf(), "question", Duration.ofSeconds(1)))
+                    .matchEquals("fail", any -> {
+                        throw new IllegalStateException("no");
+                    })
+                    .matchEquals("unstash", any -> {
+                        unstashAll();
+                        getContext().become(receiveBuilder().matchAny(m -> getSender().tell(m, getSelf())).build());
+                    })
+                    .matchAny(any -> stash()).build();
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.heddle.akka.aspects;
 
 import akka.actor.ActorRef;
 import akka.pattern.PromiseActorRef;
+import dev.heddle.akka.actor.ExplanationAdvice;
 import dev.heddle.akka.shared.SharedAdvice;
 import dev.heddle.loading.Advises;
 
@@ -10,12 +11,14 @@ public aspect Asking {
     @Advises(value = "akka.pattern.PromiseActorRef", method = "<init>")
     after(PromiseActorRef ask) returning : execution(PromiseActorRef.new(..)) && this(ask) {
         SharedAdvice.asked(ask);
+        ExplanationAdvice.asks(ask);
     }
 
     @Advises(value = "akka.pattern.PromiseActorRef", method = "$bang")
     void around(PromiseActorRef ask, Object message, ActorRef sender) :
             execution(void PromiseActorRef.$bang(Object, ActorRef)) && this(ask) && args(message, sender) {
         if (!SharedAdvice.divertsAnswer(ask, message, sender)) {
+            ExplanationAdvice.completes(ask);
             proceed(ask, message, sender);
         }
     }

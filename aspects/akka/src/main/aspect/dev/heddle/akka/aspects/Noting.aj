@@ -23,8 +23,26 @@ public aspect Noting {
     }
 
     @Advises(value = "akka.actor.typed.internal.StashBufferImpl", method = "stash", optional = true)
-    after() returning : execution(* akka.actor.typed..StashBufferImpl.stash(*)) {
-        ExplanationAdvice.stashes();
+    after(Object buffer, Object message) returning :
+            execution(* akka.actor.typed..StashBufferImpl.stash(*)) && this(buffer) && args(message) {
+        ExplanationAdvice.stashes(buffer, message);
+    }
+
+    @Advises(value = "akka.actor.typed.internal.StashBufferImpl", method = {}, optional = true)
+    before(Object buffer) : execution(* akka.actor.typed..StashBufferImpl.*dropHead*()) && this(buffer) {
+        ExplanationAdvice.unstashes(buffer);
+    }
+
+    @Advises(value = "akka.actor.dungeon.FaultHandling", method = "faultRecreate", optional = true)
+    before(Throwable cause) : execution(void akka.actor.dungeon.FaultHandling.faultRecreate(Throwable))
+            && within(akka.actor.dungeon.FaultHandling) && args(cause) {
+        ExplanationAdvice.restarts(cause);
+    }
+
+    @Advises(value = "akka.actor.typed.internal.RestartSupervisor", method = "prepareRestart", optional = true)
+    before(Throwable cause) :
+            execution(* akka.actor.typed..RestartSupervisor.*prepareRestart(*, Throwable)) && args(*, cause) {
+        ExplanationAdvice.restarts(cause);
     }
 
     @Advises(value = "akka.actor.dungeon.FaultHandling", method = "terminate", optional = true)

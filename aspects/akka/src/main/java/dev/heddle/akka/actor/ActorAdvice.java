@@ -132,6 +132,7 @@ public final class ActorAdvice {
 
     /** Called before a message reaches the actor's own code. */
     public static void receives(ActorCell cell) {
+        ExplanationAdvice.receives(cell);
         ScheduledMailbox mailbox = ((ControlledCell) cell).scheduledMailbox();
         if (mailbox != null && cell.currentMessage() != null && cell.currentMessage().sender() instanceof ClientRef) {
             mailbox.actor().handlesCommand = true;

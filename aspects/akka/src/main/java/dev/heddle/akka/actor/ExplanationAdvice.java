@@ -1,17 +1,22 @@
 package dev.heddle.akka.actor;
 
+import akka.actor.ActorCell;
 import akka.actor.ActorSystemImpl;
 import akka.actor.AllDeadLetters;
 import akka.actor.Dropped;
 import akka.actor.UnhandledMessage;
+import akka.actor.typed.scaladsl.StashBuffer;
+import akka.pattern.PromiseActorRef;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import dev.heddle.akka.internal.PersistenceMessages;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
@@ -26,10 +31,16 @@ public final class ExplanationAdvice {
     private static final Pattern DURATION =
             Pattern.compile("\\d+(\\.\\d+)? ?(ms|millis|(milli)?seconds?|s|m|minutes?|h|hours?)");
 
+    private static final Pattern ASKS = Pattern.compile("(ask|\\$qmark).*");
+
     private ExplanationAdvice() {}
 
     private static boolean isWanted() {
         return StepNotes.current() != null && ActorHost.current() != null;
+    }
+
+    private static boolean isInApplication() {
+        return isWanted() && Activity.current().actor() != null && Activity.current().actor().isApplication();
     }
 
     private static void note(Note.Kind kind, Function<Texts, Clause> clause) {
@@ -81,8 +92,66 @@ public final class ExplanationAdvice {
         }
     }
 
+    /** Called when an ask begins. */
+    public static void asks(PromiseActorRef ask) {
+        StepNotes notes = StepNotes.current();
+        if (notes != null && ASKS.matcher(notes.site().callee()).matches()) {
+            notes.expect(ask, null, Clause.of("never gets a reply to its ask"), notes.site());
+        }
+    }
+
+    /** Called when a reply reaches an ask. It becomes a dead letter if the ask has timed out. */
+    public static void completes(PromiseActorRef ask) {
+        if (StepNotes.current() != null && !SimulatedJvm.withoutEffect(() -> ask.result().isCompleted())) {
+            StepNotes.current().complete(ask, null);
+        }
+    }
+
+    /** Called after a classic actor has stashed its current message. */
     public static void stashes() {
+        ActorCell cell = isInApplication() ? Activity.current().actor().cell() : null;
+        if (cell != null && cell.currentMessage() != null) {
+            stashes(cell, cell.currentMessage().message(), "never handles the stashed %s");
+        }
+    }
+
+    /** Called before an actor handles a message, which may come from a classic stash. */
+    static void receives(ActorCell cell) {
+        if (StepNotes.current() != null && cell.currentMessage() != null) {
+            StepNotes.current().complete(cell, cell.currentMessage().message());
+        }
+    }
+
+    /** Called after a typed actor has stashed a message. */
+    public static void stashes(Object buffer, Object message) {
+        if (isInApplication()) {
+            stashes(buffer, message, "never unstashes %s");
+        }
+    }
+
+    private static void stashes(Object stash, Object message, String ifForever) {
         does(Clause.Type.STASH, "stashes the message");
+        Object command = PersistenceMessages.command(message);
+        if (Texts.isOwn(command)) {
+            Texts texts = ActorHost.current().texts();
+            String text = SimulatedJvm.withoutEffect(() -> texts.text(texts.state(command)));
+            StepNotes.current().expect(stash, message, Clause.of(ifForever, text), StepNotes.current().site());
+        }
+    }
+
+    /** Called before a typed stash gives up its first message. */
+    public static void unstashes(Object buffer) {
+        if (StepNotes.current() != null) {
+            StepNotes.current().complete(buffer, ((StashBuffer<?>) buffer).head());
+        }
+    }
+
+    /** Called when supervision begins to restart the running actor. */
+    public static void restarts(Throwable cause) {
+        if (isInApplication()) {
+            note(Note.Kind.SETBACK, texts -> Clause.of("is restarted by its supervisor because of %s",
+                    Excerpt.ofValue(texts.normalize(StableText.of(cause)))));
+        }
     }
 
     public static void stops() {
@@ -91,7 +160,7 @@ public final class ExplanationAdvice {
 
     /** Records an action that matters only if the running actor belongs to the application. */
     static void does(Clause.Type type, String template, Object... arguments) {
-        if (isWanted() && Activity.current().actor() != null && Activity.current().actor().isApplication()) {
+        if (isInApplication()) {
             StepNotes.note(Note.Kind.ACTION, () -> Clause.of(type, template, arguments));
         }
     }

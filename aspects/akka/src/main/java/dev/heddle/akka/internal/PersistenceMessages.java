@@ -44,4 +44,11 @@ public final class PersistenceMessages {
                 ? message
                 : ((akka.persistence.PersistentRepr) ((Product) message).productElement(0)).payload();
     }
+
+    /** Returns the command that a typed persistent actor has wrapped for its stash, or the message itself. */
+    public static Object command(Object message) {
+        String name = message.getClass().getName();
+        return name.startsWith(PACKAGE) && name.endsWith("$IncomingCommand") ? ((Product) message).productElement(0)
+                : message;
+    }
 }

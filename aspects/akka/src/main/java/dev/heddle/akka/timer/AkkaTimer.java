@@ -5,13 +5,23 @@ import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ControlledDispatcher;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.Pool;
+import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import scala.concurrent.ExecutionContext;
 
 /** An armed timer on a node. */
 final class AkkaTimer extends Timer implements Cancellable {
+    private static final Pattern STARTS = Pattern.compile("(start\\w*Timer|schedule|setTimer).*");
+
+    /** The application line that started the timer, if notes are enabled. */
+    Note.Site origin = Note.Site.NONE;
+
     private final Plan plan;
     /** Arms the next firing of a periodic timer; null for other timers. */
     private final Runnable rearm;
@@ -72,7 +82,20 @@ final class AkkaTimer extends Timer implements Cancellable {
     public boolean cancel() {
         boolean done = plan.process.jvm().port().cancel(this);
         cancelled |= done;
+        if (done && origin != Note.Site.NONE && STARTS.matcher(origin.callee()).matches()) {
+            noteCancellation(plan.process.jvm().port().log().notes());
+        }
         return done;
+    }
+
+    /** Records who cancels the timer: the application, or Akka when the actor stops or restarts. */
+    private void noteCancellation(StepNotes notes) {
+        Note.Site site = notes.site();
+        boolean byAkka = site.location().isEmpty();
+        String template = byAkka ? "loses the timer %s"
+                : STARTS.matcher(site.callee()).matches() ? "replaces the pending timer %s" : "cancels the timer %s";
+        notes.add(Note.Kind.SETBACK, Clause.of(template, SimulatedJvm.withoutEffect(plan.job.name())), "",
+                byAkka ? origin : site);
     }
 
     @Override

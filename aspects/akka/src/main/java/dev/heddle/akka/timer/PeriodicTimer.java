@@ -2,12 +2,14 @@ package dev.heddle.akka.timer;
 
 import akka.actor.Cancellable;
 import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.log.Note;
 import java.util.function.LongUnaryOperator;
 
 /** A periodic timer, which arms a new {@link AkkaTimer} for each firing. */
 final class PeriodicTimer implements Cancellable {
     private final AkkaTimer.Plan plan;
     private final LongUnaryOperator nextDeadline;
+    private final Note.Site origin;
     private AkkaTimer next;
     private boolean cancelled;
 
@@ -15,6 +17,7 @@ final class PeriodicTimer implements Cancellable {
     PeriodicTimer(AkkaTimer.Plan plan, LongUnaryOperator nextDeadline) {
         this.plan = plan;
         this.nextDeadline = nextDeadline;
+        origin = plan.process().jvm().port().log().notes().site();
     }
 
     /** Arms the timer for one firing. */
@@ -24,6 +27,7 @@ final class PeriodicTimer implements Cancellable {
                 arm(owner, firings + 1);
             }
         });
+        next.origin = origin;
         plan.process().jvm().port().arm(next);
     }
 

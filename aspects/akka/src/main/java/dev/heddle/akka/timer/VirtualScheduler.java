@@ -70,6 +70,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
             return Cancellable.alreadyCancelled();
         }
         AkkaTimer timer = new AkkaTimer(plan, SimulatedThread.currentOwner(), deadline(delayNanos), null);
+        timer.origin = port.log().notes().site();
         port.arm(timer);
         if (delayNanos >= Census.SOON_NANOS) {
             plan.process().track("timers", LiveActor.belonging(timer::armed, host.jvm().census()));
