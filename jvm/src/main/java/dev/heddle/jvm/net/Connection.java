@@ -38,7 +38,7 @@ public final class Connection implements Impairments.Flow {
     private final ServerImpairments impairments = new ServerImpairments();
     private final ReceiveBuffer received = new ReceiveBuffer(this::wakeWriter);
     private Connection peer;
-    private Supplier<Listener> listeners;
+    private Supplier<TcpNetwork.Listener> listeners;
     private Runnable onChange = () -> {};
     private boolean established;
     /** True once the end of the peer's data has arrived. */
@@ -135,10 +135,10 @@ public final class Connection implements Impairments.Flow {
     }
 
     /** Asks the other node to accept the connection. The listener is looked up when the request arrives. */
-    void connect(Supplier<Listener> lookup) {
+    void connect(Supplier<TcpNetwork.Listener> lookup) {
         listeners = lookup;
         transmitter.send(Segment.Kind.CONNECT, () -> {
-            Listener listener = listeners.get();
+            TcpNetwork.Listener listener = listeners.get();
             peer = new Connection(port, peerNode, node, new Addresses(remote, local), path);
             peer.peer = this;
             if (listener == null) {

@@ -1,6 +1,7 @@
 package dev.heddle.jvm.net;
 
 import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.HttpNotes;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import java.nio.ByteBuffer;

@@ -28,7 +28,7 @@ class SocketState {
     private final Deque<Connection> backlog = new ArrayDeque<>();
     private final List<Runnable> watchers = new ArrayList<>();
     InetSocketAddress bound;
-    private Listener listener;
+    private TcpNetwork.Listener listener;
     private boolean closed;
     private boolean denied;
 
@@ -108,7 +108,7 @@ class SocketState {
     }
 
     void listen() {
-        listener = new Listener(host.node(), bound, accepted -> {
+        listener = new TcpNetwork.Listener(host.node(), bound, accepted -> {
             host.network().track(accepted);
             backlog.add(accepted);
             changed();

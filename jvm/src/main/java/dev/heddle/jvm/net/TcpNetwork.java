@@ -49,6 +49,17 @@ public final class TcpNetwork implements Impairments.Sockets {
     private final Map<Integer, Runnable> onDemand = new HashMap<>();
     private int freePorts;
 
+    /**
+     * A port that accepts connections.
+     *
+     * @param accepts receives the listener's end of each new connection
+     */
+    record Listener(Node node, InetSocketAddress address, Consumer<Connection> accepts) {
+        boolean isWildcard() {
+            return address.getAddress().isAnyLocalAddress();
+        }
+    }
+
     public TcpNetwork(Port port, List<Node> nodes) {
         this.port = port;
         hosts = new Hosts(nodes);

@@ -72,8 +72,8 @@ public final class H2Server {
             return opened;
         }
         // Closing the connection would need a lock that a crashed thread may still hold.
-        RemoteSession remote =
-                new RemoteSession(opened, () -> rows(server.admin, "SELECT ABORT_SESSION(" + id + ")"), server.calls, server.staleReads.open("another connection", server.jvm.port().log().notes()));
+        RemoteSession remote = new RemoteSession(opened, () -> rows(server.admin, "SELECT ABORT_SESSION(" + id + ")"),
+                server.calls, server.staleReads.open("another connection", server.jvm.port().log().notes()));
         // The session ends in the background process, because an observer could not wake the threads waiting for the
         // session's locks.
         server.calls.onCrash(

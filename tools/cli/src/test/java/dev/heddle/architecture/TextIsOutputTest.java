@@ -48,6 +48,7 @@ class TextIsOutputTest {
             entry("ApplicationLog", "the application's output"),
             entry("Aspects", "the weaver's XML"),
             entry("FailureReports", "the exceptions of Akka"),
+            entry("HttpNotes", "HTTP"),
             entry("LibraryLog", "the log lines of Akka and Kafka"),
             entry("MainClass", "the user's source code"),
             entry("PlatformEngine", "the errors of the JDK's service loader"),
@@ -56,6 +57,7 @@ class TextIsOutputTest {
             entry("SqlNotes", "the command tags of PostgreSQL"),
             entry("SqlText", "SQL"),
             entry("StableText", "the exceptions of the JVM"),
+            entry("StaleReads", "SQL"),
             entry("TestFailure", "the messages of assertion libraries"),
             entry("TestRunner", "the stack traces of other Maven plugins"),
             // The other classes parse the keywords of Heddle's formats, which are not messages.

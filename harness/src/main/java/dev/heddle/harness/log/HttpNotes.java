@@ -1,8 +1,5 @@
-package dev.heddle.jvm.net;
+package dev.heddle.harness.log;
 
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.Excerpt;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -28,7 +25,7 @@ public final class HttpNotes {
     /** The beginning of the last response, or null. Many servers write the head and the body separately. */
     private StringBuilder response;
 
-    HttpNotes(StepNotes notes) {
+    public HttpNotes(StepNotes notes) {
         this.notes = notes;
     }
 
@@ -41,8 +38,8 @@ public final class HttpNotes {
                 "", site);
     }
 
-    /** @param immediate true if no {@link Segment} shows the request */
-    void clientSends(byte[] data, String server, boolean immediate) {
+    /** @param immediate true if no segment shows the request */
+    public void clientSends(byte[] data, String server, boolean immediate) {
         Matcher line = REQUEST.matcher(beginning(data));
         if (line.lookingAt()) {
             String request = Excerpt.ofValue(line.group(1));
@@ -54,7 +51,8 @@ public final class HttpNotes {
         }
     }
 
-    void serverSends(byte[] data) {
+    /** Records the response that the data begins or continues. */
+    public void serverSends(byte[] data) {
         String text = beginning(data);
         Matcher line = RESPONSE.matcher(text);
         if (!unanswered.isEmpty() && line.lookingAt()) {
@@ -72,7 +70,8 @@ public final class HttpNotes {
         }
     }
 
-    void clientReceives() {
+    /** Completes the requests that the server has responded to. */
+    public void clientReceives() {
         answered.forEach(request -> notes.complete(this, request));
         answered.clear();
     }
