@@ -28,7 +28,7 @@ class SocketState {
     private final Deque<Connection> backlog = new ArrayDeque<>();
     private final List<Runnable> watchers = new ArrayList<>();
     InetSocketAddress bound;
-    private Listener listener;
+    private TcpNetwork.Listener listener;
     private boolean closed;
     private boolean denied;
 
@@ -72,7 +72,7 @@ class SocketState {
         try {
             while (!await(condition, millis)) {
                 if (!Thread.interrupted()) {
-                    throw new SocketTimeoutException(operation + " timed out");
+                    throw timeout(operation, millis);
                 }
                 interrupted = true;
             }
@@ -82,6 +82,14 @@ class SocketState {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /** Records that an operation has timed out, and returns the exception to throw. */
+    SocketTimeoutException timeout(String operation, int millis) {
+        if (connection != null) {
+            connection.notes.timesOut(millis);
+        }
+        return new SocketTimeoutException(operation + " timed out");
     }
 
     void requireOpen() throws SocketException {
@@ -100,7 +108,7 @@ class SocketState {
     }
 
     void listen() {
-        listener = new Listener(host.node(), bound, accepted -> {
+        listener = new TcpNetwork.Listener(host.node(), bound, accepted -> {
             host.network().track(accepted);
             backlog.add(accepted);
             changed();
@@ -138,9 +146,11 @@ class SocketState {
 
     /** Throws unless the other end has accepted the connection. */
     void requireEstablished() throws ConnectException {
-        if (!connection.isEstablished() && connection.retransmission.timedOut) {
-            throw new ConnectException("Connection timed out");
-        } else if (!connection.isEstablished()) {
+        if (!connection.isEstablished()) {
+            connection.notes.fails();
+            if (connection.retransmission.timedOut) {
+                throw new ConnectException("Connection timed out");
+            }
             throw new ConnectException(host.network().mayBeReal(connection.remote)
                     ? "Connection refused: no simulated node or service is listening at " + connection.remote
                             + (denied ? " " + UncontrolledBehavior.REFUSED : "")

@@ -49,6 +49,17 @@ public final class TcpNetwork implements Impairments.Sockets {
     private final Map<Integer, Runnable> onDemand = new HashMap<>();
     private int freePorts;
 
+    /**
+     * A port that accepts connections.
+     *
+     * @param accepts receives the listener's end of each new connection
+     */
+    record Listener(Node node, InetSocketAddress address, Consumer<Connection> accepts) {
+        boolean isWildcard() {
+            return address.getAddress().isAnyLocalAddress();
+        }
+    }
+
     public TcpNetwork(Port port, List<Node> nodes) {
         this.port = port;
         hosts = new Hosts(nodes);
@@ -224,7 +235,7 @@ public final class TcpNetwork implements Impairments.Sockets {
                 bound == null ? freePort() : bound.getPort());
         Connection connection = new Connection(port, from, node, new Connection.Addresses(local, to));
         if (hosts.isVacated(to.getAddress())) {
-            connection.path.set(NetworkPath.State.DARK);
+            connection.path.vacate();
         }
         if (node != null) {
             port.remark((port.impairments().reach(from, node) ? Protocol.TCP : Protocol.LOOPBACK).remark());
