@@ -82,7 +82,7 @@ public final class Neighborhood {
                         .limit(Tuning.MAX_REPLAY_STEPS / Tuning.START_STEPS));
         Stream<Neighbor> large = ids.stream().anyMatch(Objects::nonNull) ? defaultSchedules()
                 : last(List.of(fault, Command.class::isInstance, Fire.class::isInstance,
-                        HandoverFault.class::isInstance)).map(this::removed);
+                        HandoverFault.class::isInstance, NetworkFault.class::isInstance)).map(this::removed);
         // A large change nearly always passes, so it is tried even if the small ones have reached the limit.
         return Stream.of(small.flatMap(kind -> kind), large).flatMap(neighbors -> {
             replays = 0;

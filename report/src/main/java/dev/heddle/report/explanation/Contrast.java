@@ -69,8 +69,8 @@ final class Contrast {
     List<String> words(SortedSet<Integer> told) {
         String parting = unique(told).stream().findFirst()
                 .map(step -> "Step " + (step + 1) + " is the first of these that the nearest passing execution lacks.")
-                .map(sentence -> sentence + (missing.isEmpty() ? "" : " Only there:"))
-                .orElse(missing.isEmpty() ? null : "Only in the nearest passing execution:");
+                .map(sentence -> sentence + (missing.isEmpty() ? "" : " It has instead:"))
+                .orElse(missing.isEmpty() ? null : "The nearest passing execution also has:");
         return Stream.concat(Stream.ofNullable(parting), missing.stream().map(passing::of)
                 .map(step -> "- " + step.text() + (step.location().isEmpty() ? "" : " (" + step.location() + ")")))
                 .toList();

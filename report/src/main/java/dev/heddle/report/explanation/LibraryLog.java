@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 /** The rules for lines logged by the application and its libraries. */
 final class LibraryLog {
     private static final int MAX_LENGTH = 240;
+    private static final int MIN_QUOTE = 30;
     private static final Set<String> VERBOSE_LEVELS = Set.of("DEBUG", "TRACE", LogLine.STACK);
     private static final Pattern KAFKA_CLIENT = Pattern.compile("\\[(Consumer|Producer) ");
 
@@ -19,6 +20,12 @@ final class LibraryLog {
         return VERBOSE_LEVELS.contains(line.about()) || line.site().callee().equals("poll")
                 || line.about().equals("INFO") && KAFKA_CLIENT.matcher(line.value()).lookingAt()
                 || line.value().startsWith("No default snapshot store");
+    }
+
+    /** Returns true if a line quotes a long value of an absence, such as an exception. */
+    static boolean repeats(Note line, Note other) {
+        return other.kind().compareTo(Note.Kind.SETBACK) <= 0 && other.clause().values().stream().map(ShortForms::plain)
+                .anyMatch(value -> value.length() > MIN_QUOTE && line.value().contains(value.substring(0, MIN_QUOTE)));
     }
 
     static boolean isWarning(Note line) {

@@ -71,7 +71,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
     private Found without(Event event, int step) {
         if (event instanceof SpuriousWakeup wakeup) {
             return new Found(passing,
-                    ShortForms.name(wakeup.owner()) + " does not wake up spuriously at " + wakeup.location(),
+                    failing.name(wakeup.owner()) + " does not wake up spuriously at " + wakeup.location(),
                     List.of());
         } else if (event instanceof Preempt preempt) {
             return preempt.location().equals(Deviations.AFTER_SEND) ? swapped(failing, sooner(preempt.owner()))
@@ -93,7 +93,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
                 .anyMatch(sent -> sent instanceof Run run && run.owner().equals(preempt.owner())
                         && preempt.location().equals(run.resumesAt())))
                 .max().orElse(-1);
-        Found plain = step < 0 ? null : at(step, execution.prefix(step) + ShortForms.name(preempt.owner())
+        Found plain = step < 0 ? null : at(step, execution.prefix(step) + failing.name(preempt.owner())
                 + " is not preempted at " + preempt.location());
         // A preemption during which no other application code runs matters only as a delay.
         return step < 0 || execution.ids().get(step) != null && !isOvertaken(step) ? swapped(failing, plain) : plain;
@@ -128,7 +128,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
     }
 
     private Found sooner(String owner) {
-        return new Found(passing, ShortForms.name(owner) + " is scheduled sooner", List.of());
+        return new Found(passing, failing.name(owner) + " is scheduled sooner", List.of());
     }
 
     private Found at(int step, String condition) {

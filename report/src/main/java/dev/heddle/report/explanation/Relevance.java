@@ -188,13 +188,14 @@ final class Relevance {
             int best = Collections.max(scores.keySet(), Comparator.comparing(scores::get));
             scores.remove(best);
             chosen.add(best);
+            int penalty = sentences.alike(best).size() > 2 ? 3 : 2;
             // A command's arrival makes the step that sends it redundant.
             chosen.removeAll(chosen.stream().filter(step -> execution.event(step) instanceof Deliver)
                     .map(execution::cause).filter(cause -> cause >= 0 && execution.event(cause) instanceof Command)
                     .toList());
             sentences.alike(best).stream()
                     .filter(step -> !execution.isFault(step) || execution.event(step).equals(execution.event(best)))
-                    .forEach(step -> scores.computeIfPresent(step, (any, score) -> score / 2));
+                    .forEach(step -> scores.computeIfPresent(step, (any, score) -> score / penalty));
         }
         return chosen;
     }

@@ -3,7 +3,6 @@ package dev.heddle.report.explanation;
 import static dev.heddle.report.explanation.ShortForms.brief;
 import static dev.heddle.report.explanation.ShortForms.duration;
 import static dev.heddle.report.explanation.ShortForms.isMachinery;
-import static dev.heddle.report.explanation.ShortForms.name;
 import static dev.heddle.report.explanation.ShortForms.plain;
 
 import dev.heddle.harness.delivery.Deviations;
@@ -69,6 +68,7 @@ final class Sentences {
     private final AnnotatedExecution execution;
     private final StepEffects effects;
     private final Fields fields;
+    private final Set<String> runners;
     private final Map<Integer, List<Integer>> alike = new HashMap<>();
     private final List<Sentence> all = new ArrayList<>();
     /** The number of steps at each source location. A rare location says more about a step than a frequent one. */
@@ -93,6 +93,8 @@ final class Sentences {
         effects = new StepEffects(execution, violation);
         visits = IntStream.range(0, execution.size()).boxed().flatMap(this::locations)
                 .collect(Collectors.groupingBy(location -> location, Collectors.counting()));
+        runners = IntStream.range(0, execution.size()).filter(step -> locations(step).findAny().isPresent())
+                .mapToObj(execution::owner).collect(Collectors.toSet());
         fields = new Fields(execution.record().messages().stream().map(ExecutionRecord.Message::delivery)
                 .filter(sent -> sent instanceof Deliver && !execution.traits(sent).internal())
                 .map(sent -> ((Deliver) sent).message().text()), violation.evidence());
@@ -135,6 +137,11 @@ final class Sentences {
         }
     }
 
+    /** Returns the name of an actor or thread. Machinery that never runs application code counts as its node. */
+    String name(String owner) {
+        return runners.contains(owner) ? ShortForms.uniqueName(owner) : ShortForms.name(owner);
+    }
+
     boolean runsApplication() {
         return !visits.isEmpty();
     }
@@ -167,11 +174,9 @@ final class Sentences {
         boolean ofNode = handover != null && !effects.isOwn(handover) && (isMachinery(handover)
                 || rarest.isEmpty() && execution.has(step, Kind.CHANGE) && !execution.traits(handover).protocol())
                 || handover != null && execution.isOfServer(step);
-        String actor = handover != null && isMachinery(handover) && !rarest.isEmpty()
-                ? execution.prefix(step) + ShortForms.uniqueName(execution.owner(step))
-                : ofNode && !execution.owner(step).startsWith(TestProgram.NODE + "/")
-                ? name(Event.nodeOf(execution.owner(step)))
-                : execution.prefix(step) + name(execution.owner(step));
+        String owner = execution.owner(step);
+        String actor = ofNode && rarest.isEmpty() && !owner.startsWith(TestProgram.NODE + "/")
+                ? Event.nodeOf(owner) : execution.prefix(step) + name(owner);
         if (ofNode && done.size() == 1 && done.get(0).kind() == Kind.CHANGE) {
             continueBurst(step, actor, done);
         }
@@ -181,6 +186,10 @@ final class Sentences {
                     + "\" fails in transit";
         } else if (handover instanceof Deliver lost && execution.has(step, Kind.FAILED_CALL)) {
             opening = '"' + lost.message().text() + "\" is lost in transit from " + name(lost.message().from());
+        } else if (handover instanceof Deliver reply && reply.message().from().endsWith(JOURNAL)
+                && execution.has(step, Kind.SETBACK)) {
+            // A journal's failure has the same text as its confirmation.
+            opening = "";
         }
         namesOccasion.set(step, !opening.isEmpty());
         List<Note> kept = kept(done);
@@ -279,7 +288,8 @@ final class Sentences {
         List<Note> kept = new ArrayList<>();
         Set<Clause> seen = new HashSet<>();
         // One log line is enough, preferably a warning.
-        Note logged = done.stream().filter(Sentences::isLog).min(Comparator.comparing(Note::kind)).orElse(null);
+        Note logged = done.stream().filter(Sentences::isLog).min(Comparator.comparing(Note::kind))
+                .filter(line -> done.stream().noneMatch(other -> LibraryLog.repeats(line, other))).orElse(null);
         for (Note effect : done) {
             boolean mayRepeat = effect.kind() == Kind.CHANGE || SENDS.contains(effect.clause().type());
             if (isLog(effect) && effect != logged || !seen.add(effect.clause()) && !mayRepeat) {
@@ -411,7 +421,7 @@ final class Sentences {
                         label);
     }
 
-    private static String exchangeEnds(Run run) {
+    private String exchangeEnds(Run run) {
         String label = Excerpt.ofValue(run.task());
         if (run.owner().endsWith(JOURNAL)) {
             return run.kind() == TaskKind.PERSIST ? name(run.owner()) + " stores " + run.kind().subject(label)

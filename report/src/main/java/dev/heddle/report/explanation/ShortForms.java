@@ -48,7 +48,7 @@ public final class ShortForms {
 
     /** Returns the name of a stream or library thread that runs application code, as distinct from its node's. */
     static String uniqueName(String owner) {
-        return name(owner) + owner.substring(owner.lastIndexOf('/'));
+        return name(owner) + (MACHINERY.matcher(owner).find() ? owner.substring(owner.lastIndexOf('/')) : "");
     }
 
     /** Returns a text without its numbers and generated ids. HTTP statuses stay. */

@@ -24,6 +24,7 @@ import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Quantity;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -116,6 +117,7 @@ final class StepEffects {
                         Clause.of(Type.CONSEQUENCE, "%s %s", ShortForms.name(doer), effect.clause())));
             }
         }
+        effects.sort(Comparator.comparing(effect -> unmet.containsKey(effect.about())));
         StepRecord record = execution.step(step);
         record.output().replies().stream().filter(reply -> !execution.isOfClient(step))
                 .map(reply -> Clause.of("replies to %s with %s", reply.client(), reply.text()))
