@@ -1,5 +1,7 @@
 package dev.heddle.report;
 
+import static dev.heddle.report.Clipping.clip;
+
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Handover;
@@ -13,6 +15,7 @@ import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.report.json.Json;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -26,6 +29,12 @@ public final class JsonEvents {
 
     /** Returns the execution as a JSON object. */
     public static Json object(SpaceTime execution) {
+        return object(execution, execution.steps().stream().map(step -> step(step, execution)).toList(),
+                IntStream.range(0, execution.messages().size()).mapToObj(id -> message(id, execution)).toList());
+    }
+
+    /** Returns the execution with only the given steps and messages. */
+    public static Json object(SpaceTime execution, Collection<Json> steps, Collection<Json> messages) {
         Header header = execution.schedule().header();
         return new Json()
                 .put("heddleEvents", VERSION)
@@ -41,10 +50,8 @@ public final class JsonEvents {
                 .put("lanes", execution.lanes().stream()
                         .map(lane -> new Json().put("name", lane.name()).put("kind", lane.client() ? "client" : "node"))
                         .toList())
-                .put("messages", IntStream.range(0, execution.messages().size())
-                        .mapToObj(id -> message(id, execution))
-                        .toList())
-                .put("steps", steps(execution));
+                .put("messages", messages)
+                .put("steps", steps);
     }
 
     private static Json violation(SpaceTime execution) {
@@ -55,11 +62,12 @@ public final class JsonEvents {
                 : new Json()
                         .put("invariant", violation.invariant())
                         .put("nodes", violation.nodes())
-                        .put("detail", violation.detail())
+                        .put("detail", clip(violation.detail()))
                         .putIfPresent("stuckSince", stuck == 0 ? null : stuck);
     }
 
-    private static Json message(int id, SpaceTime execution) {
+    /** Returns the message, timer or task with this index. */
+    public static Json message(int id, SpaceTime execution) {
         Handover delivery = execution.messages().get(id).delivery();
         Envelope envelope = SpaceTime.envelope(delivery);
         int ended = execution.messages().get(id).ended();
@@ -68,7 +76,7 @@ public final class JsonEvents {
                 .put("kind", delivery instanceof Deliver ? "message" : delivery instanceof Fire ? "timer" : "task")
                 .put("from", envelope.from())
                 .put("to", envelope.to())
-                .put("text", execution.clip(envelope.text()))
+                .put("text", clip(envelope.text()))
                 .put("occurrence", envelope.occurrence())
                 .put("sent", execution.messages().get(id).sent())
                 .put("ended", ended == 0 ? null : ended)
@@ -76,16 +84,8 @@ public final class JsonEvents {
                 .putIfPresent("internal", execution.messages().get(id).internal() ? true : null);
     }
 
-    private static List<Json> steps(SpaceTime execution) {
-        int[] sent = {0};
-        return execution.steps().stream().map(step -> {
-            int first = sent[0];
-            sent[0] += step.record().output().sent().size();
-            return step(step, IntStream.range(first, sent[0]).boxed().toList(), execution);
-        }).toList();
-    }
-
-    private static Json step(DiagramStep step, List<Integer> sent, SpaceTime execution) {
+    /** Returns one step. */
+    public static Json step(DiagramStep step, SpaceTime execution) {
         StepRecord record = step.record();
         StepRecord.Output output = record.output();
         String line = record.event().line();
@@ -94,7 +94,7 @@ public final class JsonEvents {
         return new Json()
                 .put("step", step.number())
                 .put("kind", EventShape.kind(line))
-                .put("event", execution.clip(line))
+                .put("event", clip(line))
                 .put("words", execution.words(step))
                 .put("lane", step.lane())
                 .putIfPresent("time", record.nanos() == Event.UNTIMED ? null : Form.seconds(record.nanos()))
@@ -106,33 +106,33 @@ public final class JsonEvents {
                 .putIfPresent("meanwhile", execution.isMeanwhile(step) ? true : null)
                 .putIfPresent("causes", step.causes())
                 .putIfPresent("down", down ? true : null)
-                .putIfPresent("changes", changes.stream().map(change -> change(change, execution)).toList())
-                .putIfPresent("sent", sent)
-                .putIfPresent("answers", output.replies().stream().map(reply -> reply(reply, execution)).toList())
-                .putIfPresent("log", output.log().stream().map(logged -> logged(logged, execution)).toList())
+                .putIfPresent("changes", changes.stream().map(JsonEvents::change).toList())
+                .putIfPresent("sent", execution.sent(step).boxed().toList())
+                .putIfPresent("answers", output.replies().stream().map(JsonEvents::reply).toList())
+                .putIfPresent("log", output.log().stream().map(JsonEvents::logged).toList())
                 .putIfPresent("uncaught",
-                        output.uncaught() == null ? null : execution.clip(output.uncaught().exception()))
+                        output.uncaught() == null ? null : clip(output.uncaught().exception()))
                 .putIfPresent("cuts", record.cuts());
     }
 
-    private static Json change(FieldChange change, SpaceTime execution) {
+    private static Json change(FieldChange change) {
         return new Json()
-                .put("field", execution.clip(change.field()))
-                .put("before", execution.clip(change.before()))
-                .put("after", execution.clip(change.after()));
+                .put("field", clip(change.field()))
+                .put("before", clip(change.before()))
+                .put("after", clip(change.after()));
     }
 
-    private static Json reply(StepRecord.ClientReply reply, SpaceTime execution) {
+    private static Json reply(StepRecord.ClientReply reply) {
         return new Json()
                 .put("from", reply.from())
                 .put("client", reply.client())
-                .put("text", execution.clip(reply.text()));
+                .put("text", clip(reply.text()));
     }
 
-    private static Json logged(LogLine line, SpaceTime execution) {
+    private static Json logged(LogLine line) {
         return new Json()
                 .put("source", line.source())
                 .put("level", line.level())
-                .put("text", execution.clip(line.text()));
+                .put("text", clip(line.text()));
     }
 }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** An execution as a space-time diagram (Lamport 1978): a lane for each client and node, and steps on the lanes. */
@@ -63,7 +64,8 @@ public final class SpaceTime {
     private final Outline outline;
     /** The indexes of the messages and timers that reached a mailbox in a separate step. */
     private final BitSet arrived = new BitSet();
-    private final Clipping clipping;
+    /** The number of messages, timers and tasks that were created up to each step, by its number. */
+    private final int[] sentUpTo;
 
     /**
      * Arranges the steps of an execution.
@@ -76,6 +78,7 @@ public final class SpaceTime {
         this.execution = execution;
         this.outcome = outcome;
         outline = new Outline(execution);
+        sentUpTo = new int[execution.steps().size() + 1];
         Map<Event, Integer> messages = new HashMap<>();
         for (int i = 0; i < execution.messages().size(); i++) {
             Handover delivery = execution.messages().get(i).delivery();
@@ -99,9 +102,9 @@ public final class SpaceTime {
                 causes.add(sent);
             }
             steps.add(new DiagramStep(steps.size() + 1, step, lane, message, causes));
+            sentUpTo[steps.size()] = sentUpTo[steps.size() - 1] + step.output().sent().size();
             lastOnLane.put(lane, steps.size());
         }
-        clipping = Clipping.fitting(lengths());
     }
 
     private void addClients(String... names) {
@@ -122,16 +125,6 @@ public final class SpaceTime {
             return command.client();
         }
         return event.nodes().size() == 1 && EventShape.handover(event) == null ? event.nodes().get(0) : null;
-    }
-
-    private List<Integer> lengths() {
-        Stream<Integer> messages = messages().stream().map(message -> envelope(message.delivery()).text().length());
-        Stream<Integer> texts = execution.steps().stream().flatMap(step -> Stream.concat(
-                Stream.of(step.event().line().length()),
-                step.node() == null
-                        ? Stream.of()
-                        : step.node().fields().stream().map(c -> c.after() == null ? 0 : c.after().length())));
-        return Stream.concat(messages, texts).toList();
     }
 
     /** Returns the schedule that was replayed. */
@@ -185,6 +178,11 @@ public final class SpaceTime {
         return execution.messages();
     }
 
+    /** Returns the indexes of the messages, timers and tasks that a step creates. */
+    public IntStream sent(DiagramStep step) {
+        return IntStream.range(sentUpTo[step.number() - 1], sentUpTo[step.number()]);
+    }
+
     /** Returns a delivery's envelope. The owner of a timer or task is both sender and receiver. */
     public static Envelope envelope(Handover delivery) {
         if (delivery instanceof Deliver deliver) {
@@ -218,18 +216,10 @@ public final class SpaceTime {
     /** Describes a step. Abbreviates long messages to their kind, but not commands. */
     public String words(DiagramStep step) {
         Event event = step.record().event();
-        return clip(event.words(event instanceof Command ? UnaryOperator.identity() : SpaceTime::brief));
+        return Clipping.clip(event.words(event instanceof Command ? UnaryOperator.identity() : SpaceTime::brief));
     }
 
     private static String brief(String text) {
         return text.length() <= LONGEST_SHOWN ? text : EventShape.kind(text);
-    }
-
-    /**
-     * Returns the string, truncated if the whole diagram would become too large for a browser. Returns null if the
-     * string is null.
-     */
-    public String clip(String text) {
-        return clipping.of(text);
     }
 }

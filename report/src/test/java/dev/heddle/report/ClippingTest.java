@@ -2,7 +2,6 @@ package dev.heddle.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClippingTest {
@@ -10,6 +9,6 @@ class ClippingTest {
     @Test
     void surrogatePairIsNotSplit() {
         String text = "x".repeat(19_999) + "\uD83D\uDE00yz";
-        assertEquals("x".repeat(19_999) + "… (4 more characters)", Clipping.fitting(List.of(text.length())).of(text));
+        assertEquals("x".repeat(19_999) + "… (4 more characters)", Clipping.clip(text));
     }
 }

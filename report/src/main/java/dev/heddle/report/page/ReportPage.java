@@ -18,8 +18,10 @@ import java.util.stream.Collectors;
  * @param search the search's page relative to this one, or null
  */
 public record ReportPage(List<RecordedExecution> executions, String replay, String search) {
-    private static final List<String> SCRIPTS =
-            List.of("model.js", "diagram.js", "inspector.js", "timeline.js", "explanation.js", "page.js");
+    /** The budget for all executions, which keeps the whole file under 5 MB. */
+    private static final int MAX_DATA_BYTES = 4_500_000;
+    private static final List<String> SCRIPTS = List.of(
+            "model.js", "diagram.js", "inspector.js", "timeline.js", "sequence.js", "explanation.js", "page.js");
 
     public ReportPage {
         executions = List.copyOf(executions);
@@ -30,14 +32,15 @@ public record ReportPage(List<RecordedExecution> executions, String replay, Stri
 
     /** Returns the whole file. */
     public String html() {
-        String style = Document.resource("page.css");
+        String style = Document.resource("page.css") + Document.resource("explanation.css");
         String script = SCRIPTS.stream().map(Document::resource)
                 .collect(Collectors.joining("", "(() => {\n\"use strict\";\n", "})();\n"));
         Json data = new Json()
                 .put("replay", replay)
                 .put("search", search)
                 .put("faultVerbs", Faults.ALL.stream().flatMap(kind -> kind.verbs().stream()).map(Verb::word).toList())
-                .put("executions", executions.stream().map(RecordedExecution::json).toList());
+                .put("executions", executions.stream()
+                        .map(execution -> new PageData(execution, MAX_DATA_BYTES / executions.size()).json()).toList());
         return Document.filled("page.html", Map.of(
                 "@policy@", Document.policy(script, style),
                 "@style@", style,

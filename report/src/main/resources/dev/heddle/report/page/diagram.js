@@ -5,6 +5,8 @@ const SVG = "http://www.w3.org/2000/svg";
 const BLOCK_STEPS = 64;
 /** The height of a step that has no text: a minor step, or one in a quiet period. */
 const QUIET_PIXELS = 2;
+/** The height of the row that stands for a run of omitted steps. */
+const OMISSION_PIXELS = 18;
 /** The class of a step, by its mark from Execution.relations. */
 const RELATIONS = ["beside", "past", "future", "chosen"];
 
@@ -41,6 +43,7 @@ class Diagram {
     this.rows = document.getElementById("rows");
     this.names = document.getElementById("names");
     this.marks = new Uint8Array(execution.count + 1);
+    this.tops = new Float64Array(execution.count + 2);
     this.blocks = Array.from({length: Math.ceil((execution.count + 1) / BLOCK_STEPS) + 1}, () => []);
     execution.messages.filter(message => message.kind === "message" && !message.internal)
       .forEach(message => this.#index(message));
@@ -57,6 +60,7 @@ class Diagram {
   /** Fits the lanes into the width. Text that needs several lines makes its row higher. */
   measure() {
     const width = this.scroll.clientWidth;
+    if (width === 0) { return; }
     this.narrow = width < 560 && !this.printing;
     this.scroll.classList.toggle("narrow", this.narrow);
     this.gutter = this.execution.timed ? (this.narrow ? 66 : 92) : this.narrow ? 36 : 54;
@@ -76,8 +80,12 @@ class Diagram {
   /** Computes the top of each row and the bottom of the last row. */
   #measureRows(width) {
     const textWidth = ruler(this.narrow ? "12.5px" : "13.5px");
-    this.tops = new Float64Array(this.execution.count + 2);
     for (let number = 1; number <= this.execution.count; number++) {
+      if (this.execution.step(number).omitted) {
+        const first = number === 1 || !this.execution.step(number - 1).omitted;
+        this.tops[number + 1] = this.tops[number] + (first ? OMISSION_PIXELS : 0);
+        continue;
+      }
       if (this.execution.step(number).quiet) {
         this.tops[number + 1] = this.tops[number] + QUIET_PIXELS;
         continue;
@@ -162,6 +170,7 @@ class Diagram {
   }
 
   draw() {
+    if (this.scroll.clientWidth === 0) { return; }
     const top = this.scroll.scrollTop;
     const first = this.printing ? 1 : Math.max(1, this.#at(top) - 4);
     const last = this.printing ? this.execution.count
@@ -189,7 +198,8 @@ class Diagram {
       }
     }
     for (let number = first; number <= last; number++) {
-      this.#drawStep(this.execution.step(number), bands, dots);
+      const step = this.execution.step(number);
+      if (!step.omitted) { this.#drawStep(step, bands, dots); }
     }
     this.lines.replaceChildren(...layers);
   }
@@ -296,10 +306,10 @@ class Diagram {
   #drawRows(first, last) {
     const fragment = document.createDocumentFragment();
     for (let number = first; number <= last; number++) {
-      fragment.append(this.#row(this.execution.step(number)));
+      if (this.#height(number) > 0) { fragment.append(this.#row(this.execution.step(number))); }
     }
     this.rows.replaceChildren(fragment);
-    if (first <= this.step && this.step <= last) {
+    if ($("row-" + this.step)) {
       this.scroll.setAttribute("aria-activedescendant", "row-" + this.step);
     } else {
       this.scroll.removeAttribute("aria-activedescendant");
@@ -338,7 +348,11 @@ class Diagram {
     row.setAttribute("aria-setsize", this.execution.count);
     row.setAttribute("aria-posinset", number);
     row.classList.toggle("selected", number === this.step);
-    if (step.quiet) { return row; }
+    if (step.omitted) {
+      const count = (this.execution.neighbor(number, 1) - number) || this.execution.count + 1 - number;
+      html("span", "text omitted", counted(count, "step", "steps") + " omitted", row);
+    }
+    if (step.quiet || step.omitted) { return row; }
     const label = html("span", "number", step.time ? `${number}\n${step.time}` : number, row);
     label.style.width = this.gutter - 14 + "px";
     html("span", "sign", {past: "↑", future: "↓", chosen: number === this.step ? "" : "↑"}[relation] || "", label);

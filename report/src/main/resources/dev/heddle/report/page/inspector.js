@@ -168,6 +168,9 @@ class Inspector {
   #states(number) {
     const section = html("section", "states");
     html("h3", null, `Nodes after step ${number}`, section);
+    if (number >= this.execution.firstOmittedChange) {
+      html("p", "quiet", "These values may be out of date, because earlier changes are omitted.", section);
+    }
     const grid = html("div", "nodes", null, section);
     const acted = this.execution.step(number).lane;
     this.execution.lanes.forEach((lane, i) => {

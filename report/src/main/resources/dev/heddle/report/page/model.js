@@ -15,21 +15,26 @@ function clipped(text, length) {
   return text.length <= length ? text : text.slice(0, length - 1) + "…";
 }
 
-/** One execution. Steps are counted from 1. */
+/** One execution. Steps are counted from 1. The page has only some of the steps of a long execution. */
 class Execution {
   constructor(raw) {
     this.name = raw.name;
     this.difference = raw.difference;
     this.explanation = raw.explanation;
-    this.told = raw.explanation.failing.filter(line => line.told);
+    this.told = raw.explanation.failing;
     this.sources = new Map(Object.entries(raw.sources));
     this.actors = new Map(Object.entries(raw.actors));
     this.run = raw.execution;
     this.steps = this.run.steps;
-    this.messages = this.run.messages;
+    this.numbered = new Map(this.steps.map(step => [step.step, step]));
+    /** A sparse array, indexed by id. */
+    this.messages = [];
+    this.run.messages.forEach(message => { this.messages[message.id] = message; });
     this.lanes = this.run.lanes.map(lane => ({name: lane.name, client: lane.kind === "client"}));
     this.violation = this.run.violation;
-    this.count = this.steps.length;
+    this.count = raw.count;
+    this.scheduled = raw.scheduled;
+    this.firstOmittedChange = raw.firstOmittedChange ?? Infinity;
     this.timed = this.steps[0]?.time !== undefined;
     /** The name of the existing test that is run, without its package, or null for a scenario. */
     this.test = this.run.target.match(/^test:(?:[^#]*\.)?([^.#]*#.*)$/s)?.[1] ?? null;
@@ -38,16 +43,15 @@ class Execution {
     /** The step that caused the violation, or after which the nodes were stuck; 0 if there is no violation. */
     this.violating = this.violation ? this.violation.stuckSince ?? last : 0;
     /** The step at which the page opens. */
-    this.cause = (this.difference ?? this.told.findLast(line => line.location !== "") ?? this.told.at(-1))?.step
-      ?? (this.violating || this.count);
+    this.cause = this.explanation.decisive || (this.difference ?? this.told.at(-1))?.step
+      || this.violating || this.count;
     this.indexes = new Map(this.lanes.map((lane, i) => [lane.name, i]));
-    this.effects = this.steps.map(() => []);
+    this.effects = new Map(this.steps.map(step => [step.step, []]));
     this.onLane = this.lanes.map(() => []);
     this.lives = this.lanes.map(() => []);
     this.fields = new Map(this.lanes.map(lane => [lane.name, new Map()]));
     this.repeats = new Map();
     this.steps.forEach(step => this.#index(step));
-    this.explanation.failing.filter(line => line.step <= this.count).forEach(line => { this.step(line.step).line = line; });
     this.steps.forEach(step => this.#describe(step));
     /** The vertical lines of the diagram: the lanes, followed by the actors that have a line of their own. */
     this.columns = [...this.lanes, ...this.#mainActors().map(name => ({name, actor: true}))];
@@ -75,15 +79,17 @@ class Execution {
 
   /** Returns the column of a sender or receiver. If it acts in the given step, that is the column of the step. */
   column(address, step) {
-    const acts = step && (address === step.lane || address === this.delivery(step)?.to);
+    const acts = address === step.lane || address === this.delivery(step)?.to;
     const name = acts ? step.actor : this.actors.get(address);
     const own = this.columns.findIndex(column => column.actor && column.name === name);
     return own >= 0 ? own : this.lane(address);
   }
 
   #index(step) {
-    (step.causes || []).forEach(cause => this.effects[cause - 1].push(step.step));
     const lane = step.lane === null ? -1 : this.indexes.get(step.lane);
+    // The lane's previous step on the page is a cause, even if steps in between are omitted.
+    step.causes = [...step.causes ?? [], this.onLane[lane]?.at(-1)].filter(cause => this.numbered.has(cause));
+    step.causes.forEach(cause => this.effects.get(cause).push(step.step));
     if (lane >= 0) {
       this.onLane[lane].push(step.step);
       const lives = this.lives[lane];
@@ -108,8 +114,16 @@ class Execution {
     }
   }
 
+  /** Returns a step, or a placeholder if it is omitted. */
   step(number) {
-    return this.steps[number - 1];
+    return this.numbered.get(number)
+      ?? {step: number, omitted: true, lane: null, words: "This step is omitted from the page"};
+  }
+
+  /** Returns the number of the next or previous step on the page that meets a condition, or else the given number. */
+  neighbor(number, direction, condition = () => true) {
+    const matches = step => (step.step - number) * direction > 0 && condition(step);
+    return (direction > 0 ? this.steps.find(matches) : this.steps.findLast(matches))?.step ?? number;
   }
 
   /** Returns the message, timer or task that a step acts on, or undefined. */
@@ -155,7 +169,7 @@ class Execution {
   relations(causes, results) {
     const marks = new Uint8Array(this.count + 1);
     this.#spread(causes, 1, marks, number => this.step(number).causes || []);
-    this.#spread(results, 2, marks, number => this.effects[number - 1]);
+    this.#spread(results, 2, marks, number => this.effects.get(number) ?? []);
     [...causes, ...results].forEach(number => { marks[number] = 3; });
     return marks;
   }

@@ -10,11 +10,13 @@ const page = {
   inspector: null,
   explanation: null,
   timeline: null,
+  /** The id of the selected tab. */
+  view: "all",
   step: 1,
   message: null,
 
   /** Shows an execution at a step; by default at the one that leads to the violation. */
-  open(execution, from = 0) {
+  open(execution, view, from = 0) {
     this.execution = execution;
     this.diagram = new Diagram(execution);
     this.inspector = new Inspector(execution, this);
@@ -23,7 +25,24 @@ const page = {
     this.explanation = new ExplanationView(execution, this);
     this.timeline = incident(execution);
     $("scroll").scrollTop = 0;
-    this.select(from || execution.cause);
+    this.step = from || execution.cause;
+    $("failing").hidden = execution.told.length === 0;
+    $("passing").hidden = execution.explanation.passing.length === 0;
+    this.switchTo($(view).hidden ? "all" : view);
+  },
+
+  /** Selects a tab, if the execution has it. */
+  switchTo(view) {
+    if ($(view).hidden) { return; }
+    this.view = document.body.dataset.view = view;
+    for (const tab of $("tabs").children) { tab.setAttribute("aria-selected", tab.id === view); }
+    $("trace").hidden = view !== "all";
+    this.explanation.open(view);
+    if (view === "all") {
+      this.diagram.measure();
+      this.timeline?.draw();
+      this.select(this.step);
+    }
   },
 
   /** Selects a step. */
@@ -34,7 +53,6 @@ const page = {
     this.highlight(this.step, message);
     this.inspector.show(this.step, message);
     this.diagram.reveal(this.step);
-    this.explanation.show(this.step);
     this.timeline?.show(this.step);
     $("slider").value = this.step;
     const words = clipped(this.execution.step(this.step).words, 200);
@@ -71,9 +89,12 @@ const page = {
     if (this.execution.count === 0) { return; }
     const column = step => step.lane === null ? NaN : this.execution.column(step.lane, step);
     const selected = column(this.execution.step(this.step));
-    const own = this.execution.steps.filter(step => column(step) === selected).map(step => step.step);
-    const next = direction > 0 ? own.find(n => n > this.step) : own.filter(n => n < this.step).pop();
-    if (next !== undefined) { this.select(next); }
+    this.select(this.execution.neighbor(this.step, direction, step => column(step) === selected));
+  },
+
+  /** Selects the next or previous step. */
+  move(direction) {
+    this.select(this.execution.neighbor(this.step, direction));
   }
 };
 
@@ -97,6 +118,12 @@ function headline(execution) {
   link.addEventListener("click", () => page.select(target));
   if (execution.count > 0) { first.append(": " + execution.step(target).words + "."); }
   $("sizes").textContent = executions.map(each => `${each.name}: ${size(each)}`).join(" · ");
+  const omitted = execution.count - execution.steps.length;
+  $("all").textContent = omitted > 0 ? "More steps" : "All steps";
+  $("omissions").hidden = omitted === 0;
+  $("omissions").textContent = `To stay small, this page omits ${omitted.toLocaleString("en")} of `
+    + `${counted(execution.count, "step", "steps")}, and the causal links through them. It prefers the steps that `
+    + "change state or are near the explained ones. “heddle export” writes all steps.";
 }
 
 /** Returns the text that introduces the initially selected step. */
@@ -109,14 +136,14 @@ function cause(execution) {
 
 /** Describes the number of scheduled steps and of steps that follow automatically. */
 function size(execution) {
-  const byRule = execution.steps.filter(step => step.byRule).length;
+  const byRule = execution.count - execution.scheduled;
   if (execution.timed) {
-    return `${counted(execution.count - byRule, "intervention", "interventions")} in ${execution.steps.at(-1).time}`;
+    return `${counted(execution.scheduled, "intervention", "interventions")} in ${execution.steps.at(-1).time}`;
   }
-  return counted(execution.count - byRule, "step", "steps") + (byRule > 0 ? `, then ${byRule} automatic` : "");
+  return counted(execution.scheduled, "step", "steps") + (byRule > 0 ? `, then ${byRule} automatic` : "");
 }
 
-function counted(count, one, many) { return `${count} ${count === 1 ? one : many}`; }
+function counted(count, one, many) { return `${count.toLocaleString("en")} ${count === 1 ? one : many}`; }
 
 /** Shows a long execution in simulated time as a timeline. Returns the timeline, or null. */
 function incident(execution) {
@@ -133,14 +160,14 @@ function chooseExecution() {
     radio.type = "radio";
     radio.name = "execution";
     radio.checked = i === 0;
-    radio.addEventListener("change", () => page.open(execution));
+    radio.addEventListener("change", () => page.open(execution, "all"));
     html("span", null, `${execution.name} (${execution.count})`, label);
   });
 }
 
 const KEYS = {
-  ArrowDown: () => page.select(page.step + 1), ArrowRight: () => page.select(page.step + 1),
-  ArrowUp: () => page.select(page.step - 1), ArrowLeft: () => page.select(page.step - 1),
+  ArrowDown: () => page.move(1), ArrowRight: () => page.move(1),
+  ArrowUp: () => page.move(-1), ArrowLeft: () => page.move(-1),
   Home: () => page.select(1), End: () => page.select(page.execution.count),
   n: () => page.along(1), p: () => page.along(-1),
   w: () => page.select(page.execution.cause),
@@ -148,10 +175,31 @@ const KEYS = {
   Escape: () => page.select(page.step)
 };
 
+const EXPLANATION_KEYS = {
+  ArrowDown: () => page.explanation.move(1), ArrowUp: () => page.explanation.move(-1),
+  Home: () => page.explanation.move(-Infinity), End: () => page.explanation.move(Infinity),
+  w: () => page.explanation.selectDecisive(), v: () => page.explanation.move(Infinity)
+};
+
+for (const tab of $("tabs").children) {
+  tab.addEventListener("click", () => page.switchTo(tab.id));
+  tab.addEventListener("keydown", event => {
+    const direction = {ArrowRight: 1, ArrowLeft: -1}[event.key];
+    if (direction && !event.altKey) {
+      event.stopPropagation();
+      const tabs = [...$("tabs").children].filter(each => !each.hidden);
+      const next = tabs.at((tabs.indexOf(tab) + direction) % tabs.length);
+      next.focus();
+      next.click();
+    }
+  });
+}
+
 document.addEventListener("keydown", event => {
-  const field = event.target.closest("input, select, textarea, pre");
+  const field = event.target.closest("input, select, textarea, pre, code");
   if (event.ctrlKey || event.metaKey || event.altKey || field && event.key.length > 1) { return; }
-  const action = KEYS[event.key];
+  const tab = $("tabs").children[event.key - 1];
+  const action = tab ? () => page.switchTo(tab.id) : (page.view === "all" ? KEYS : EXPLANATION_KEYS)[event.key];
   if (action) {
     event.preventDefault();
     action();
@@ -160,8 +208,8 @@ document.addEventListener("keydown", event => {
 
 $("slider").addEventListener("input", () => page.select(Number($("slider").value)));
 $("to-first").addEventListener("click", () => page.select(1));
-$("back").addEventListener("click", () => page.select(page.step - 1));
-$("forth").addEventListener("click", () => page.select(page.step + 1));
+$("back").addEventListener("click", () => page.move(-1));
+$("forth").addEventListener("click", () => page.move(1));
 $("to-last").addEventListener("click", () => page.select(page.execution.count));
 
 /** Returns the arrow under the pointer, if there is one; otherwise a click selects the row. */
@@ -215,8 +263,10 @@ $("scroll").addEventListener("scroll", () => {
   }
 });
 new ResizeObserver(() => page.diagram.measure()).observe($("scroll"));
+new ResizeObserver(() => page.explanation.sequence?.draw()).observe($("sequence"));
 addEventListener("resize", () => page.timeline?.draw());
 
+matchMedia("print").addEventListener("change", () => page.explanation.sequence?.draw());
 addEventListener("beforeprint", () => { page.diagram.printing = true; page.diagram.measure(); });
 addEventListener("afterprint", () => { page.diagram.printing = false; page.diagram.measure(); });
 
@@ -264,4 +314,5 @@ function legend() {
 
 legend();
 chooseExecution();
-page.open(executions[0], Number(location.hash.slice(1)));
+const linkedStep = Number(location.hash.slice(1));
+page.open(executions[0], linkedStep ? "all" : "failing", linkedStep);

@@ -43,12 +43,12 @@ class Timeline {
     this.end = secondsOf(execution.steps.at(-1)) || 1;
     this.root = $("lanes");
     this.textWidth = ruler("12px");
-    this.draw();
   }
 
   /** Draws the lanes for the present width of the page. */
   draw() {
     const {execution} = this;
+    if (this.root.clientWidth === 0) { return; }
     this.root.replaceChildren();
     this.#axis();
     this.#network();

@@ -48,7 +48,7 @@ abstract class CourierReports extends Browsing {
         boolean broken = execution.violation() != null;
         Explanation explanation = broken
                 ? new Explanation("load", List.of(), List.of(),
-                        new Explanation.Conclusion(List.of(), false, difference))
+                        new Explanation.Conclusion(List.of(), false, difference, 0))
                 : Explanation.NONE;
         return RecordedExecution.of(name, execution, explanation, file -> List.of());
     }

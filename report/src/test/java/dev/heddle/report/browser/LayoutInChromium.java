@@ -86,6 +86,21 @@ class LayoutInChromium extends CourierReports {
         assertTrue(page.rows(".row").contains(1), "the first row is not drawn once it is scrolled to");
     }
 
+    @Test
+    void saysWhichStepsAreOmitted() throws IOException {
+        List<String> lines = new ArrayList<>(List.of("boot n1", "boot n2", "boot n3"));
+        for (int i = 1; lines.size() < 6_000; i++) {
+            lines.add("command c1 -> n3 " + i);
+        }
+        opened(1400, 900, recorded("found", lines));
+        assertTrue(page.text("#omissions:not([hidden])").contains("omits 1,000 of 6,000 steps"));
+        assertTrue(page.text(".states p").contains("out of date"));
+        page.press("Home");
+        assertEquals("1,000 steps omitted", page.text(".row.selected"));
+        page.press("ArrowDown");
+        assertEquals("1001 / 6000", position());
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {390, 1300, 1920})
     void namesAndStepsAreComplete(int width) throws IOException {

@@ -11,7 +11,7 @@ import java.util.Map;
 /** A browser page, with methods to interact with it and inspect it. */
 final class Page {
     private static final Map<String, Integer> KEY_CODES = Map.of("ArrowDown", 40, "ArrowUp", 38, "Home", 36, "End", 35,
-            "Tab", 9, "n", 78, "p", 80, "w", 87, "v", 86);
+            "Tab", 9, "ArrowRight", 39);
 
     /** The minimum contrast ratio for text (WCAG 2.1, level AA). */
     private static final double READABLE = 4.5;
@@ -113,7 +113,8 @@ final class Page {
     }
 
     void press(String key) {
-        String code = "\"key\":\"" + key + "\",\"windowsVirtualKeyCode\":" + KEY_CODES.get(key)
+        String code = "\"key\":\"" + key + "\",\"windowsVirtualKeyCode\":"
+                + KEY_CODES.getOrDefault(key, (int) Character.toUpperCase(key.charAt(0)))
                 + (key.length() == 1 ? ",\"text\":\"" + key + "\"" : "");
         call("Input.dispatchKeyEvent", "{\"type\":\"keyDown\"," + code + "}");
         call("Input.dispatchKeyEvent", "{\"type\":\"keyUp\"," + code + "}");

@@ -26,11 +26,17 @@ class RaftInChromium extends Browsing {
 
     @Test
     void itOpensAtTheGrantThatCountsTwice() throws IOException {
-        Page page = opened(1400, 900, written("raft-45.html"));
+        Page page = opened(1280, 800, written("raft-45.html"));
         assertEquals("election-safety is violated", page.text("h1"));
-        String step = page.rows(".line.failing[aria-current=true]").get(0).toString();
+        assertTrue(page.texts(".told text").stream().anyMatch(label -> label.startsWith("VoteReply")));
+        assertEquals(2, page.count(".violator"));
+        page.screenshot(SCREENSHOTS.resolve("raft-45-explanation.png"));
+        List<Integer> told = page.rows(".line");
+        page.click("#all");
+        int step = page.rows(".row:has(.badge.wrong)").get(0);
+        assertTrue(told.contains(step), told::toString);
         assertTrue(page.text("#position").startsWith(step + " / "), page.text("#position"));
-        assertEquals(List.of(Integer.valueOf(step)), page.rows(".row.selected"));
+        assertEquals(List.of(step), page.rows(".row.selected"));
         assertEquals("It first goes wrong here", page.text(".card.wrong h3"));
         assertTrue(page.text(".card.wrong").contains("With raft-45"), page.text(".card.wrong"));
         assertTrue(page.texts(".card.wrong tbody tr.differs th").containsAll(List.of("role", "votes")),

@@ -23,12 +23,14 @@ class TimelineInChromium extends Browsing {
     }
 
     @Test
-    void itOpensOnTheIncidentAndLeadsToItsMessages() throws IOException {
+    void itShowsTheIncidentAndLeadsToItsMessages() throws IOException {
         Page page = opened(1400, 900, Path.of(System.getProperty("heddle.pages"), "second-failure.html"));
+        List<Integer> told = page.rows(".line");
+        page.click("#all");
         assertEquals(List.of("n1", "n3"), page.texts(".lane.guilty b"));
         assertEquals(List.of("n1 | n2", "n1 n2 | n3"), labels(page, ".bad"));
         assertEquals(List.of("singleton job", "singleton job"), labels(page, ".runs"));
-        assertEquals(page.rows(".line.failing"), page.texts(".pin").stream().map(Integer::valueOf).sorted().toList());
+        assertEquals(told, page.texts(".pin").stream().map(Integer::valueOf).sorted().toList());
         assertLabelsAreWhole(page);
         page.middle("#lanes");
         page.screenshot(SCREENSHOTS.resolve("timeline.png"));

@@ -9,20 +9,28 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.report.Courier;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.explanation.Explanation;
+import dev.heddle.report.explanation.Explanation.Line;
+import dev.heddle.report.explanation.Explanation.Link;
+import dev.heddle.report.explanation.Explanation.Mark;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReportPageTest {
+    private static final Link LINK = new Link(0, "", "", Mark.PLAIN);
+
     private static String page(String command) {
         SpaceTime execution = Courier.of(2)
                 .followed(NetworkKind.FIFO, "boot n1", "boot n2", "command c1 -> n1 " + command,
                         "deliver c1 -> n1 " + command + " #1");
-        List<Explanation.Line> lines = List.of(new Explanation.Line(4, "", command, command, "Desk.java:1", true));
+        List<Line> lines = List.of(new Line(4, "", command, command, "Desk.java:1", true, LINK));
         Explanation explanation = new Explanation(command, lines, lines, Explanation.Conclusion.of(command));
         List<RecordedExecution> executions =
                 List.of(RecordedExecution.of("found", execution, explanation, file -> List.of(command)));
@@ -63,6 +71,24 @@ class ReportPageTest {
     @Test
     void theSameExecutionGivesTheSameBytes() {
         assertEquals(page("go"), page("go"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12000, 1", "100, 15000"})
+    void staysUnderFiveMegabytesAndKeepsTheExplainedSteps(int commands, int length) {
+        List<String> events = new ArrayList<>(List.of("boot n1"));
+        for (int i = 0; i < commands; i++) {
+            events.add("command c1 -> n1 " + "x".repeat(length) + i);
+        }
+        Line line = new Line(commands / 2, "", "c1", "c1 orders", "Huge.java:1", true, LINK);
+        RecordedExecution execution = RecordedExecution.of("found", Courier.of(1).followed(NetworkKind.FIFO, events),
+                new Explanation("", List.of(line), List.of(), Explanation.Conclusion.of()),
+                file -> List.of("x".repeat(3_000_000)));
+        String page = new ReportPage(List.of(execution, execution), "", null).html();
+        assertTrue(page.getBytes(StandardCharsets.UTF_8).length < 5_000_000);
+        for (int step : List.of(line.step(), line.step() + 1, events.size())) {
+            assertTrue(page.contains("{\"step\":" + step + ",\"kind\""), "step " + step);
+        }
     }
 
     @Test
