@@ -42,6 +42,10 @@ public record Clause(Type type, String template, List<Object> arguments) {
         STOP,
         CALL,
         SET_TIMER,
+        /** A timer is cancelled or replaced. The argument is its text. */
+        CANCEL_TIMER,
+        /** The arguments are the request, the status and the body. */
+        HTTP_RESPONSE,
         LOG;
 
         private boolean endsInList() {

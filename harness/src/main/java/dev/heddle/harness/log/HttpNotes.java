@@ -33,7 +33,7 @@ public final class HttpNotes {
     public static Note response(String request, int status, String body, Note.Site site) {
         String excerpt = Excerpt.of(body.strip().replaceAll("\\s+", " "), MAX_BODY_LENGTH);
         return new Note(status < FIRST_ERROR ? Note.Kind.EVENT : Note.Kind.SETBACK,
-                Clause.of("responds to %s with HTTP %s%s", request, status,
+                Clause.of(Clause.Type.HTTP_RESPONSE, "responds to %s with HTTP %s%s", request, status,
                         excerpt.isEmpty() || BINARY.matcher(excerpt).find() ? "" : Clause.of(" (%s)", excerpt)),
                 "", site);
     }

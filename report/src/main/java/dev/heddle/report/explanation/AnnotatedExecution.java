@@ -344,9 +344,9 @@ final class AnnotatedExecution implements StepListener {
         return step >= 0 && event(step) instanceof Command ? step : -1;
     }
 
-    /** Returns the field, topic or other name by which a violation would refer to a changed value. */
-    String key(Note change) {
-        return keys.getOrDefault(change.about(), change.about());
+    /** Returns true if the violated property is known to read a changed value. */
+    boolean isRead(Note change) {
+        return keys.containsKey(change.about());
     }
 
     /** Returns the step in which a violation occurred. A test keeps running after it fails, to clean up. */

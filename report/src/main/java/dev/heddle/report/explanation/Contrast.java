@@ -65,6 +65,11 @@ final class Contrast {
                 && !known.contains(failing.of(step).text())).toList();
     }
 
+    /** Returns the step on which the outcome depends, if the passing execution shows that. Otherwise, returns -1. */
+    int decisive() {
+        return decisive.isEmpty() ? -1 : decisive.get(0);
+    }
+
     /** Returns the sentences that say where the executions part, and what only the passing one does. */
     List<String> words(SortedSet<Integer> told) {
         String parting = unique(told).stream().findFirst()
@@ -82,7 +87,7 @@ final class Contrast {
         SortedSet<Integer> shown = new TreeSet<>(missing);
         passing.steps().filter(step -> events.remove(passing.execution().event(step))
                 || passing.execution().isFault(step)).limit(Explanation.MAX_STEPS).forEach(shown::add);
-        return new Lines(passing, shown, null).all().stream().filter(Explanation.Line::told).toList();
+        return new Lines(passing, shown, missing).all().stream().filter(Explanation.Line::told).toList();
     }
 
     private static Set<String> texts(Sentences sentences) {

@@ -29,7 +29,21 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
      * @param actor the actor, thread, node or client that acts, or an empty string for the network
      * @param location a file and line, such as {@code Cart.java:41}, or an empty string
      */
-    public record Line(int step, String time, String actor, String text, String location, boolean told) {}
+    public record Line(int step, String time, String actor, String text, String location, boolean told, Link link) {}
+
+    /** The role of a step in the failure. A divergence is a step that the other execution lacks. */
+    public enum Mark { PLAIN, FAULT, ABSENCE, DIVERGENCE }
+
+    /**
+     * The place of a told step in a sequence diagram.
+     *
+     * @param cause the number of the nearest told step that led to it, or 0
+     * @param sender the sender of the message that it handles, or an empty string
+     * @param label a short form of that message, or an empty string
+     */
+    public record Link(int cause, String sender, String label, Mark mark) {
+        static final Link NONE = new Link(0, "", "", Mark.PLAIN);
+    }
 
     /**
      * The findings that follow the steps.
@@ -38,11 +52,12 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
      *     unknown.
      * @param passes true if a passing execution was found
      * @param difference the first step that differs without the seeded bugs, or null
+     * @param decisive the number of the told step whose source line decides the outcome, or 0 if that is unknown
      */
-    public record Conclusion(List<String> sentences, boolean passes, FirstDifference difference) {
+    public record Conclusion(List<String> sentences, boolean passes, FirstDifference difference, int decisive) {
         /** Returns a conclusion without a passing execution or a difference. */
         public static Conclusion of(String... sentences) {
-            return new Conclusion(List.of(sentences), false, null);
+            return new Conclusion(List.of(sentences), false, null, 0);
         }
     }
 

@@ -1,13 +1,21 @@
 package dev.heddle.report.explanation;
 
+import dev.heddle.harness.event.Deliver;
+import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.report.explanation.Explanation.Mark;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
 
-/** The lines of an execution, of which some are told. A told line also stands for the untold steps that resemble it. */
-record Lines(Sentences sentences, SortedSet<Integer> told, double[] novelty) {
+/**
+ * The lines of an execution, of which some are told. A told line also stands for the untold steps that resemble it.
+ *
+ * @param unique the steps that the other execution lacks
+ */
+record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> unique) {
     List<Explanation.Line> all() {
         return sentences.steps().mapToObj(this::line).toList();
     }
@@ -18,7 +26,20 @@ record Lines(Sentences sentences, SortedSet<Integer> told, double[] novelty) {
         Sentences.Sentence sentence = sentences.of(step);
         boolean shown = told.contains(step);
         return new Explanation.Line(step + 1, time, sentence.actor(), sentence.text() + (shown ? repeats(step) : ""),
-                sentence.location(), shown);
+                sentence.location(), shown, shown ? link(step) : Explanation.Link.NONE);
+    }
+
+    private Explanation.Link link(int step) {
+        AnnotatedExecution execution = sentences.execution();
+        List<Integer> chain = execution.causes(step).takeWhile(link -> (link == step || !told.contains(link))
+                && !(execution.event(link) instanceof Fire fire && execution.isRoutine(fire))).boxed().toList();
+        int cause = chain.isEmpty() ? -1 : execution.cause(chain.get(chain.size() - 1));
+        Mark mark = execution.isFault(step) ? Mark.FAULT : sentences.isAbsence(step) ? Mark.ABSENCE
+                : unique.contains(step) ? Mark.DIVERGENCE : Mark.PLAIN;
+        Event.Envelope message = execution.event(step) instanceof Deliver deliver ? deliver.message() : null;
+        return new Explanation.Link(told.contains(cause) ? cause + 1 : 0,
+                message == null ? "" : sentences.name(message.from()),
+                message == null ? "" : message.text().split("[\\[({]", 2)[0], mark);
     }
 
     /** Returns the count of the untold steps that resemble a told one, unless a later told one has that count. */

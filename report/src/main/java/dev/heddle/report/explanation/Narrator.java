@@ -145,9 +145,11 @@ public final class Narrator {
         ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
                 .orElse("No similar passing execution was found"
                         + (neighborhood.isExhausted() ? " (search limit reached)." : ".")));
-        return new Explanation(violation.headline(), new Lines(failing, told, null).all(),
+        int decisive = difference != null ? difference.event() - 1 : contrast == null ? -1 : contrast.decisive();
+        return new Explanation(violation.headline(), 
+                new Lines(failing, told, contrast == null ? List.of() : contrast.unique(told)).all(),
                 contrast == null ? List.of() : contrast.counterparts(told),
-                new Explanation.Conclusion(ending, pass.isPresent(), difference));
+                new Explanation.Conclusion(ending, pass.isPresent(), difference, told.contains(decisive) ? decisive + 1 : 0));
     }
 
     /** Returns the stacks of the deadlocked threads. The violation itself names only their innermost frames. */

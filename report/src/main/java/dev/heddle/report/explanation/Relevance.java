@@ -121,14 +121,14 @@ final class Relevance {
                 preempted = Math.min(preempted, execution.cause(step));
             }
             raise(step, step >= preempted && !sentences.of(step).location().isEmpty() ? OF_PREDECESSOR : 0);
-            raise(step, sentences.isAbsence(step) ? OF_PREDECESSOR : 0);
+            raise(step, sentences.isAbsence(step) && sentences.alike(step).indexOf(step) == 0 ? 1 : 0);
         }
     }
 
     /** Adds the last changes to the state that a violation shows, and the steps that handle the value it is about. */
     void addEvidence(Violation violation) {
         Predicate<String> isSubject = violation.evidence().subjects().stream().findFirst()
-                .map(subject -> Pattern.compile("(?<!\\w)" + Pattern.quote(subject) + "(?!\\w)").asPredicate())
+                .map(subject -> Pattern.compile("(?<![\\w/])" + Pattern.quote(subject) + "(?!\\w)").asPredicate())
                 .orElse(value -> false);
         Map<String, Integer> changes = new HashMap<>();
         for (int step = relevance.length - 1; step >= 0; step--) {
@@ -137,12 +137,13 @@ final class Relevance {
                 if (effect.kind() == Kind.CHANGE) {
                     int age = changes.merge(node + effect.about(), 1, Integer::sum);
                     boolean guilty = node != null && violation.nodes().contains(node);
-                    boolean shown = violation.evidence().values().contains(execution.key(effect))
+                    boolean shown = execution.isRead(effect) || violation.evidence().values().contains(effect.about())
                             || violation.evidence().values().equals(effect.clause().values());
                     raise(step, (shown && (guilty || violation.nodes().isEmpty()) ? IMPORTANT
                             : shown || guilty || effect.about().isEmpty() ? OF_WRITER : 0) / age);
                 }
-                raise(step, effect.clause().values().stream().anyMatch(isSubject) ? IMPORTANT / 2 : 0);
+                boolean handles = effect.kind() != Kind.READ && effect.clause().values().stream().anyMatch(isSubject);
+                raise(step, handles ? IMPORTANT / 2 : 0);
             }
         }
     }
@@ -188,7 +189,7 @@ final class Relevance {
             int best = Collections.max(scores.keySet(), Comparator.comparing(scores::get));
             scores.remove(best);
             chosen.add(best);
-            int penalty = sentences.alike(best).size() > 2 ? 3 : 2;
+            int penalty = Math.min(sentences.alike(best).size(), sentences.isAbsence(best) ? ROUTINE : 3);
             // A command's arrival makes the step that sends it redundant.
             chosen.removeAll(chosen.stream().filter(step -> execution.event(step) instanceof Deliver)
                     .map(execution::cause).filter(cause -> cause >= 0 && execution.event(cause) instanceof Command)

@@ -234,7 +234,7 @@ final class Sentences {
         } else if (!(event instanceof Deliver) && execution.callsService(step) && !execution.isIntervention(step)
                 && done.stream().allMatch(effect -> effect.kind() == Kind.WAIT || effect.kind() == Kind.CREATION)) {
             return SILENT;
-        } else if (onlyCarriesSql(step, done) || own && !runsApplication && onlyForwards(step, done)) {
+        } else if (onlyCarriesSql(step, done) || !runsApplication && onlyForwards(step, done)) {
             return FAINT;
         } else if (execution.isIntervention(step)
                 || done.stream().anyMatch(effect -> effect.kind().compareTo(Kind.LOG) < 0)) {
@@ -247,10 +247,12 @@ final class Sentences {
             return runsApplication ? FAINT : SILENT;
         } else if (event instanceof Deliver) {
             boolean unusual = origin.traits().protocol() && !execution.isRoutine(event);
-            return own ? OWN : unusual || runsApplication || !done.isEmpty() ? MINOR : SILENT;
+            boolean onlyArrives = done.isEmpty() && !runsApplication && isMachinery((Deliver) event);
+            return own ? onlyArrives ? MINOR : OWN : unusual || runsApplication || !done.isEmpty() ? MINOR : SILENT;
         } else if (event instanceof Fire fire) {
             boolean placed = runsApplication || !origin.site().callee().matches("|create|apply");
-            boolean routine = execution.isRoutine(fire) || isMachinery(fire) || ROUTINE_TIMERS.contains(fire.kind());
+            boolean routine = execution.isRoutine(fire) || isMachinery(fire) || ROUTINE_TIMERS.contains(fire.kind())
+                    || fire.kind() == TimerKind.OTHER && !placed && runsApplication();
             return own && (placed || execution.step(step).chosen()) ? OWN : routine && done.isEmpty() ? SILENT : MINOR;
         } else if (event instanceof Run run) {
             boolean resumesAtLine = run.resumesAt() != null && run.resumesAt().contains(":");
@@ -274,7 +276,7 @@ final class Sentences {
     private boolean onlyForwards(int step, List<Note> done) {
         return !visits.isEmpty() && !execution.step(step).chosen() && !execution.isExternal(execution.event(step))
                 && done.stream().allMatch(effect -> effect.clause().is(Type.SEND) && effect.kind() == Kind.ACTION)
-                && (!done.isEmpty() || execution.owner(step).endsWith("/ask"));
+                && (!done.isEmpty() || execution.owner(step).endsWith("/ask") && execution.event(step) instanceof Deliver);
     }
 
     /** Returns true if a step does nothing but poll in a busy loop. */

@@ -53,6 +53,7 @@ final class StepEffects {
     /** The steps that use each variable; the actors, tasks and threads that use it; and the variables that changed. */
     private final Map<String, Set<Integer>> uses = new HashMap<>();
     private final Map<String, Set<Object>> users = new HashMap<>();
+    private final Set<String> firedTimers = new HashSet<>();
     private final Set<String> written = new HashSet<>();
     private final Map<Integer, List<Message>> ended;
     /** The last expectation or completion with each id. */
@@ -70,6 +71,9 @@ final class StepEffects {
             NodeChange node = execution.step(step).node();
             if (node != null && !node.after().up()) {
                 lastCrashes.put(node.node(), step);
+            }
+            if (execution.event(step) instanceof Fire fire) {
+                firedTimers.add(fire.timer());
             }
             for (Note note : execution.notes(step)) {
                 if (step <= end && (note.kind() == Kind.EXPECTATION || note.kind() == Kind.COMPLETION)) {
@@ -117,6 +121,9 @@ final class StepEffects {
                         Clause.of(Type.CONSEQUENCE, "%s %s", ShortForms.name(doer), effect.clause())));
             }
         }
+        if (effects.stream().anyMatch(effect -> effect.clause().is(Type.HTTP_RESPONSE))) {
+            effects.removeIf(effect -> effect.clause().is(Type.SEND) && effect.value().matches("HTTP \\d+.*"));
+        }
         effects.sort(Comparator.comparing(effect -> unmet.containsKey(effect.about())));
         StepRecord record = execution.step(step);
         record.output().replies().stream().filter(reply -> !execution.isOfClient(step))
@@ -152,9 +159,12 @@ final class StepEffects {
         return switch (note.kind()) {
             case LOSS -> !note.about().equals(LogLine.DISK) ? note
                     : with(note, Kind.LOSS, Clause.of(Type.CONSEQUENCE, "%s", note.clause()));
-            case SETBACK, CHANGE, EVENT, ACTION -> note;
-            case EXPECTATION -> unmet.get(note.about()) == note && isLongBeforeTheEnd(step)
-                    ? with(note, Kind.LOSS, note.clause()) : null;
+            case SETBACK, CHANGE, EVENT, ACTION -> note.clause().is(Type.HTTP_RESPONSE)
+                    && execution.event(step) instanceof Deliver got && got.message().text().equals(note.value())
+                            ? with(note, note.kind(), new Clause(Type.HTTP_RESPONSE, "responds with HTTP %s%s",
+                                    note.clause().arguments().subList(1, 3)))
+                            : note;
+            case EXPECTATION -> isUnmet(note, step) ? with(note, Kind.LOSS, note.clause()) : null;
             case CREATION ->
                 execution.event(step) instanceof Command || execution.step(step).node() == null
                         || execution.owner(step).endsWith(Sentences.JOURNAL)
@@ -166,17 +176,19 @@ final class StepEffects {
             case LOG -> LibraryLog.isNoise(note) ? null
                     : with(note, LibraryLog.isWarning(note) ? Kind.EVENT : Kind.LOG,
                             Clause.of(Type.LOG, "logs \"%s\"", LibraryLog.excerpt(note)));
-            case WAIT -> !placed || note.clause().isEmpty() && endsSoon(step) ? null
+            case WAIT -> !placed || note.clause().isEmpty()
+                    && (endsSoon(step) || execution.notes(step).stream().anyMatch(other -> isUnmet(other, step))) ? null
                     : note.clause().isEmpty() ? with(note, Kind.WAIT, Clause.of("waits in %s", note.site().callee()))
                             : note;
             default -> null;
         };
     }
 
-    /** Returns false if something that begins in a step may be unfinished only because the execution ends. */
-    private boolean isLongBeforeTheEnd(int step) {
+    /** Returns true for an expectation that is not met, although the execution leaves it at least a second. */
+    private boolean isUnmet(Note note, int step) {
         long nanos = execution.step(step).nanos();
-        return nanos == Event.UNTIMED ? step < end : execution.step(end).nanos() - nanos >= TimeUnit.SECONDS.toNanos(1);
+        return note.kind() == Kind.EXPECTATION && unmet.get(note.about()) == note
+                && (nanos == Event.UNTIMED || execution.step(end).nanos() - nanos >= TimeUnit.SECONDS.toNanos(1));
     }
 
     /** Returns true for a note that duplicates a fault, change or send in the same step. */
@@ -185,6 +197,7 @@ final class StepEffects {
             case STOP ->
                 note.location().isEmpty() && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE));
             case CALL -> note.location().isEmpty() && !execution.isOfClient(step);
+            case CANCEL_TIMER -> isRenewed(note.value(), step);
             case DEAD_LETTER -> execution.event(step) instanceof Crash;
             case REPLY -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
                     .anyMatch(sent -> sent.owner().endsWith("/ask"));
@@ -192,6 +205,13 @@ final class StepEffects {
                     && execution.event(step).delivery() instanceof Deliver deliver
                     && deliver.message().text().contains("InitializeLogger");
         };
+    }
+
+    /** Returns true if a step sets another timer, unless that keeps the cancelled one from ever firing. */
+    private boolean isRenewed(String timer, int step) {
+        return execution.step(step).output().sent().stream().anyMatch(sent -> sent instanceof Fire fire
+                && (execution.step(step).nanos() == Event.UNTIMED || fire.timer().equals(timer)
+                        && firedTimers.contains(timer)));
     }
 
     /** Returns true if the code that waits in a step resumes a moment later. */
