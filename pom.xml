@@ -372,6 +372,8 @@
             <environmentVariables>
               <!-- Akka is woven once for the tests of all modules, and again when the aspects change. -->
               <HEDDLE_CACHE>${maven.multiModuleProjectDirectory}/.heddle/woven</HEDDLE_CACHE>
+              <!-- Tests match on whole lines, so output is not wrapped. -->
+              <COLUMNS>1000</COLUMNS>
             </environmentVariables>
           </configuration>
         </plugin>

@@ -51,7 +51,9 @@ function mirror(source, directory, except) {
 
 /** Checks that the lines of a block occur in a string, in their order. An ellipsis stands for any text. */
 function compare(block, text, source) {
-  const squeeze = words => words.replace(/\x1b\[[\d;]*m/g, '').replace(/\s+/g, ' ').trim()
+  // A build tool repeats its prefix on each part of a wrapped line.
+  const squeeze = words => words.replace(/\x1b\[[\d;]*m/g, '').replace(/^\[(info|warn|warning|error)\]/gim, '')
+    .replace(/\s+/g, ' ').trim()
   let rest = squeeze(text)
   counts.compared++
   for (const part of block.text.split(/[\n…]/).map(squeeze)) {

@@ -125,6 +125,9 @@
                 <heddle.jvmArguments>-XX:TieredStopAtLevel=1,-XX:+UseSerialGC</heddle.jvmArguments>
               </properties>
               <mavenOpts>${heddle.test.jvm}</mavenOpts>
+              <environmentVariables>
+                <COLUMNS>1000</COLUMNS>
+              </environmentVariables>
             </configuration>
             <executions>
               <execution>

@@ -20,12 +20,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -130,19 +132,30 @@ final class LoadedCode implements CodeUnderTest {
 
     @Override
     public List<String> source(String file) {
-        List<List<String>> texts = withPrograms().flatMap(code -> code.texts(file)).distinct().toList();
-        // Two packages may have a file with this name, and the wrong one would be misleading.
-        return texts.size() == 1 ? texts.get(0) : List.of();
+        return unique(file,
+                (classes, path) -> Optional.of(SourceLookup.read(classes, path)).filter(lines -> !lines.isEmpty()))
+                .orElse(List.of());
     }
 
-    private Stream<List<String>> texts(String file) {
+    @Override
+    public Optional<Path> sourcePath(String file) {
+        return unique(file, SourceLookup::find);
+    }
+
+    private <T> Optional<T> unique(String file, BiFunction<Path, String, Optional<T>> lookup) {
+        List<T> found = withPrograms().flatMap(code -> code.inEachPackage(file, lookup)).distinct().toList();
+        // Two packages may have a file with this name, and the wrong one would be misleading.
+        return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    }
+
+    private <T> Stream<T> inEachPackage(String file, BiFunction<Path, String, Optional<T>> lookup) {
         Set<List<Object>> directories = new HashSet<>();
         return application.stream().map(LoadedCode::nameOf).flatMap(name -> {
             Path classes = classPath.find(name + ".class").path();
             return directories.add(List.of(classes, packageOf(name)))
-                    ? Stream.of(SourceLookup.read(classes, packageOf(name) + file))
+                    ? lookup.apply(classes, packageOf(name) + file).stream()
                     : Stream.empty();
-        }).filter(lines -> !lines.isEmpty());
+        });
     }
 
     @Override

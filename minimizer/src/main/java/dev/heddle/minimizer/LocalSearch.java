@@ -49,8 +49,8 @@ public final class LocalSearch {
     }
 
     /** Minimizes an execution on the calling thread, without timing it or confirming the result. */
-    public static Minimized minimize(Experiment experiment, Execution start) {
-        return new LocalSearch(experiment, start, MinimizerOptions.DEFAULT, () -> false).run();
+    public static Minimized minimize(Experiment experiment, Execution start, BooleanSupplier cancelled) {
+        return new LocalSearch(experiment, start, MinimizerOptions.DEFAULT, cancelled).run();
     }
 
     Minimized run() {

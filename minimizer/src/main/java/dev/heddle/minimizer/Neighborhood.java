@@ -13,7 +13,10 @@ import dev.heddle.harness.fault.Hold;
 import dev.heddle.harness.run.ExecutionRecord;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,9 +37,9 @@ public final class Neighborhood {
     private long replays;
     private long steps;
 
-    /** The kinds of change. The last two apply only to tests. */
+    /** The kinds of change. The last three apply only to tests. */
     public enum Change {
-        REMOVED, MILDER, LATER, REORDERED, POSTPONED, DEFAULT_SCHEDULE
+        REMOVED, MILDER, LATER, REORDERED, POSTPONED, DEFAULT_SCHEDULE, OTHER_SCHEDULE
     }
 
     /**
@@ -77,7 +80,7 @@ public final class Neighborhood {
                 last(List.of(fault, Command.class::isInstance)).limit(delaysFit ? 1 : 0).flatMap(this::later),
                 movable.stream().flatMap(step -> overtaken(execution, step, ids.get(step)))
                         .limit(Tuning.MAX_REPLAY_STEPS / Tuning.START_STEPS));
-        Stream<Neighbor> large = ids.stream().anyMatch(Objects::nonNull) ? defaultSchedules()
+        Stream<Neighbor> large = ids.stream().anyMatch(Objects::nonNull) ? Stream.concat(defaultSchedules(), known())
                 : last(List.of(fault, Command.class::isInstance, Fire.class::isInstance,
                         HandoverFault.class::isInstance)).map(this::removed);
         // A large change nearly always passes, so it is tried even if the small ones have reached the limit.
@@ -85,7 +88,8 @@ public final class Neighborhood {
             replays = 0;
             steps = 0;
             return neighbors.toList().stream();
-        }).filter(this::passes).map(this::narrowed);
+        }).filter(this::passes)
+                .map(found -> found.change == Change.OTHER_SCHEDULE ? simplified(found.schedule) : narrowed(found));
     }
 
     /** Returns true if no more neighbors are tried. Even a very long execution gets a few replays. */
@@ -136,6 +140,30 @@ public final class Neighborhood {
         return Stream.of(failing.header(), failing.header().withSeed(0)).distinct()
                 .map(header -> new Schedule(header, events.stream().filter(Event::last).toList()))
                 .map(schedule -> new Neighbor(Change.DEFAULT_SCHEDULE, 0, schedule, failing));
+    }
+
+    /** Returns the shortest schedule that is known to pass. A flaky test may fail in both default schedules. */
+    private Stream<Neighbor> known() {
+        return passed.keySet().stream()
+                .min(Comparator.comparingInt((Schedule one) -> one.events().size()).thenComparing(Schedule::toString))
+                .map(schedule -> new Neighbor(Change.OTHER_SCHEDULE, 0, schedule, failing)).stream();
+    }
+
+    /** Gives a passing schedule the failing one's header and removes its deviations, as far as it still passes. */
+    private Neighbor simplified(Schedule known) {
+        Header reseeded = failing.header().withSeed(known.header().seed());
+        Schedule best = Stream.of(failing.header(), reseeded).map(header -> new Schedule(header, known.events()))
+                .filter(this::passes).findFirst().orElse(known);
+        for (int count = best.events().size() - 1; count > 0; count /= 2) {
+            for (int end = best.events().size() - 1; end >= count && !isExhausted(); end -= count) {
+                List<Event> fewer = new ArrayList<>(best.events());
+                fewer.subList(end - count, end).clear();
+                Schedule candidate = new Schedule(best.header(), fewer);
+                best = passes(candidate) ? candidate : best;
+            }
+        }
+        boolean isDefault = best.events().size() == 1 && best.header().equals(reseeded);
+        return new Neighbor(isDefault ? Change.DEFAULT_SCHEDULE : Change.OTHER_SCHEDULE, 0, best, failing);
     }
 
     /** Bisects a postponement that was added or removed, so that only adjacent steps swap order. */

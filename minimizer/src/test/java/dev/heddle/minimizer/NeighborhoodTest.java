@@ -44,7 +44,8 @@ class NeighborhoodTest {
         Schedule schedule = timed("at 1s command c1 -> n1 add 10", end);
         try (EngineExperiment experiment =
                 new EngineExperiment(nodes -> Relay.of(nodes, 10), Set.of("limit"), RunOptions.of(schedule.header()))) {
-            return LocalSearch.minimize(experiment, experiment.run(new Candidate(schedule, Matching.EQUAL)));
+            return LocalSearch.minimize(experiment, experiment.run(new Candidate(schedule, Matching.EQUAL)),
+                    () -> false);
         }
     }
 
@@ -104,5 +105,14 @@ class NeighborhoodTest {
         Neighborhood neighborhood = new Neighborhood(failing, Map.of(), (other, any) -> other.events().size() == 1);
         assertEquals(List.of(7L, 0L), passing(neighborhood, null, new StepId("n1", "start", 1)).stream()
                 .map(neighbor -> neighbor.schedule().header().seed()).toList());
+    }
+
+    @Test
+    void aTestThatFailsInItsDefaultSchedulesFallsBackToASimplifiedKnownPass() {
+        Schedule known = timed("at 0s preempt n1 at A.java:1", "at 0s preempt n1 at A.java:2", "at 9s end");
+        Neighborhood neighborhood = new Neighborhood(timed("at 9s end"), Map.of(known, 1L),
+                (other, any) -> other.events().equals(known.events().subList(1, 3)));
+        assertEquals(List.of(timed("at 0s preempt n1 at A.java:2", "at 9s end")),
+                passing(neighborhood, null, new StepId("n1", "start", 1)).stream().map(Neighbor::schedule).toList());
     }
 }

@@ -46,7 +46,8 @@ class WaitsTest {
                 .count() == needed ? FakeMinimizers.WANTED : null);
         Schedule schedule = new Schedule(Header.of("test", 1, 1).withTiming(Timing.SIMULATED), all);
 
-        Execution smallest = LocalSearch.minimize(fake, Fake.execution(schedule, FakeMinimizers.WANTED)).execution();
+        Execution smallest =
+                LocalSearch.minimize(fake, Fake.execution(schedule, FakeMinimizers.WANTED), () -> false).execution();
 
         assertEquals(needed, smallest.events().size());
         assertTrue(fake.runs() < 100, fake.runs() + " replays");

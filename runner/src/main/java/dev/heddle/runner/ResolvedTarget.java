@@ -22,6 +22,7 @@ import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.Narrator;
 import dev.heddle.report.explanation.Replays;
 import dev.heddle.report.explanation.TargetReplays;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -192,6 +193,11 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
     /** Returns the lines of a source file, or an empty list; see {@link CodeUnderTest#source}. */
     public List<String> sourceOf(String file) {
         return source.factory().code().map(code -> code.source(file)).orElse(List.of());
+    }
+
+    /** Returns the {@linkplain CodeUnderTest#sourcePath path of a source file}. */
+    public Optional<Path> sourcePath(String file) {
+        return source.factory().code().flatMap(code -> code.sourcePath(file));
     }
 
     private static Target create(TargetFactory factory, Header header) {

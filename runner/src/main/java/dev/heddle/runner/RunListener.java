@@ -1,11 +1,22 @@
 package dev.heddle.runner;
 
 import dev.heddle.report.explanation.Explanation;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** A listener for the progress of a run. */
 public interface RunListener {
-    /** Called as soon as the explanation of a failure is available. */
-    default void explained(Explanation explanation) {}
+    /** Called with the one-line verdict on a failure, before the failure is explained. */
+    default void failed(String verdict) {}
+
+    /**
+     * Called as soon as the explanation of a failure is available.
+     *
+     * @param sources finds a source file by its name
+     * @param nanos the real time spent on explaining
+     */
+    default void explained(Explanation explanation, Function<String, Optional<Path>> sources, long nanos) {}
 
     /** Called several times a second with the current status. */
     default void progress(String status) {}

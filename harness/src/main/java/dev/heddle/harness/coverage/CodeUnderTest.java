@@ -1,7 +1,9 @@
 package dev.heddle.harness.coverage;
 
 import dev.heddle.harness.invariant.Remark;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The classes of a target, with a record of the code that has run. Thread-safe. */
 public interface CodeUnderTest {
@@ -23,4 +25,7 @@ public interface CodeUnderTest {
 
     /** Returns the lines of the named source file, such as {@code Cart.java}, or none if it cannot be found. */
     List<String> source(String file);
+
+    /** Returns the path of the named source file, unless it cannot be found or is in a jar. */
+    Optional<Path> sourcePath(String file);
 }

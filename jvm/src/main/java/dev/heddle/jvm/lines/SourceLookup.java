@@ -31,14 +31,23 @@ public final class SourceLookup {
      */
     public static List<String> read(Path classes, String path) {
         try {
-            Optional<Path> file = Stream.concat(
+            Optional<Path> file = find(classes, path);
+            byte[] bytes = file.isPresent() ? Files.readAllBytes(file.get()) : fromJar(classes, path);
+            return new String(bytes, StandardCharsets.UTF_8).lines().map(Secrets::maskSource).toList();
+        } catch (IOException missing) {
+            return List.of();
+        }
+    }
+
+    /** Returns the file that {@link #read} reads, unless it is in a jar. */
+    public static Optional<Path> find(Path classes, String path) {
+        try {
+            return Stream.concat(
                     Stream.iterate(classes.toAbsolutePath(), Objects::nonNull, Path::getParent).limit(MAX_DEPTH + 1),
                     Stream.of(Path.of(""))).flatMap(module -> ROOTS.stream().map(module::resolve))
                     .map(root -> root.resolve(path)).filter(Files::isRegularFile).findFirst();
-            byte[] bytes = file.isPresent() ? Files.readAllBytes(file.get()) : fromJar(classes, path);
-            return new String(bytes, StandardCharsets.UTF_8).lines().map(Secrets::maskSource).toList();
-        } catch (IOException | InvalidPathException missing) {
-            return List.of();
+        } catch (InvalidPathException missing) {
+            return Optional.empty();
         }
     }
 

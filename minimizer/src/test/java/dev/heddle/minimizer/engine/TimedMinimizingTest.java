@@ -135,7 +135,7 @@ class TimedMinimizingTest {
                 public void close() {}
             };
             Execution start = experiment.run(new Candidate(schedule, Matching.EQUAL));
-            List<Event> events = LocalSearch.minimize(limited, start).execution().events();
+            List<Event> events = LocalSearch.minimize(limited, start, () -> false).execution().events();
             return events.stream().limit(events.size() - 1).map(Event::line).toList();
         }
     }

@@ -51,6 +51,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
                     + (index < events.size() - 2 ? ", as do all later steps" : ""));
             case REORDERED -> changedStep == step ? before(step, step) : null;
             case POSTPONED -> swapped(recorder.apply(neighbor.failing()), null);
+            case OTHER_SCHEDULE -> new Found(passing, "the test runs in another schedule", List.of());
             case DEFAULT_SCHEDULE -> new Found(passing, "the test runs in the default schedule"
                     + (neighbor.schedule().header().equals(neighbor.failing().header()) ? "" : " with another seed"),
                     List.of());

@@ -44,9 +44,9 @@ public record CallingTest(String testClass, String method, StackTraceElement[] s
      */
     void announce(String prefix, CaseResult result) {
         if (result.status() == TestStatus.SKIPPED) {
-            throw new StaleScheduleException(prefix + result.text());
+            throw new StaleScheduleException(result.text(prefix));
         } else if (result.status() == TestStatus.FAILED) {
-            AssertionError error = new AssertionError(prefix + result.text());
+            AssertionError error = new AssertionError(result.text(prefix));
             error.setStackTrace(stack);
             throw error;
         }

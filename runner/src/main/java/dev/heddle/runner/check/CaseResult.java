@@ -2,11 +2,11 @@ package dev.heddle.runner.check;
 
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.verdict.TestStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -69,8 +69,23 @@ public record CaseResult(TestStatus status, String message, List<String> details
         return new CaseResult(status, message, Stream.concat(details.stream(), lines.stream()).toList());
     }
 
-    /** Returns the message and the details. */
-    String text() {
-        return Stream.concat(Stream.of(message), details.stream()).collect(Collectors.joining(System.lineSeparator()));
+    /** Returns this failure with the given lines appended to its explanation. */
+    CaseResult noting(List<String> lines) {
+        List<String> all = new ArrayList<>(details);
+        all.addAll(details.lastIndexOf(""), lines);
+        return new CaseResult(status, message, all);
+    }
+
+    /** Wraps a result's lines for a build's log, except for the last paragraph, which has the commands and paths. */
+    public static List<String> wrap(List<String> lines) {
+        int end = lines.lastIndexOf("") + 1;
+        return Stream.concat(TextLayout.ofBuild().wrap(lines.subList(0, end)).stream(), lines.stream().skip(end))
+                .toList();
+    }
+
+    /** Returns the message and the details, wrapped for a build's log. */
+    String text(String prefix) {
+        return String.join(System.lineSeparator(),
+                wrap(Stream.concat(Stream.of(prefix + message), details.stream()).toList()));
     }
 }

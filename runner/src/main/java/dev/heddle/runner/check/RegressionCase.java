@@ -26,7 +26,7 @@ record RegressionCase(String name, Path file, ScenarioName scenario, LoadedScena
             test.announce(name + ": ", loaded.judge(source -> {
                 ResolvedTarget target = CheckSettings.open(source, header);
                 log.begins("replaying " + name);
-                return new ScheduleJudge(file, schedule, target, test.replay(file)).judge();
+                return new ScheduleJudge(file, schedule, target, test.replay(file)).judge(log);
             }));
         }
     }

@@ -6,6 +6,7 @@ import dev.heddle.harness.strategy.Divergence;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.RunListener;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.verdict.TestStatus;
 import dev.heddle.runner.verdict.Verdict;
@@ -29,10 +30,10 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
      *
      * @throws UsageException if the scenario or the schedule is invalid
      */
-    public CaseResult judge() {
+    public CaseResult judge(RunListener listener) {
         Replay.Result strict = replay(false);
         if (!(strict.outcome() instanceof Outcome.Diverged diverged)) {
-            CaseResult result = judged(strict, "");
+            CaseResult result = judged(strict, listener, "");
             return result.status() != TestStatus.PASSED || strict.otherServers().isEmpty()
                     ? result.with(strict.otherServers())
                     : new CaseResult(TestStatus.SKIPPED, "shows no violation, but may not have replayed exactly",
@@ -46,7 +47,7 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
                     List.of("if the new behavior is intended, record the schedule again or remove it: " + file));
         }
         Replay.Result lenient = replay(true);
-        CaseResult result = judged(lenient,
+        CaseResult result = judged(lenient, listener,
                 " (" + where + "; " + Quantity.of(lenient.skipped(), "event was", "events were") + " skipped)")
                 .with(lenient.otherServers());
         return result.status() != TestStatus.PASSED ? result : new CaseResult(TestStatus.SKIPPED,
@@ -64,12 +65,13 @@ public record ScheduleJudge(Path file, Schedule schedule, ResolvedTarget target,
         }
     }
 
-    private CaseResult judged(Replay.Result result, String how) {
+    private CaseResult judged(Replay.Result result, RunListener listener, String how) {
         if (result.outcome() instanceof Outcome.Violated violated) {
+            listener.failed(violated.violation().headline());
             return CaseResult.failed(
                     List.of(violated.violation().headline(), "  when " + file + " is replayed" + how),
                     result.explanation(target).body(),
-                    CaseResult.replaying(command)).with(result.caveats().ofFailure());
+                    CaseResult.replaying(command)).noting(result.caveats().ofFailure());
         } else if (result.outcome() instanceof Outcome.Unsupported rejected) {
             return CaseResult.rejected(rejected.uncontrolled(), file.toString(), command);
         } else if (result.outcome() instanceof Outcome.Faulty faulty) {

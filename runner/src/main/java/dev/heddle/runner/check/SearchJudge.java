@@ -43,7 +43,7 @@ public record SearchJudge(FuzzResult result, Path regressions, boolean keep) {
             throw result.mistakes().get(0);
         }
         List<String> report = Stream.ofNullable(result.report()).map(file -> "report: " + file).toList();
-        return result.primary().map(failing -> failure(failing).with(result.caveats().ofFailure()).with(report))
+        return result.primary().map(failing -> failure(failing).noting(result.caveats().ofFailure()).with(report))
                 .orElseGet(() -> success(page));
     }
 

@@ -15,6 +15,8 @@ public final class TestLog extends StatusLog implements RunListener {
     /** The shutdown hook that reports why a test has no result. */
     private final Thread onShutdown;
 
+    private volatile String lastVerdict;
+
     /**
      * @param test the name that precedes each status line
      * @param work what the test does first
@@ -35,8 +37,16 @@ public final class TestLog extends StatusLog implements RunListener {
     /** Reports a violation immediately, because minimizing it may take minutes. */
     void found(ScenarioFailure failing) {
         if (failing.violation() != null) {
-            print(test + ": " + failing.violation().headline());
+            failed(failing.violation().headline());
         }
+    }
+
+    @Override
+    public void failed(String verdict) {
+        if (!verdict.equals(lastVerdict)) {
+            print(test + ": " + verdict);
+        }
+        lastVerdict = verdict;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.heddle.runner.explain;
 
+import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
@@ -36,11 +37,13 @@ public record Explainer(RunContext context, Recordings recordings, RunFiles file
         return Explanation.untold(violation, "the run was interrupted");
     }
 
-    /** Explains a violation, and notifies the listener immediately. */
+    /** Explains a violation, and notifies the listener before and after. */
     public Explanation explain(Schedule schedule, Violation violation, Map<Schedule, Long> passed) {
+        context.listener().failed(violation.headline());
+        long startNanos = WallClock.nanos();
         Explanation explanation = context.unlessStopped(() -> recordings.explain(schedule, violation, passed))
                 .orElse(interrupted(violation));
-        context.listener().explained(explanation);
+        context.listener().explained(explanation, recordings.target()::sourcePath, WallClock.nanos() - startNanos);
         return explanation;
     }
 

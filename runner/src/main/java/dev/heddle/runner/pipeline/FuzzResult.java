@@ -92,7 +92,10 @@ public record FuzzResult(
      * Returns lines describing what the search covered: its simulated time, and what it left unchecked or undecided.
      */
     public List<String> reach() {
-        List<String> lines = new ArrayList<>(List.of(search.tally().statistics().line()));
+        List<String> lines = new ArrayList<>();
+        if (exit() != ExitCode.VIOLATION || options().keepGoing()) {
+            lines.add(search.tally().statistics().line());
+        }
         if (exit() == ExitCode.OK && (options().run().limits().timed() || !idleFaults().isEmpty())) {
             lines.add(exercised());
         }

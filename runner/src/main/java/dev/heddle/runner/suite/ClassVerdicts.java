@@ -24,18 +24,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Turns the results of a class's schedules into verdicts. It explains each failure only once. */
 final class ClassVerdicts {
-    /** The real-time budget for explaining one failure. It does not affect the test's outcome. */
-    private static final long EXPLAINING_NANOS = TimeUnit.MINUTES.toNanos(1);
-
     private final TestSelection selection;
     private final FailureFiles files;
     private final BooleanSupplier stopped;
-    private final long explainingNanos;
 
     /**
      * The tests that failed under every schedule and can be rerun without Heddle, with no unsupported test involved.
@@ -61,14 +56,9 @@ final class ClassVerdicts {
 
     /** @param stopped returns true if the run has to end early */
     ClassVerdicts(TestSelection selection, FailureFiles files, BooleanSupplier stopped) {
-        this(selection, files, stopped, EXPLAINING_NANOS);
-    }
-
-    ClassVerdicts(TestSelection selection, FailureFiles files, BooleanSupplier stopped, long explainingNanos) {
         this.selection = selection;
         this.files = files;
         this.stopped = stopped;
-        this.explainingNanos = explainingNanos;
     }
 
     Result of(ClassSearch search, TestExecutor ofWorker) {
@@ -100,18 +90,28 @@ final class ClassVerdicts {
         return new Result(verdicts, comparable, overLimit, repeatable);
     }
 
-    /** Saves all new failures, and only then runs the pipeline for each, which may take a minute. */
+    /** Saves and reports all new failures, and only then runs the pipeline for each, which may take minutes. */
     private void explainNewFailures(Map<String, TestTally> tallies) {
         List<TestCounterexample> saved = new ArrayList<>();
         tallies.forEach((test, tally) -> {
-            if (tally.failing != null && !explained.containsKey(List.of(test, tally.signature))) {
+            if (tally.failing != null && needsExplanation(test, tally)) {
                 TestCounterexample failure = new TestCounterexample(executor, test, tally, files);
                 explained.put(List.of(test, tally.signature), failure);
                 saved.add(failure);
+                // A test that exceeds a limit may still turn out to be unsupported.
+                if (!files.options().accepts(tally) && tally.failing.excess(test) == null) {
+                    files.listener().failed(name(TestCheck.named(test).test()) + " " + finding(test, tally));
+                }
             }
         });
-        Pipeline pipeline = new Pipeline(stopped, files.notes());
-        saved.forEach(failure -> pipeline.run(List.of(failure), verified -> executor.setDeadline(explainingNanos)));
+        Pipeline pipeline = new Pipeline(stopped, files.listener()::note);
+        saved.forEach(failure -> pipeline.run(List.of(failure), verified -> {}));
+    }
+
+    /** Returns true if a failure is new, or if its test has passed for the first time since it was explained. */
+    private boolean needsExplanation(String test, TestTally tally) {
+        TestCounterexample known = explained.get(List.of(test, tally.signature));
+        return known == null || tally.passing != null && !known.passesSomehow() && !stopped.getAsBoolean();
     }
 
     private List<Warning> warnings(Map<String, TestTally> tallies) {
@@ -124,14 +124,19 @@ final class ClassVerdicts {
         TestFailure failure = example.shortest().orElse(tally.failing).failures().get(check);
         List<String> details = new ArrayList<>(failure.linesWithStack());
         details.set(0, failure.message());
-        details.addAll(example.passesSomehow() ? example.lines() : List.of());
+        details.addAll(example.lines());
         if (!example.repeats()) {
             repeatable = false;
             details.add("This did not happen again when the same schedule was replayed.");
         }
-        String what = TestCheck.named(check).isAboutWaiting() ? "stays blocked" : "dies";
-        return new Warning(failure.type(), executions(tally),
-                new Reason("has a thread that " + what + " in " + schedules(tally), details), example.saved());
+        return new Warning(failure.type(), executions(tally), new Reason(finding(check, tally), details),
+                example.saved());
+    }
+
+    private static String finding(String name, TestTally tally) {
+        TestCheck check = TestCheck.named(name);
+        String ofThread = "has a thread that " + (check.isAboutWaiting() ? "stays blocked" : "dies");
+        return (check.isWarning() ? ofThread : "fails") + " in " + schedules(tally);
     }
 
     private static TestVerdict afterFixture(TestVerdict fixture, TestVerdict own) {
@@ -201,7 +206,7 @@ final class ClassVerdicts {
         List<String> details = new ArrayList<>(told ? failure.lines() : failure.linesWithStack());
         Optional.ofNullable(failing.progress().deadlock(test))
                 .ifPresent(deadlock -> details.add("deadlock: " + deadlock.words(ShortForms::name)));
-        details.addAll(passes ? example.lines() : List.of());
+        details.addAll(example.lines());
         Optional.ofNullable(failing.excess(test)).ifPresent(excess -> details.add("fix: " + excess.remedy()));
         if (!files.options().accepts(tally) && files.options().known().lists(name(test))) {
             details.add(files.options().known().file() + " lists this test, but not its failure with " + tally.signature

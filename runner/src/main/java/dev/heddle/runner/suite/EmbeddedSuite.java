@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
@@ -162,7 +163,7 @@ public final class EmbeddedSuite {
                     .acceptingUnsupported(build.acceptsUnsupported())
                     .failingOnWarnings(build.settings.get(Settings.FAIL_ON_WARNINGS))
                     .run(selected, build.settings.jobs(), receiver);
-            verdicts.forEach(verdict -> verdict.warningLines().forEach(log::note));
+            verdicts.forEach(one -> one.addTo(TextLayout.ofBuild()).wrap(one.warningLines()).forEach(log::note));
             if (options.known().growing()) {
                 log.note(options.known().update(verdicts, build.directory().path().getParent()));
             }
@@ -198,9 +199,9 @@ public final class EmbeddedSuite {
 
     /** Returns the output lines for a test. For an unsupported test, they explain how to accept it. */
     public static List<String> lines(TestVerdict verdict) {
-        return verdict.outcome() == TestVerdict.Kind.UNSUPPORTED
+        return verdict.addTo(TextLayout.ofBuild()).wrap(verdict.outcome() == TestVerdict.Kind.UNSUPPORTED
                 ? Stream.concat(verdict.lines().stream(), Stream.of("  " + Verdict.howToAccept(ACCEPT))).toList()
-                : verdict.lines();
+                : verdict.lines());
     }
 
     private static AssertionError error(List<String> lines) {

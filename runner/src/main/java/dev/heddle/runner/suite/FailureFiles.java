@@ -6,14 +6,14 @@ import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
+import dev.heddle.runner.RunListener;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.RunSummary;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Saves the schedule and report page for a test failure. */
-record FailureFiles(SuiteOptions options, Consumer<String> notes) {
+record FailureFiles(SuiteOptions options, RunListener listener) {
     private static final int MAX_NAME = 120;
 
     /** Saves a schedule. Returns its file, or null if the schedule could only be printed. */
@@ -39,7 +39,7 @@ record FailureFiles(SuiteOptions options, Consumer<String> notes) {
 
     private RunFiles files(Schedule schedule) {
         String className = Interleaving.subject(schedule.header()).className();
-        return RunFiles.in(options.out().resolve(className.replace('$', '.')), schedule.header(), notes);
+        return RunFiles.in(options.out().resolve(className.replace('$', '.')), schedule.header(), listener::note);
     }
 
     /**

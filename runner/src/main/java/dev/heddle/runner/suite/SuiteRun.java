@@ -91,7 +91,7 @@ public final class SuiteRun {
         SearchWorkers pool = new SearchWorkers(plain::kill);
         control.onStop(pool::stop);
         BooleanSupplier stopped = () -> pool.isStopped() || control.stopRequested();
-        FailureFiles files = new FailureFiles(options, listener::note);
+        FailureFiles files = new FailureFiles(options, listener);
         List<ClassRun> runs = classes.stream().map(tests -> new ClassRun(tests, files, plain::run, stopped)).toList();
         ClassScheduler scheduler = new ClassScheduler(runs, options.plan(), stopped, WallClock::nanos);
         Collector collector = new Collector(runs, receiver);

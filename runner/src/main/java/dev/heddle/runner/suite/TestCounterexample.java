@@ -1,10 +1,12 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.suite.TestCheck;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.minimizer.Tuning;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.Narrator;
@@ -71,20 +73,10 @@ final class TestCounterexample implements Counterexample {
 
     @Override
     public void minimize() {
-        boolean inTime = executor.beforeDeadline(() -> {
+        executor.untilStopped(() -> {
             lookForPass();
             minimized = isolate() && record(replays.shortest(examples.failing), this::failsAlike);
-            if (!minimized) {
-                record(examples.failing.interleaving(), trial -> trial.failed(test));
-            }
         });
-        if (!inTime) {
-            remarks.add("Time ran out before this schedule could be minimized and explained.");
-            if (examples.passing == null && files.options().accepts(tally) && !executor.isStopped()) {
-                // A failure is accepted only if the test can also pass, so look for a pass even after the time limit.
-                lookForPass();
-            }
-        }
     }
 
     /** Looks for a passing execution if the search has tried only a few. */
@@ -124,10 +116,13 @@ final class TestCounterexample implements Counterexample {
         Interleaving fixed = Interleaving.fixed(selection, examples.failing.interleaving().beginsAt());
         Examples found = known;
         ClassSurvey survey = ClassSurvey.NONE;
-        for (int i = 0; i < executions && !found.isComplete(); i++) {
+        long steps = 0;
+        for (int i = 0; i < executions && !found.isComplete()
+                && (i < ClassSearch.FEWEST_SCHEDULES || steps < Tuning.TEST_STEPS); i++) {
             NumberedExecution execution = new NumberedExecution(plan.seed(), i);
             Trial trial = executor.search(fixed, test, execution, survey);
             survey = trial.survey();
+            steps += trial.steps();
             found = new Examples(found.failing == null && failsAlike(trial) ? trial : found.failing,
                     found.passing == null && trial.passed(test) ? trial : found.passing);
         }
@@ -150,9 +145,13 @@ final class TestCounterexample implements Counterexample {
 
     @Override
     public void explain() {
-        if (minimized && !executor.beforeDeadline(() -> narrate(shortest.trial()))) {
-            remarks.add("Time ran out before this schedule could be explained.");
-        }
+        long startNanos = WallClock.nanos();
+        executor.untilStopped(() -> {
+            if (minimized || record(examples.failing.interleaving(), trial -> trial.failed(test))) {
+                narrate(shortest.trial());
+            }
+        });
+        files.listener().explained(explanation, executor::sourcePath, WallClock.nanos() - startNanos);
     }
 
     private void narrate(Trial failing) {
@@ -162,8 +161,9 @@ final class TestCounterexample implements Counterexample {
             remarks.add("It passes in the same schedule with another seed: the result depends on random numbers, or"
                     + " on hash iteration order.");
         }
-        explanation = Narrator.tell(replays, null, interleaving.schedule(test),
-                failing.failures().get(test).violation(), replays.passed()).explanation();
+        Optional.ofNullable(examples.passing).ifPresent(replays::addPassing);
+        explanation = Narrator.tell(passesSomehow() || tally.kept ? replays : replays.withoutVariants(), null,
+                interleaving.schedule(test), failing.failures().get(test).violation(), replays.passed()).explanation();
         failing.failedBefore(test).ifPresent(
                 first -> remarks.add("The earlier test " + first + " failed too, and may have caused this failure."));
     }
@@ -203,7 +203,7 @@ final class TestCounterexample implements Counterexample {
         return Optional.ofNullable(shortest).map(TestExecutor.Recorded::trial);
     }
 
-    /** Returns the explanation, which is empty if the test never passes. */
+    /** Returns the explanation, which is empty if the failure was not replayed. */
     Explanation explanation() {
         return explanation;
     }

@@ -9,7 +9,6 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.fuzz.ExecutionProfiler;
 import dev.heddle.harness.fuzz.HangGuard;
-import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.random.NodeRandom;
@@ -36,6 +35,7 @@ import dev.heddle.harness.thread.LoopThrottle.Mode;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.DeadlockDetector;
 import dev.heddle.runner.UsageException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,10 +74,9 @@ final class TestExecutor implements AutoCloseable {
     private Opened opened;
     private boolean hurried;
     private boolean spuriousWakeups;
-    private long deadlineNanos;
 
-    /** Returns true if no further execution may start; see {@link #beforeDeadline}. */
-    private BooleanSupplier tooLate = () -> false;
+    /** True if a stop request prevents further executions; see {@link #untilStopped}. */
+    private boolean cancellable;
 
     /**
      * The coordinator of the last execution, which the next one reuses if it runs the same tests with the same start
@@ -175,24 +174,22 @@ final class TestExecutor implements AutoCloseable {
                 .orElse(List.of());
     }
 
-    /** Sets the deadline for {@link #beforeDeadline}, in real time from now. */
-    void setDeadline(long nanos) {
-        deadlineNanos = WallClock.nanos() + nanos;
+    Optional<Path> sourcePath(String file) {
+        return loaders.stream().flatMap(one -> one.code().sourcePath(file).stream()).findFirst();
     }
 
-    /** Runs a task that performs executions. Returns false if the deadline or a stop request cut it short. */
-    boolean beforeDeadline(Runnable work) {
-        tooLate = () -> WallClock.nanos() - deadlineNanos > 0 || isStopped();
+    /** Runs a task that performs executions, and cuts it short if the run is stopped. */
+    void untilStopped(Runnable work) {
+        cancellable = true;
         try {
             work.run();
-            return true;
         } catch (CancellationException cutShort) {
-            return false;
+            // The task's results so far remain valid.
         } catch (RuntimeException | HookError e) {
             reload();
             throw e;
         } finally {
-            tooLate = () -> false;
+            cancellable = false;
         }
     }
 
@@ -215,8 +212,8 @@ final class TestExecutor implements AutoCloseable {
     /** @param afterBoot called when the process exists, but has not run yet; returns the action before each step */
     private Trial run(Interleaving interleaving, String focus, StepListener listener, LoopThrottle throttle,
             Function<World, Runnable> afterBoot) {
-        if (tooLate.getAsBoolean()) {
-            throw new CancellationException();
+        if (cancellable && isStopped()) {
+            throw new CancellationException("the run was interrupted");
         }
         Opened own = open(interleaving, focus);
         TestProgram program = own.program;

@@ -17,6 +17,7 @@ import dev.heddle.minimizer.Minimized;
 import dev.heddle.minimizer.Tuning;
 import dev.heddle.report.explanation.Replays;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -24,10 +25,11 @@ import java.util.Map;
 final class TestReplays implements Experiment, Replays {
     private final TestExecutor executor;
     private final String test;
-    private Map<Schedule, Long> passed = Map.of();
+    private final Map<Schedule, Long> passed = new HashMap<>();
     private boolean hasPassed;
     private long seed;
     private long passingSteps;
+    private long totalSteps;
 
     TestReplays(TestExecutor executor, String test) {
         this.executor = executor;
@@ -39,9 +41,29 @@ final class TestReplays implements Experiment, Replays {
         return hasPassed;
     }
 
-    /** Returns the minimizer's {@linkplain Minimized#passed passing candidates}. */
+    /** Returns the minimizer's {@linkplain Minimized#passed passing candidates}, and those that were added. */
     Map<Schedule, Long> passed() {
         return passed;
+    }
+
+    /** Adds a passing execution of the search, which the narrator uses if no more similar one passes. */
+    void addPassing(Trial trial) {
+        passed.putIfAbsent(trial.interleaving().schedule(test), trial.steps());
+    }
+
+    /** Returns replays that try no other schedules, for a test whose search has already found that they fail. */
+    Replays withoutVariants() {
+        return new Replays() {
+            @Override
+            public Outcome run(Schedule schedule, StepListener listener) {
+                return TestReplays.this.run(schedule, listener);
+            }
+
+            @Override
+            public boolean passes(Schedule schedule, StepListener listener) {
+                return false;
+            }
+        };
     }
 
     /** Returns an interleaving with fewer deviations in which the test fails in the same way. */
@@ -52,8 +74,8 @@ final class TestReplays implements Experiment, Replays {
         if (fixed.failedAs(failing, test)) {
             return fixed.interleaving();
         }
-        Minimized result = LocalSearch.minimize(this, execution(failing));
-        passed = result.passed();
+        Minimized result = LocalSearch.minimize(this, execution(failing), () -> totalSteps > Tuning.TEST_STEPS);
+        passed.putAll(result.passed());
         return withOneWait(Interleaving.of(result.execution().schedule()), failing);
     }
 
@@ -78,6 +100,7 @@ final class TestReplays implements Experiment, Replays {
     }
 
     private Execution execution(Trial trial) {
+        totalSteps += trial.steps();
         hasPassed |= trial.passed(test);
         passingSteps = trial.passed(test) ? trial.steps() : 0;
         Schedule schedule = trial.interleaving().schedule(test);

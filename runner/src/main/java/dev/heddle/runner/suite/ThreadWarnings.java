@@ -18,7 +18,7 @@ import java.util.Set;
  * only if the same thread terminates in another schedule.
  */
 final class ThreadWarnings {
-    /** The maximum number of warnings for a test. Explaining one may take a minute. */
+    /** The maximum number of warnings for a test. Explaining one takes many replays. */
     private static final int MAX_WARNINGS = 3;
     /** The maximum number of replays spent on confirming that a thread is blocked, and not just slow. */
     private static final int MAX_REPLAYS = 5;

@@ -1,10 +1,12 @@
 package dev.heddle.runner.verdict;
 
+import dev.heddle.report.text.TextLayout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -243,6 +245,16 @@ public record TestVerdict(
     /** Returns the headline and the indented explanation. */
     public List<String> lines() {
         return Stream.concat(Stream.of(headline()), explanation().stream().map(line -> "  " + line)).toList();
+    }
+
+    /** Adds the commands and paths of this verdict and its warnings to a layout. Returns the layout. */
+    public TextLayout addTo(TextLayout layout) {
+        Stream.concat(Stream.of(files), warnings.stream().map(Warning::files)).filter(Objects::nonNull)
+                .forEach(saved -> {
+                    Optional.ofNullable(saved.replay).ifPresent(layout::addCommand);
+                    layout.addPath(saved.page);
+                });
+        return layout;
     }
 
     /** Returns a copy of this verdict with a different outcome and reason. */

@@ -4,14 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.report.explanation.Explanation;
+import dev.heddle.runner.RunListener;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.settings.InterleavingPlan;
+import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +38,7 @@ class ClassVerdictsTest {
         SuiteOptions options = new SuiteOptions(TestClasses.of(getClass()), plan, List.of(),
                 AcceptedFailures.read(list, false), directory, Path::toString);
         ClassRun run = new ClassRun(
-                TestSelection.parse(NAME), new FailureFiles(options, note -> {}), null, () -> false);
+                TestSelection.parse(NAME), new FailureFiles(options, new RunListener() {}), null, () -> false);
         try (TestExecutor executor = new TestExecutor(options.classes(), () -> false)) {
             IntStream.range(0, EXECUTIONS).forEach(number -> run.runSchedule(executor, number));
             assertEquals(Kind.KNOWN, run.judge(executor).get(0).outcome());
@@ -54,10 +60,43 @@ class ClassVerdictsTest {
         try (TestExecutor executor = new TestExecutor(options.classes(), () -> false)) {
             search.run(executor, 0);
             ClassVerdicts.Result result =
-                    new ClassVerdicts(tests, new FailureFiles(options, note -> {}), () -> false).of(search, executor);
+                    new ClassVerdicts(tests, new FailureFiles(options, new RunListener() {}), () -> false)
+                            .of(search, executor);
 
             assertEquals(Kind.FAILED, result.verdicts().get(0).outcome());
             assertEquals(Map.of(), result.overLimit());
+        }
+    }
+
+    @Test
+    void allFailuresAreReportedAndThenExplained(@TempDir Path directory) {
+        List<String> calls = new ArrayList<>();
+        RunListener listener = new RunListener() {
+            @Override
+            public void failed(String verdict) {
+                calls.add("failed");
+            }
+
+            @Override
+            public void explained(Explanation explanation, Function<String, Optional<Path>> sources, long nanos) {
+                calls.add(explanation.told().isEmpty() ? "no steps" : "steps");
+                sources.apply("UnluckyDraw.java").ifPresent(file -> calls.add("source"));
+            }
+        };
+        InterleavingPlan plan = new InterleavingPlan(1, null, EXECUTIONS, InterleavingPlan.UNTIMED);
+        SuiteOptions options = new SuiteOptions(TestClasses.of(getClass()), plan, List.of(), AcceptedFailures.NONE,
+                directory, Path::toString);
+        TestSelection tests = TestSelection.parse("dev.heddle.awkward.UnluckyDraw");
+        ClassSearch search = new ClassSearch(tests, options, () -> false);
+        try (TestExecutor executor = new TestExecutor(options.classes(), () -> false)) {
+            IntStream.range(0, EXECUTIONS).forEach(number -> search.run(executor, number));
+            TestVerdict flaky = new ClassVerdicts(tests, new FailureFiles(options, listener), () -> false)
+                    .of(search, executor).verdicts().stream().filter(verdict -> verdict.outcome() == Kind.FLAKY)
+                    .findFirst().orElseThrow();
+            assertEquals(List.of("failed", "failed", "steps", "source", "steps", "source"), calls);
+            assertEquals(0, flaky.executions().firstFailed());
+            assertEquals("It passes if the test runs in the default schedule with another seed.",
+                    flaky.reason().cause());
         }
     }
 }

@@ -58,6 +58,13 @@ class WholeBuildTest {
     private final List<TestVerdict> told = new ArrayList<>();
     private final List<String> notes = new CopyOnWriteArrayList<>();
 
+    private final RunListener listener = new RunListener() {
+        @Override
+        public void note(String message) {
+            notes.add(message);
+        }
+    };
+
     @TempDir
     private Path directory;
 
@@ -84,12 +91,6 @@ class WholeBuildTest {
     }
 
     private Map<String, TestVerdict> run(String name, SuiteOptions options, int jobs) {
-        RunListener listener = new RunListener() {
-            @Override
-            public void note(String message) {
-                notes.add(message);
-            }
-        };
         return new SuiteRun(options, listener, RunControl.NONE, EXECUTORS)
                 .run(List.of(TestSelection.parse(PACKAGE + name)), jobs, new SuiteRun.Verdicts() {
                     @Override
@@ -179,7 +180,7 @@ class WholeBuildTest {
     @SetSystemProperty(key = "disturbed", value = "true")
     void anOrderIsRepeatedOnlyOnceAfterAFailureThatDoesNotRepeat() {
         ClassRun run = new ClassRun(TestSelection.parse(PACKAGE + "ReadsProperties#isUndisturbed"),
-                new FailureFiles(options(UNTIMED, AcceptedFailures.NONE), notes::add),
+                new FailureFiles(options(UNTIMED, AcceptedFailures.NONE), listener),
                 (tests, reason, limit) -> Map.of(), () -> false);
         run.runSchedule(executor(), 0);
         assertEquals(1, run.classProgress().failingTests());
@@ -229,7 +230,7 @@ class WholeBuildTest {
                     counts.add(saved.list((directory, name) -> name.endsWith(".schedule")).length);
                     return "the replay command";
                 });
-        ClassRun run = new ClassRun(TestSelection.parse(PACKAGE + "Failures"), new FailureFiles(options, notes::add),
+        ClassRun run = new ClassRun(TestSelection.parse(PACKAGE + "Failures"), new FailureFiles(options, listener),
                 (tests, reason, limit) -> Map.of(), () -> false);
         run.runSchedule(executor(), 0);
         run.judge(executor());
@@ -303,7 +304,7 @@ class WholeBuildTest {
     }
 
     @Test
-    void aKnownTestStaysKnownIfThereIsNoTimeToExplainIt() throws IOException {
+    void aKnownTestStaysKnownIfItsSearchHadNoPass() throws IOException {
         String name = PACKAGE + "RarelyPasses#expectsTheOtherThreadToBeSlow";
         Files.writeString(directory.resolve("accepted-failures.txt"),
                 name + "\n  fails with AssertionFailedError at RarelyPasses.expectsTheOtherThreadToBeSlow+3");
@@ -312,11 +313,10 @@ class WholeBuildTest {
         ClassSearch search = new ClassSearch(test, options, () -> false);
         search.run(executor(), 0);
 
-        long expiredNanos = -1;
-        TestVerdict verdict = new ClassVerdicts(test, new FailureFiles(options, notes::add), () -> false, expiredNanos)
+        TestVerdict verdict = new ClassVerdicts(test, new FailureFiles(options, listener), () -> false)
                 .of(search, executor()).verdicts().get(0);
         assertEquals(Kind.KNOWN, verdict.outcome());
-        assertTrue(verdict.details().contains("Time ran out before this schedule could be minimized and explained."));
+        assertTrue(verdict.reason().cause().startsWith("It passes if "), verdict::toString);
     }
 
     @Test
@@ -386,7 +386,7 @@ class WholeBuildTest {
     void theProgressNamesAClassThatIsStuck() throws InterruptedException {
         AtomicLong nanos = new AtomicLong();
         ClassRun run = new ClassRun(TestSelection.parse(PACKAGE + "Mixed"),
-                new FailureFiles(options(UNTIMED, AcceptedFailures.NONE), notes::add), null, () -> false);
+                new FailureFiles(options(UNTIMED, AcceptedFailures.NONE), listener), null, () -> false);
         ClassScheduler queue = new ClassScheduler(List.of(run), UNTIMED, () -> false, nanos::get);
 
         ClassScheduler.Work first = queue.next(null);

@@ -83,7 +83,7 @@ final class AuditCommand extends Subcommand {
     private int recordOnly(AuditPlan plan) {
         AuditPlan.Recorded recorded = plan.record(plan.target().target(), false, record);
         String message = recorded.message();
-        output().line(message != null ? message : statistics(recorded.steps()) + " recorded in " + record);
+        output().verbatim(message != null ? message : statistics(recorded.steps()) + " recorded in " + record);
         output().result(JsonParts.result(recorded.exit(), message)
                 .put("executions", executions)
                 .put("events", recorded.steps())
@@ -98,10 +98,10 @@ final class AuditCommand extends Subcommand {
 
     private int report(Audit.Verdict verdict, Header header) {
         // The difference is printed even with --quiet.
-        lines(verdict).forEach(output()::line);
+        lines(verdict).forEach(output()::verbatim);
         if (verdict.exit() != ExitCode.OK) {
-            output().line("reproduce it with");
-            output().line(Launch.commandLine(childArguments()));
+            output().verbatim("reproduce it with");
+            output().verbatim(Launch.commandLine(childArguments()));
         }
         Difference difference = verdict.difference();
         output().result(JsonParts.result(verdict.exit(), verdict.message())

@@ -100,7 +100,7 @@ final class DebugCommand extends Subcommand {
     private void readCommands(DebugSession session, int events) {
         status().clear();
         try (TerminalConsole terminal = terminal(session)) {
-            Screen screen = terminal != null ? terminal : (style, line) -> output().line(line);
+            Screen screen = terminal != null ? terminal : (style, line) -> output().verbatim(line);
             Interpreter interpreter = new Interpreter(session, screen);
             if (!output().quiet()) {
                 greet(session, events, screen);

@@ -78,9 +78,9 @@ record Environment(
     }
 
     /** Returns the context of a run that reports to the terminal, and verifies its schedules in a fresh JVM. */
-    RunContext context(ClassPathOption classPath, Output output) {
-        return new RunContext(new TerminalListener(output, status), control(),
-                new FreshJvmVerifier(freshJvm, classPath.arguments(), control(), output::remark));
+    RunContext context(ClassPathOption classPath, TerminalListener listener) {
+        return new RunContext(listener, control(),
+                new FreshJvmVerifier(freshJvm, classPath.arguments(), control(), listener::note));
     }
 
     /** Returns a handle that stops a run on Ctrl-C or SIGTERM. */

@@ -21,6 +21,8 @@ import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,6 +49,8 @@ final class FuzzCommand extends Subcommand {
     @Option(names = "--as-test", hidden = true, description = "Report the search as a test case.")
     private boolean asTest;
 
+    private TerminalListener listener;
+
     FuzzCommand() {
         super(Settings.ofFuzz());
     }
@@ -71,9 +75,13 @@ final class FuzzCommand extends Subcommand {
             FuzzRun.Plan plan = new SearchSettings(values).plan(resolved, processes);
             output().heading("seed " + header.seed() + ": " + target
                     + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs())));
-            configuration.notCovered().forEach(gap -> output().remark("not covered: " + gap));
+            resolved.source().factory().bugs().stream().filter(bug -> header.bugs().contains(bug.id()))
+                    .filter(bug -> !bug.summary().isEmpty())
+                    .forEach(bug -> output().detail("seeded bug: " + bug.summary()));
+            configuration.notCovered().forEach(gap -> output().wrappedRemark("not covered: " + gap));
             double secondsBefore = Launch.secondsSinceStart();
-            RunContext context = environment().context(configuration.classPath(), output());
+            listener = new TerminalListener(output(), status(), true);
+            RunContext context = environment().context(configuration.classPath(), listener);
             FuzzResult result = new FuzzRun(context, resolved, files, plan).run(this::tell);
             result.failures().stream().map(ScenarioFailure::original).forEach(failing -> LoggerFactory
                     .getLogger(FuzzCommand.class).debug("execution {}: {}", failing.execution(), failing.signature()));
@@ -112,16 +120,17 @@ final class FuzzCommand extends Subcommand {
                 .toList();
     }
 
-    /** Prints a failure immediately, with the command that replays it, because minimizing takes a while. */
+    /** Prints a failure immediately, because minimizing and explaining it take a while. */
     private void tell(ScenarioFailure failing) {
-        if (!output().quiet() && failing.error() == null) {
-            FuzzReport.lines(failing).forEach(output()::line);
-            if (output().json() && Launch.isInBuild() && failing.violation() != null) {
-                output().note(Launch.PROGRESS + failing.violation().headline());
-            }
-            if (failing.replayable() && minimizes()) {
-                output().line("  replay it with " + failing.replayCommand());
-            }
+        if (failing.error() != null) {
+            return;
+        }
+        Optional.ofNullable(failing.schedule()).map(Path::getParent).ifPresent(output().layout()::addPath);
+        List<String> lines = output().quiet() ? List.of(FuzzReport.outcome(failing)) : FuzzReport.lines(failing);
+        output().paragraph(lines);
+        listener.printed(lines.get(0));
+        if (output().json() && Launch.isInBuild() && failing.violation() != null) {
+            output().note(Launch.PROGRESS + failing.violation().headline());
         }
     }
 
@@ -129,12 +138,13 @@ final class FuzzCommand extends Subcommand {
         FuzzResult result = report.result();
         Path search = new ScenarioSummary(result).saveIn(files);
         CaseResult asCase = asTest && !report.interrupted() ? judge.judge(search) : null;
-        Json json = report.json().putIfPresent("case", asCase).put("search", search);
+        Json json = listener.withExplainingTime(report.json()).putIfPresent("case", asCase).put("search", search);
         files.save(SUMMARY, json + "\n");
         if (isMergedLater() && !report.interrupted()) {
             output().remark(distribution.saveShard(result, settings(), classPath(), files));
         }
-        (output().quiet() ? report.essentials() : report.lines()).forEach(output()::line);
+        Stream.concat(Stream.of(search), report.paths()).forEach(output().layout()::addPath);
+        report.lines().forEach(result.failures().isEmpty() ? output()::line : output()::detail);
         if (search != null && result.failures().isEmpty()) {
             output().detail(new ScenarioSummary(result).pointer(search));
         } else if (search != null && settings().get(Settings.KEEP_GOING)) {
@@ -143,7 +153,7 @@ final class FuzzCommand extends Subcommand {
         report.errors().forEach(output()::remark);
         result.primary().filter(failing -> failing.schedule() != null && failing.error() == null).ifPresent(failing -> {
             output().detail("replay it with");
-            output().line(failing.replayCommand());
+            output().verbatim(failing.replayCommand());
         });
         output().result(json);
     }

@@ -31,7 +31,7 @@ final class InitCommand extends Subcommand {
         }
         scenario.files().forEach(this::writeIfAbsent);
         output().detail("build the application, compile the scenario, and search for a minute:");
-        scenario.commands().forEach(command -> output().line("  " + command));
+        scenario.commands().forEach(command -> output().verbatim("  " + command));
         output().detail("this checks the application's startup, background work, and restart after a crash");
         output().detail("to check requests too, follow the comments in the scenario, and repeat the last two commands");
         output().result(JsonParts.result("initialized", ExitCode.OK, null)

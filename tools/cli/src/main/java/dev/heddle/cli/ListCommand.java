@@ -81,7 +81,7 @@ final class ListCommand extends Subcommand {
         }
         List<Entry> entries = (targets.isEmpty() ? environment().catalog().names() : targets)
                 .stream().map(this::entry).toList();
-        entries.forEach(entry -> entry.lines().forEach(output()::line));
+        entries.forEach(entry -> entry.lines().forEach(output()::verbatim));
         output().line("weights: " + String.join(", ", Moves.names()));
         output().line("faults: " + String.join(", ", Faults.ids(Faults.ALL)));
         output().result(new Json()

@@ -3,6 +3,7 @@ package dev.heddle.cli;
 import dev.heddle.cli.targets.Catalog;
 import dev.heddle.loading.BundledJars;
 import dev.heddle.loading.TargetClassPath;
+import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.StatusLog;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
@@ -11,7 +12,9 @@ import dev.heddle.runner.process.Interrupts;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.process.ParentProcess;
 import dev.heddle.runner.settings.SearchSettings;
+import java.io.BufferedReader;
 import java.io.FilterOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.List;
@@ -40,14 +43,33 @@ public final class Main {
     }
 
     private static Environment withStatus(Environment environment, boolean json) {
-        // The launcher script knows whether standard error is a terminal too; a JVM cannot tell.
-        if (Environment.hasTerminal() && !Boolean.getBoolean("heddle.noStatus")) {
+        if (supportsEscapes()) {
             return environment.showingStatus();
         } else if (Launch.isInBuild()) {
             return environment.loggingStatus(StatusLog.DELAY);
         }
         // Scripts read this output, so a short-running command adds nothing to it.
         return json ? environment : environment.loggingStatus(StatusLog.INTERVAL);
+    }
+
+    private static boolean supportsEscapes() {
+        // The launcher script knows whether standard error is a terminal too; a JVM cannot tell.
+        return Environment.hasTerminal() && !Boolean.getBoolean("heddle.noStatus");
+    }
+
+    private static TextLayout layout() {
+        return Launch.isInBuild() ? TextLayout.ofBuild()
+                : new TextLayout(TextLayout.width(Environment.hasTerminal() ? columns() : ""), supportsEscapes());
+    }
+
+    /** Returns the terminal's number of columns, or an empty string if it is unknown. */
+    private static String columns() {
+        ProcessBuilder stty = new ProcessBuilder("stty", "size").redirectInput(ProcessBuilder.Redirect.INHERIT);
+        try (BufferedReader size = stty.start().inputReader()) {
+            return size.lines().findFirst().orElse("").replaceFirst("\\d+ ", "");
+        } catch (IOException missing) {
+            return "";
+        }
     }
 
     /** Wraps a stream so that callers can neither close nor lock it. */
@@ -75,7 +97,7 @@ public final class Main {
             return;
         }
         ParentProcess.onEnd(() -> halt(environment, ExitCode.INTERRUPTED));
-        int exit = run(environment, arguments);
+        int exit = run(environment, layout(), arguments);
         interrupts.finished();
         // After an interrupt, the shutdown hook waits for this thread and then halts the JVM.
         if (!interrupts.requested()) {
@@ -84,13 +106,13 @@ public final class Main {
     }
 
     /** Runs one command line. Returns its exit code. */
-    static int run(Environment environment, String... arguments) {
+    static int run(Environment environment, TextLayout layout, String... arguments) {
         List<String> all = Arrays.asList(arguments);
-        Output output = new Output(environment.out(), environment.err(), all);
+        Output output = new Output(environment.out(), environment.err(), all, layout);
         environment.interrupts().lastWords(() -> output.result(output.ended(ExitCode.INTERRUPTED, "interrupted")));
         if (!output.quiet() && (Environment.hasTerminal() || Launch.isInBuild())) {
             // The Maven plugin holds back lines that begin with "heddle: " until the end, so its note has no prefix.
-            TargetClassPath.beforeWeaving(Launch.isInBuild() ? output::note : output::remark);
+            TargetClassPath.beforeWeaving(Launch.isInBuild() ? output::note : output::wrappedRemark);
         }
         ErrorReporter failures = new ErrorReporter(output);
         environment.interrupts().onExit(failures::exited);

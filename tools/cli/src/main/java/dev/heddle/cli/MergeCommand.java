@@ -81,6 +81,7 @@ final class MergeCommand extends Subcommand {
         List<TestVerdict> verdicts = merged.verdicts().stream()
                 .map(verdict -> verdict.failingOnWarnings(settings().get(Settings.FAIL_ON_WARNINGS)))
                 .map(verdict -> verdict.accepting(settings().get(Settings.ACCEPT_UNSUPPORTED))).toList();
+        verdicts.forEach(verdict -> verdict.addTo(output().layout()));
         verdicts.stream().flatMap(verdict -> Stream.of(verdict.news(), verdict.warningLines()))
                 .filter(lines -> !lines.isEmpty()).forEach(output()::paragraph);
         RunSummary.neglect(verdicts).ifPresent(output()::remark);

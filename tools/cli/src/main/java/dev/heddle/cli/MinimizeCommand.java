@@ -26,6 +26,7 @@ import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,7 +55,7 @@ final class MinimizeCommand extends Subcommand {
         try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
             resolved.checkNames(file, schedule);
             RunFiles files = RunFiles.below(out, schedule.header(), output()::remark);
-            RunContext context = environment().context(classPath, output());
+            RunContext context = environment().context(classPath, new TerminalListener(output(), status(), true));
             MinimizerOptions options = new MinimizerOptions(Tuning.THOROUGH_EFFORT,
                     Faults.moves(resolved.target().faults(), resolved.target().preferences().weights()), false,
                     settings().limit(Settings.TIME));
@@ -74,13 +75,14 @@ final class MinimizeCommand extends Subcommand {
 
     private int report(MinimizedFailure result, Path page, Verifier verifier) {
         int exit = environment().interrupts().requested() ? ExitCode.INTERRUPTED : result.exit();
+        Stream.concat(Stream.of(page), new MinimizeReport(result).paths()).forEach(output().layout()::addPath);
         output().paragraph(new MinimizeReport(result).lines());
         if (page != null) {
             output().detail("report: " + page);
         }
         if (result.replayable()) {
             output().detail("replay it with");
-            output().line(verifier.command(result.schedule()));
+            output().verbatim(verifier.command(result.schedule()));
         }
         output().result(json(result, exit).put("report", page));
         return exit;

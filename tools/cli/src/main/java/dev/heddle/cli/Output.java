@@ -2,6 +2,7 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.report.json.Json;
+import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.process.Launch;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -17,15 +18,18 @@ final class Output {
     private final PrintStream out;
     private final PrintStream err;
     private final List<String> arguments;
+    private final TextLayout layout;
     private boolean resultPrinted;
     private Long seed;
     private boolean seedGiven = true;
 
     /** Reads the output options from the raw arguments, so that the options apply even if parsing fails. */
-    Output(PrintStream out, PrintStream err, List<String> arguments) {
+    Output(PrintStream out, PrintStream err, List<String> arguments, TextLayout layout) {
         this.out = out;
         this.err = err;
         this.arguments = arguments;
+        // The parent of a verifying JVM quotes its lines, and wraps them itself.
+        this.layout = arguments.contains("--verifying") ? new TextLayout(TextLayout.UNLIMITED, false) : layout;
     }
 
     /** Adds the output options to a command. */
@@ -58,8 +62,17 @@ final class Output {
         return err;
     }
 
-    /** Prints a line of the result, unless the result is JSON. */
+    TextLayout layout() {
+        return layout;
+    }
+
+    /** Wraps and prints a line of the result, unless the result is JSON. */
     void line(String line) {
+        layout.wrap(List.of(line)).forEach(this::verbatim);
+    }
+
+    /** Prints a line of the result without wrapping it, unless the result is JSON. */
+    void verbatim(String line) {
         if (!json()) {
             out.println(line);
         }
@@ -82,7 +95,7 @@ final class Output {
     void news(List<String> lines) {
         paragraph(lines);
         if (json() && Launch.isInBuild()) {
-            lines.forEach(line -> note(Launch.RESULT + line));
+            layout.wrap(lines).forEach(line -> note(Launch.RESULT + line));
         }
     }
 
@@ -119,6 +132,15 @@ final class Output {
     /** Prints a note prefixed with the program name. */
     void remark(String message) {
         note("heddle: " + message);
+    }
+
+    /** Prints a remark that has no command. It is wrapped, unless a program reads it or it quotes a file's lines. */
+    void wrappedRemark(String message) {
+        if (json() || message.contains("\n")) {
+            remark(message);
+        } else {
+            note(String.join(System.lineSeparator(), layout.wrap(List.of("heddle: " + message))));
+        }
     }
 
     /** Prints the result if {@code --json} was given. Ignores all calls but the first. */

@@ -8,6 +8,7 @@ import dev.heddle.report.JsonEvents;
 import dev.heddle.report.json.Json;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
+import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.explain.RecordedReplay;
@@ -41,8 +42,11 @@ abstract sealed class RenderCommand extends Subcommand {
         super(Settings.about(Setting.Topic.CHECKS));
     }
 
+    /** Prints the verdict of a replay that has completed. */
+    abstract void announce(String headline);
+
     /** Writes an execution whose replay has completed, and prints the result. */
-    abstract void render(RecordedExecution execution, String headline, Json result);
+    abstract void render(RecordedExecution execution, Json result);
 
     @Override
     public final Integer call() {
@@ -56,14 +60,17 @@ abstract sealed class RenderCommand extends Subcommand {
         int exit = verdict.exit() == ExitCode.VIOLATION ? ExitCode.OK : verdict.exit();
         Json result = JsonParts.result(verdict.outcome(), exit, verdict.message())
                 .put("schedule", file).put("violation", verdict.violation());
-        Outcome outcome = replay.result().outcome();
-        if (outcome instanceof Outcome.Violated || outcome instanceof Outcome.Passed) {
-            render(replay.execution(), verdict.lines().get(0), result);
+        if (isComplete(replay.result())) {
+            render(replay.execution(), result);
         } else {
             verdict.lines().forEach(output()::note);
             output().result(result);
         }
         return exit;
+    }
+
+    private static boolean isComplete(Replay.Result replay) {
+        return replay.outcome() instanceof Outcome.Violated || replay.outcome() instanceof Outcome.Passed;
     }
 
     private RecordedReplay replay(ScheduleFile source) {
@@ -73,7 +80,11 @@ abstract sealed class RenderCommand extends Subcommand {
         String name = Path.of(file).getFileName().toString().replaceFirst("\\.schedule$", "");
         try (ResolvedTarget target = environment().open(source.schedule().header(), classPath)) {
             status().begins("replaying " + name);
-            return source.followed(() -> RecordedReplay.of(name, source.schedule(), target));
+            return source.followed(() -> RecordedReplay.of(name, source.schedule(), target, result -> {
+                if (isComplete(result)) {
+                    announce(ReplayVerdict.of(source, result).lines().get(0));
+                }
+            }));
         } catch (UsageException e) {
             throw e.about(file);
         }
@@ -83,14 +94,20 @@ abstract sealed class RenderCommand extends Subcommand {
     @Command(name = "report", description = "Write an HTML page for a saved schedule, by default next to it.")
     static final class AsPage extends RenderCommand {
         @Override
-        void render(RecordedExecution execution, String headline, Json result) {
+        void announce(String headline) {
+            output().layout().addPath(Path.of(file));
+            output().detail(headline);
+        }
+
+        @Override
+        void render(RecordedExecution execution, Json result) {
             String page = out == null ? Path.of(file).resolveSibling(execution.name() + ".html").toString() : out;
             List<String> arguments = new ArrayList<>(List.of("replay", file));
             arguments.addAll(settings().arguments(Settings.about(Setting.Topic.CHECKS)));
             arguments.addAll(classPath.arguments());
             ReportPage report = new ReportPage(List.of(execution), Launch.replayCommand(file, arguments), null);
             TextFile.write(environment(), OUT, page, report.html());
-            output().detail(headline);
+            output().layout().addPath(Path.of(page));
             output().line("report: " + page);
             output().result(result.put("report", page));
         }
@@ -100,10 +117,14 @@ abstract sealed class RenderCommand extends Subcommand {
     @Command(name = "export", description = "Write all steps of a saved schedule as JSON, by default to stdout.")
     static final class AsJson extends RenderCommand {
         @Override
-        void render(RecordedExecution execution, String headline, Json result) {
+        void announce(String headline) {
+            output().remark(headline);
+        }
+
+        @Override
+        void render(RecordedExecution execution, Json result) {
             TextFile.write(environment(), OUT, out == null ? TextFile.STANDARD_OUTPUT : out,
                     JsonEvents.object(execution.diagram()) + "\n");
-            output().remark(headline);
             if (out != null) {
                 output().result(result.put("export", out));
             }

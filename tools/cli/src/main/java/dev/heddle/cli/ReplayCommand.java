@@ -90,7 +90,7 @@ final class ReplayCommand extends Subcommand {
             if (verdict.result() == null) {
                 output().remark(verdict.message());
             } else {
-                output().paragraph(verdict.lines());
+                verdict.lines().stream().skip(1).forEach(output()::detail);
             }
         }
         ReplayVerdict deciding = verdicts.stream().min(Comparator.comparingInt(v -> ExitCode.rank(v.exit()))).get();
@@ -107,9 +107,10 @@ final class ReplayCommand extends Subcommand {
         try {
             Path file = Path.of(name);
             Schedule schedule = readSchedule(name).schedule();
-            String command = environment().context(classPath, output()).verifier().command(file);
+            TerminalListener listener = new TerminalListener(output(), status(), false);
+            String command = environment().context(classPath, listener).verifier().command(file);
             try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
-                return json.put("case", new ScheduleJudge(file, schedule, resolved, command).judge());
+                return json.put("case", new ScheduleJudge(file, schedule, resolved, command).judge(listener));
             }
         } catch (UsageException e) {
             return json.put("message", e.about(name).getMessage());
@@ -124,7 +125,7 @@ final class ReplayCommand extends Subcommand {
         } catch (UsageException | HookError e) {
             return ReplayVerdict.failed(file, ExitCode.USAGE, e.getMessage());
         } catch (UncontrolledException e) {
-            return ReplayVerdict.rejected(file, e.behavior());
+            return announce(ReplayVerdict.rejected(file, e.behavior()));
         } catch (Throwable e) {
             // An error in one schedule, such as running out of memory, does not stop the others.
             return ReplayVerdict.failed(file, ExitCode.INTERNAL, new ErrorReporter(output()).internal(e));
@@ -148,18 +149,27 @@ final class ReplayCommand extends Subcommand {
                 // The limit depends on the machine, so reaching it does not disprove the violation.
                 return ReplayVerdict.failed(file, ExitCode.INTERNAL, end.uncontrolled().what());
             }
-            Explanation explanation = noExplanation ? Explanation.NONE : result.explanation(resolved);
-            if (trace != null && result.record() != null) {
-                writeTrace(TraceFormatter.text(header, explanation.lines(), result.record()));
-            }
             String difference = compared && result.record() != null
                     ? SecondHashes.difference(Path.of(file), source.schedule(), result.record())
                     : null;
-            return difference == null ? ReplayVerdict.of(source, result).with(explanation)
-                    : ReplayVerdict.of(source, result, ExitCode.DIVERGED, difference);
+            ReplayVerdict verdict = announce(difference == null ? ReplayVerdict.of(source, result)
+                    : ReplayVerdict.of(source, result, ExitCode.DIVERGED, difference));
+            Explanation explanation = noExplanation ? Explanation.NONE : result.explanation(resolved);
+            output().layout().addLocations(explanation, resolved::sourcePath);
+            if (trace != null && result.record() != null) {
+                writeTrace(TraceFormatter.text(header, explanation.lines(), result.record()));
+            }
+            return difference == null ? verdict.with(explanation) : verdict;
         } catch (UsageException e) {
             throw e.about(file);
         }
+    }
+
+    /** Prints the first line of a verdict, which does not wait for the explanation. Returns the verdict. */
+    private ReplayVerdict announce(ReplayVerdict verdict) {
+        output().layout().addPath(Path.of(verdict.file()));
+        output().line(verdict.lines().get(0));
+        return verdict;
     }
 
     private void writeTrace(String text) {

@@ -44,6 +44,7 @@ final class SuiteConclusion {
             page = suite.writePage(verdict);
             markdown = suite.writeMarkdown(verdict);
             if (suite.verdicts().stream().anyMatch(test -> test.isFailure() || !test.warnings().isEmpty())) {
+                output.layout().addPath(page);
                 output.detail("all results: " + page);
             }
         } catch (IOException e) {

@@ -103,8 +103,8 @@ final class TestCommand extends Subcommand {
         RunFiles.deleteEarlier(reports, TestReport.fileNames(own)::contains);
         List<TestSelection> classes = all.stream().filter(type -> own.contains(type.className())).toList();
         Reporter reporter = new Reporter();
-        List<TestVerdict> verdicts = new ArrayList<>(new SuiteRun(
-                options, new TerminalListener(output(), status()), environment().control())
+        TerminalListener listener = new TerminalListener(output(), status(), false);
+        List<TestVerdict> verdicts = new ArrayList<>(new SuiteRun(options, listener, environment().control())
                 .failingOnWarnings(settings().get(Settings.FAIL_ON_WARNINGS))
                 .acceptingUnsupported(acceptsUnsupported).run(classes, settings().jobs(), reporter));
         if (withoutClass != null && !replays) {
@@ -118,14 +118,15 @@ final class TestCommand extends Subcommand {
             requireAll(classes, verdicts);
         }
         if (settings().get(Settings.WRITE_ACCEPTED)) {
+            output().layout().addPath(options.known().file());
             output().news(List.of(options.known().update(verdicts, out)));
         }
         if (!interrupted && !replays) {
             save(new ShardResult(Set.copyOf(names).hashCode(), shard, verdicts));
         }
         return SuiteConclusion.print(new RunSummary(verdicts, out), output(), interrupted, shard.isShard(),
-                result -> result.put("seed", settings().seed()).put("notCovered", caveats.notCovered())
-                        .put("races", caveats.races()));
+                result -> listener.withExplainingTime(result).put("seed", settings().seed())
+                        .put("notCovered", caveats.notCovered()).put("races", caveats.races()));
     }
 
     private SuiteOptions options(List<Path> paths) {
@@ -180,6 +181,7 @@ final class TestCommand extends Subcommand {
         }
         @Override
         public void known(TestVerdict verdict) {
+            verdict.addTo(output().layout());
             Stream.of(verdict.news(), verdict.warningLines()).filter(lines -> !lines.isEmpty()).forEach(output()::news);
             Long first = verdict.executions().firstFailed();
             if (verdict.isFailure() && first != null && first > 0) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.heddle.cli.targets.Catalog;
+import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.process.Interrupts;
 import java.io.ByteArrayInputStream;
@@ -82,6 +83,15 @@ public record CliRun(int exit, String out, String err) {
 
     /** Runs the program with the given standard input. */
     static CliRun with(String input, Catalog catalog, FreshJvm jvm, String... arguments) {
+        return with(TextLayout.UNLIMITED, input, catalog, jvm, arguments);
+    }
+
+    /** Runs the program with the toy target, in a terminal of the given width. */
+    static CliRun toy(int width, String... arguments) {
+        return with(width, "", ToyMain.catalog(), new ReplayingHere(ToyMain.class, ToyMain.catalog()), arguments);
+    }
+
+    private static CliRun with(int width, String input, Catalog catalog, FreshJvm jvm, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Environment environment = new Environment(
@@ -92,7 +102,7 @@ public record CliRun(int exit, String out, String err) {
                 jvm,
                 new Interrupts(),
                 SEED);
-        int exit = Main.run(environment, arguments);
+        int exit = Main.run(environment, new TextLayout(width, false), arguments);
         return new CliRun(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

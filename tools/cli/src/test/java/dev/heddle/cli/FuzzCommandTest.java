@@ -83,6 +83,7 @@ class FuzzCommandTest {
                 () -> assertTrue((long) found.get("deliveries") > 0),
                 () -> assertTrue((long) json.get("executions") > (long) found.get("execution")),
                 () -> assertTrue((double) json.get("seconds") > 0),
+                () -> assertTrue((double) json.get("explainingSeconds") >= 0),
                 () -> assertEquals(schedule.resolveSibling("minimized.schedule").toString(), minimized.get("schedule")),
                 () -> assertEquals(true, minimized.get("oneMinimal")),
                 () -> assertEquals(true, minimized.get("verified")),
@@ -249,8 +250,18 @@ class FuzzCommandTest {
     @Test
     void findIsReportedBeforeItIsMinimized() {
         String said = fuzz("--bug", ToyTargets.GREEDY, "--seed", "7", "--minimize-time", "30s").out();
-        int found = said.indexOf("  replay it with ");
+        int found = said.indexOf(", saved in ");
         assertTrue(said.indexOf("fair-share violated by ") < found && found < said.indexOf("\nminimized to "), said);
+    }
+
+    @Test
+    void aFailureFitsTheTerminalAndNamesItsSeededBug() {
+        String said = CliRun.toy(60, "fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7", "--no-minimize",
+                "--out", out.toString()).out();
+        assertTrue(said.lines().allMatch(line -> line.length() <= 60 || line.contains(out.toString())), said);
+        assertTrue(said.contains("\nseeded bug: a node takes a second greeting"), said);
+        assertEquals(1, said.lines().filter(line -> line.startsWith("fair-share violated")).count(), said);
+        assertTrue(said.endsWith("\n./heddle replay " + out.resolve("toy-greedy-45-7/found.schedule") + "\n"), said);
     }
 
     @Test

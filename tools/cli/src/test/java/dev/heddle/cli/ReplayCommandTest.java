@@ -213,7 +213,8 @@ class ReplayCommandTest {
         assertTrue(Files.isSymbolicLink(link));
         String trace = Files.readString(file);
         assertTrue(trace.startsWith("heddle-schedule 1\n"), trace);
-        assertTrue(replay(violating, "--trace", "/dev/stdout").out().startsWith(trace));
+        // The verdict does not wait for the trace, which includes the explanation.
+        assertTrue(replay(violating, "--trace", "/dev/stdout").out().split("\n", 2)[1].startsWith(trace));
     }
 
     @Test

@@ -4,7 +4,9 @@ import dev.heddle.harness.fuzz.EarlierResults;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.probe.TestLaunch;
 import dev.heddle.report.junit.TestReport;
+import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.check.CaseResult;
 import dev.heddle.runner.settings.BuildProperties;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.SettingValues;
@@ -308,10 +310,10 @@ abstract class HeddleMojo extends AbstractMojo {
             switch (c.status()) {
                 case PASSED -> getLog().info(line);
                 case SKIPPED -> getLog().warn(line);
-                case FAILED -> getLog().error(line);
+                case FAILED -> TextLayout.ofBuild().wrap(List.of(line)).forEach(getLog()::error);
                 case ERROR -> {}
             }
-            c.text().lines().forEach(l -> getLog().info("  " + l));
+            CaseResult.wrap(c.text().lines().map(l -> l.isEmpty() ? l : "  " + l).toList()).forEach(getLog()::info);
         }
         return report;
     }

@@ -152,17 +152,16 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
         return lines;
     }
 
-    /** Returns the lines that are printed with {@code --quiet}. */
-    public List<String> essentials() {
-        if (result.failures().isEmpty()) {
-            return lines();
-        }
-        return result.failures().stream()
-                .filter(failing -> failing.error() == null)
-                .map(failing -> failing.rejection() != null
-                        ? "unsupported: " + failing.rejection()
-                        : failing.violation().headline())
-                .toList();
+    /** Returns the files that the {@linkplain #lines() summary} may name. Some may be null. */
+    public Stream<Path> paths() {
+        return Stream.concat(Stream.of(result.report()), result.failures().stream()
+                .filter(failing -> failing.minimized() != null)
+                .flatMap(failing -> new MinimizeReport(failing.minimized()).paths()));
+    }
+
+    /** Returns the line that is printed for a failure with {@code --quiet}. */
+    public static String outcome(ScenarioFailure failing) {
+        return failing.rejection() != null ? "unsupported: " + failing.rejection() : failing.violation().headline();
     }
 
     /** Returns a table of all failure signatures, if the search continued after a failure. */

@@ -6,10 +6,12 @@ import dev.heddle.minimizer.Minimized;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.minimize.MinimizedFailure;
 import dev.heddle.runner.minimize.MinimizedFailure.Other;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The minimization result as JSON and as text. */
 public record MinimizeReport(MinimizedFailure result) {
@@ -79,6 +81,11 @@ public record MinimizeReport(MinimizedFailure result) {
                     + (other.file() == null ? "printed above" : FuzzReport.text(other.file())));
         }
         return lines;
+    }
+
+    /** Returns the files that the {@link #lines} may name. Some may be null. */
+    public Stream<Path> paths() {
+        return Stream.concat(Stream.of(result.schedule()), result.others().stream().map(Other::file));
     }
 
     private String headline() {

@@ -31,10 +31,12 @@ class ExecutionLengthTest {
 
     @Test
     void aSingleCommandReachesASystemWhoseIdleTimersAreBusy() {
-        CliRun run = fuzz("busy", "--executions 100 --no-minimize");
+        CliRun run = fuzz("busy", "--executions 100 --no-minimize --json");
 
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
-        assertTrue(run.out().contains("reached the simulated time limit; 1 ended with a violation"), run.out());
+        Map<?, ?> ends = (Map<?, ?>) run.json().get("endedBy");
+        assertEquals(List.of("time-limit", "failure"), List.copyOf(ends.keySet()), run.out());
+        assertEquals(1L, ends.get("failure"));
     }
 
     private Map<?, ?> cluster(String... limits) {

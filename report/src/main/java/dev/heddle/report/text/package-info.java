@@ -1,0 +1,2 @@
+/** The layout of text for terminals and build logs. */
+package dev.heddle.report.text;
