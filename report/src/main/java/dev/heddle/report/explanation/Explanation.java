@@ -91,12 +91,15 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
                 : Stream.concat(Stream.of(headline), body().stream().map("  "::concat)).toList();
     }
 
-    /** Returns the selected steps in columns, followed by the conclusion. */
+    /** Returns the told steps in columns, followed by the conclusion. An ellipsis marks an omission before a step. */
     public List<String> body() {
         List<Line> told = told();
+        List<Line> afterOmission = told.stream().skip(1).filter(line -> !failing.get(failing.indexOf(line) - 1).told)
+                .toList();
         return Stream.concat(told.stream().map(line -> {
             Line last = told.get(told.size() - 1);
-            String text = aligned(line.step + ". ", last.step + ". ")
+            String text = (afterOmission.isEmpty() ? "" : afterOmission.contains(line) ? "… " : "  ")
+                    + aligned(line.step + ". ", last.step + ". ")
                     + (last.time.matches("|0\\.000s") ? "" : aligned(line.time, last.time) + "  ") + line.text;
             return (text + " ".repeat(Math.max(2, LOCATION_COLUMN - text.length())) + line.location).stripTrailing();
         }), ending().stream()).toList();

@@ -32,7 +32,7 @@ public final class TextLayout {
     /** The width of a build tool's line prefix, such as {@code [ERROR]} and a space. */
     private static final int LOG_PREFIX = 8;
 
-    private static final Pattern FIRST_COLUMNS = Pattern.compile("\\s*(\\d+\\. +)?(\\d\\S* {2,})?");
+    private static final Pattern FIRST_COLUMNS = Pattern.compile("\\s*((… +)?\\d+\\. +)?(\\d\\S* {2,})?");
 
     private final int width;
     private final boolean hyperlinks;

@@ -50,7 +50,8 @@ class TextLayoutTest {
 
     @Test
     void linksTakeNoColumns() {
-        Explanation explanation = new Explanation("", List.of(new Explanation.Line(1, "", "", "", "A.java:3", true)),
+        Explanation explanation = new Explanation("", 
+                List.of(new Explanation.Line(1, "", "", "", "A.java:3", true, null)),
                 List.of(), Explanation.NONE.conclusion());
         TextLayout layout = new TextLayout(40, true);
         layout.addLocations(explanation, name -> Optional.of(Path.of("/my code", name)));
