@@ -1,6 +1,8 @@
 package dev.heddle.report.explanation;
 
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.schedule.Event;
 import java.util.HashMap;
@@ -73,8 +75,8 @@ final class Contrast {
     /** Returns the sentences that say where the executions part, and what only the passing one does. */
     List<String> words(SortedSet<Integer> told) {
         String parting = unique(told).stream().findFirst()
-                .map(step -> "Step " + (step + 1) + " is the first of these that the nearest passing execution lacks.")
-                .map(sentence -> sentence + (missing.isEmpty() ? "" : " It has instead:"))
+                .map(step -> "Of these steps, " + (step + 1) + " is the first to differ in the nearest passing execution")
+                .map(sentence -> sentence + (missing.isEmpty() ? "." : ", which has:"))
                 .orElse(missing.isEmpty() ? null : "The nearest passing execution also has:");
         return Stream.concat(Stream.ofNullable(parting), missing.stream().map(passing::of)
                 .map(step -> "- " + step.text() + (step.location().isEmpty() ? "" : " (" + step.location() + ")")))
@@ -104,7 +106,7 @@ final class Contrast {
     private static double[] novelty(Sentences one, Sentences other) {
         Map<String, Integer> unmatched = new HashMap<>();
         Map<String, Integer> shapes = new HashMap<>();
-        other.steps().boxed().flatMap(step -> facts(other, step)).forEach(fact -> {
+        IntStream.range(0, other.execution().size()).boxed().flatMap(step -> facts(other, step)).forEach(fact -> {
             unmatched.merge(fact, 1, Integer::sum);
             shapes.merge(ShortForms.shape(fact), 1, Integer::sum);
         });
@@ -125,9 +127,14 @@ final class Contrast {
         return novelty;
     }
 
+    /** Returns a step's facts. Whether its sentence mentions an access or a wait depends on later steps. */
     private static Stream<String> facts(Sentences sentences, int step) {
-        Stream<String> effects = sentences.of(step).effects().stream().filter(effect -> effect.kind() != Kind.CREATION)
-                .map(effect -> effect.kind() + effect.clause().words());
-        return Stream.concat(Stream.of(sentences.label(step)).filter(label -> !label.isEmpty()), effects);
+        Stream<Note> notes = Stream.concat(
+                sentences.of(step).effects().stream().filter(
+                        effect -> effect.kind().compareTo(Kind.ACTION) <= 0 || effect.clause().is(Clause.Type.LOG)),
+                sentences.execution().notes(step).stream()
+                        .filter(note -> note.kind() == Kind.READ || note.kind() == Kind.WRITE));
+        return Stream.concat(Stream.of(sentences.label(step)).filter(label -> !label.isEmpty()),
+                notes.map(note -> note.kind() + note.clause().words()));
     }
 }

@@ -53,10 +53,12 @@ public record FirstDifference(
             boolean alike = clauses(effects(with, ignored)).equals(clauses(effects(without, ignored)));
             if (!alike || !sent.equals(due)) {
                 // The lines that only the wrong step reaches are mostly consequences of the decision.
-                wrong.locate(own.get(i), without.location());
+                if (with.effects().stream().noneMatch(effect -> effect.location().equals(with.location()))) {
+                    wrong.locate(own.get(i), right.locations(others.get(i)).toList());
+                }
                 return new FirstDifference(own.get(i) + 1, bugs,
-                        words(alike ? sent.stream().map(Clause::words) : shown(with)),
-                        words(alike ? due.stream().map(Clause::words) : shown(without)),
+                        words(alike ? sent.stream().map(Clause::words) : shown(with, without)),
+                        words(alike ? due.stream().map(Clause::words) : shown(without, with)),
                         step.node() == null ? Map.of() : step.node().after().visibleFields());
             }
         }
@@ -90,8 +92,18 @@ public record FirstDifference(
                 .toList();
     }
 
-    private static Stream<String> shown(Sentences.Sentence sentence) {
-        return Sentences.kept(effects(sentence, Set.of())).stream().map(Sentences::words);
+    /** Returns the effects that only one step has or, if it has none but still acts, those that it lacks. */
+    private static Stream<String> shown(Sentences.Sentence one, Sentences.Sentence other) {
+        List<String> own = only(one, other).toList();
+        List<String> lacking = only(other, one).map("never "::concat).toList();
+        return !own.isEmpty() || effects(one, Set.of()).isEmpty() ? own.stream()
+                : !lacking.isEmpty() ? lacking.stream() : only(one, Sentences.Sentence.NONE);
+    }
+
+    private static Stream<String> only(Sentences.Sentence one, Sentences.Sentence other) {
+        return Sentences.kept(effects(one, Set.of()).stream()
+                .filter(effect -> !clauses(other.effects()).contains(effect.clause())).toList())
+                .stream().map(Sentences::words);
     }
 
     private static List<Clause> clauses(List<Note> notes) {

@@ -124,7 +124,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
         int step = failing.execution().indexOf(event);
         return new Found(passing, "this happens before step " + (failingStep + 1) + ": "
                 + (early.opening().isEmpty() ? passing.happening(event) : early.opening())
-                + (early.location().isEmpty() ? "" : " (" + early.location() + ")"),
+                + (early.opening().endsWith(early.location()) ? "" : " (" + early.location() + ")"),
                 List.of(failingStep, step < 0 ? failing.execution().origin(event).step() : step));
     }
 

@@ -140,7 +140,8 @@ final class Relevance {
                     boolean shown = execution.isRead(effect) || violation.evidence().values().contains(effect.about())
                             || violation.evidence().values().equals(effect.clause().values());
                     raise(step, (shown && (guilty || violation.nodes().isEmpty()) ? IMPORTANT
-                            : shown || guilty || effect.about().isEmpty() ? OF_WRITER : 0) / age);
+                            : shown || guilty || effect.about().isEmpty() || execution.step(step).chosen() ? OF_WRITER : 0)
+                            / age);
                 }
                 boolean handles = effect.kind() != Kind.READ && effect.clause().values().stream().anyMatch(isSubject);
                 raise(step, handles ? IMPORTANT / 2 : 0);

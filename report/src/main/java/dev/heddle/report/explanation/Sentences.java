@@ -129,12 +129,11 @@ final class Sentences {
         return of(step).effects.stream().anyMatch(effect -> effect.kind().compareTo(Kind.SETBACK) <= 0);
     }
 
-    /** Attributes a step to a line, if it reaches that line. */
-    void locate(int step, String line) {
+    /** Attributes a step to the rarest of the given lines that it reaches, if any. */
+    void locate(int step, List<String> lines) {
         Sentence old = of(step);
-        if (locations(step).anyMatch(line::equals)) {
-            all.set(step, new Sentence(old.actor, old.opening, old.text, line, old.weight, old.effects));
-        }
+        locations(step).filter(lines::contains).min(Comparator.comparing(visits::get)).ifPresent(
+                line -> all.set(step, new Sentence(old.actor, old.opening, old.text, line, old.weight, old.effects)));
     }
 
     /** Returns the name of an actor or thread. Machinery that never runs application code counts as its node. */

@@ -172,7 +172,8 @@ final class StepEffects {
             case WRITE -> !isRelevant(note, step) ? null
                     : written.contains(note.about()) ? note : with(note, Kind.LOG, note.clause());
             case READ -> note.about().startsWith(Note.TABLE)
-                    || users.get(note.about()).size() > 1 && written.contains(note.about()) ? note : null;
+                    || users.get(note.about()).size() > 1 && written.contains(note.about())
+                            && !execution.has(step, Kind.CHANGE) ? note : null;
             case LOG -> LibraryLog.isNoise(note) ? null
                     : with(note, LibraryLog.isWarning(note) ? Kind.EVENT : Kind.LOG,
                             Clause.of(Type.LOG, "logs \"%s\"", LibraryLog.excerpt(note)));
