@@ -38,7 +38,6 @@ public record Clause(Type type, String template, List<Object> arguments) {
         SQL_REQUEST,
         REPLY,
         DEAD_LETTER,
-        STASH,
         STOP,
         CALL,
         SET_TIMER,

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -104,24 +106,26 @@ public final class AccessNotes {
         add(variable + "#" + number(variable, access.target()), writes, location, () -> clause(access));
     }
 
-    /** Like {@link #access}, for a call to an atomic variable. Ignores other objects. */
+    /** Like {@link #access}, for a call to an atomic variable, a semaphore or a latch. Ignores other objects. */
     public void atomic(Object object, boolean writes, String location) {
         if (!ConcurrentObjects.contains(object) || valueOfAtomic(object) == null) {
             return;
         }
         String type = object.getClass().getSimpleName();
         String about = type + "#" + number(type, object);
+        Clause name = Clause.of(object instanceof Semaphore ? "the permits of a %s"
+                : object instanceof CountDownLatch ? "a %s" : "an %s", type);
         Object before = valueOfAtomic(object);
         Optional<String> old = text(before);
         add(about, writes, location, () -> {
             Object value = valueOfAtomic(object);
             Clause shown = text(value).map(Clause::value).orElse(Clause.of("an object"));
             if (!writes) {
-                return Clause.of("reads %s from an %s", shown, type);
+                return Clause.of("reads %s from %s", shown, name);
             }
             // A compare-and-set may have failed.
             boolean same = value == before || old.isPresent() && old.equals(text(value));
-            return Clause.of(same ? "leaves an %s at %s" : "sets an %s to %s", type, shown);
+            return Clause.of(same ? "leaves %s at %s" : "sets %s to %s", name, shown);
         });
     }
 
@@ -129,6 +133,10 @@ public final class AccessNotes {
     private static Object valueOfAtomic(Object object) {
         if (object instanceof AtomicInteger || object instanceof AtomicLong) {
             return ((Number) object).longValue();
+        } else if (object instanceof Semaphore semaphore) {
+            return semaphore.availablePermits();
+        } else if (object instanceof CountDownLatch latch) {
+            return latch.getCount();
         } else if (object instanceof AtomicReference<?> reference) {
             return Objects.requireNonNullElse(reference.get(), Void.class);
         }

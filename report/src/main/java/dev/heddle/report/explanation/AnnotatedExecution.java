@@ -37,8 +37,10 @@ import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,8 +57,8 @@ final class AnnotatedExecution implements StepListener {
     private final List<List<Note>> notes = new ArrayList<>();
     private final List<StepId> ids = new ArrayList<>();
     private final Map<ReadValue, String> readings = new HashMap<>();
-    /** The {@linkplain ReadValue#key keys} of the values that the property reads, indexed by note id. */
-    private final Map<String, String> keys = new HashMap<>();
+    /** The note ids of the values that the property reads. */
+    private final Set<String> readIds = new HashSet<>();
     private final Map<Event, Creation> origins = new HashMap<>();
     /** The steps of the commands that have no reply so far, keyed by operation. */
     private final Map<Integer, Integer> unanswered = new TreeMap<>();
@@ -173,7 +175,7 @@ final class AnnotatedExecution implements StepListener {
             if (own && before != null && !before.equals(value)
                     && node.fields().stream().noneMatch(field -> String.valueOf(field.after()).contains(value))) {
                 Note change = ChangeWords.note(read, before, value, others);
-                keys.put(change.about(), read.key());
+                readIds.add(change.about());
                 changes.add(change);
             }
         });
@@ -346,7 +348,7 @@ final class AnnotatedExecution implements StepListener {
 
     /** Returns true if the violated property is known to read a changed value. */
     boolean isRead(Note change) {
-        return keys.containsKey(change.about());
+        return readIds.contains(change.about());
     }
 
     /** Returns the step in which a violation occurred. A test keeps running after it fails, to clean up. */

@@ -31,15 +31,13 @@ final class Contrast {
 
     private final Sentences failing;
     private final Sentences passing;
-    private final List<Integer> decisive;
     private final double[] novelty;
     /** The most relevant steps of the passing execution that the failing one lacks. */
     private final SortedSet<Integer> missing;
 
-    Contrast(Sentences failing, NearestPass.Found pass, Violation violation) {
+    Contrast(Sentences failing, Sentences passing, Violation violation) {
         this.failing = failing;
-        passing = pass.passing();
-        decisive = pass.decisive();
+        this.passing = passing;
         novelty = novelty(failing, passing);
         double[] ofPassing = novelty(passing, failing);
         Set<String> known = texts(failing);
@@ -53,7 +51,6 @@ final class Contrast {
 
     /** Adds the steps that only the failing execution has, and those from which it fails to go on. */
     void addTo(Relevance relevance) {
-        decisive.forEach(relevance::require);
         relevance.addContrast(novelty);
         missing.forEach(step -> relevance.addCausesOf(step, passing.execution()));
     }
@@ -65,11 +62,6 @@ final class Contrast {
                 .filter(step -> failing.of(step).weight() == Sentences.OWN)
                 .filter(step -> (novelty[step] > 0 || failing.execution().isIntervention(step))
                 && !known.contains(failing.of(step).text())).toList();
-    }
-
-    /** Returns the step on which the outcome depends, if the passing execution shows that. Otherwise, returns -1. */
-    int decisive() {
-        return decisive.isEmpty() ? -1 : decisive.get(0);
     }
 
     /** Returns the sentences that say where the executions part, and what only the passing one does. */

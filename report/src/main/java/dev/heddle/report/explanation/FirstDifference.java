@@ -52,10 +52,6 @@ public record FirstDifference(
             List<Clause> due = sends(right.execution(), others.get(i));
             boolean alike = clauses(effects(with, ignored)).equals(clauses(effects(without, ignored)));
             if (!alike || !sent.equals(due)) {
-                // The lines that only the wrong step reaches are mostly consequences of the decision.
-                if (with.effects().stream().noneMatch(effect -> effect.location().equals(with.location()))) {
-                    wrong.locate(own.get(i), right.locations(others.get(i)).toList());
-                }
                 return new FirstDifference(own.get(i) + 1, bugs,
                         words(alike ? sent.stream().map(Clause::words) : shown(with, without)),
                         words(alike ? due.stream().map(Clause::words) : shown(without, with)),

@@ -126,11 +126,13 @@ public final class Narrator {
         boolean complete = execution.size() < AnnotatedExecution.MAX_STEPS;
         Relevance relevance = new Relevance(failing, execution.end(violation));
         relevance.require(end.liveness() || !complete ? -1 : execution.end(violation));
-        relevance.require(difference == null ? -1 : difference.event() - 1);
+        List<Integer> decisive = new ArrayList<>(difference == null ? List.of() : List.of(difference.event() - 1));
+        pass.ifPresent(found -> decisive.addAll(found.decisive()));
+        decisive.forEach(relevance::require);
         relevance.follow(execution.unanswered(violation), 2);
         relevance.addEvidence(violation);
         relevance.addLandmarks();
-        Contrast contrast = pass.map(found -> new Contrast(failing, found, violation)).orElse(null);
+        Contrast contrast = pass.map(found -> new Contrast(failing, found.passing(), violation)).orElse(null);
         pass.ifPresent(found -> contrast.addTo(relevance));
         relevance.spread();
         SortedSet<Integer> told = relevance.choose(Explanation.MAX_STEPS, step -> true);
@@ -145,11 +147,12 @@ public final class Narrator {
         ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
                 .orElse("No similar passing execution was found"
                         + (neighborhood.isExhausted() ? " (search limit reached)." : ".")));
-        int decisive = difference != null ? difference.event() - 1 : contrast == null ? -1 : contrast.decisive();
+        int located = decisive.stream().limit(1).filter(step -> told.contains(step) && failing.of(step).isLocated())
+                .findFirst().orElse(-1);
         return new Explanation(violation.headline(), 
                 new Lines(failing, told, contrast == null ? List.of() : contrast.unique(told)).all(),
                 contrast == null ? List.of() : contrast.counterparts(told),
-                new Explanation.Conclusion(ending, pass.isPresent(), difference, told.contains(decisive) ? decisive + 1 : 0));
+                new Explanation.Conclusion(ending, pass.isPresent(), difference, located + 1));
     }
 
     /** Returns the stacks of the deadlocked threads. The violation itself names only their innermost frames. */

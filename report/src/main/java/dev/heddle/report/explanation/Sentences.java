@@ -86,6 +86,11 @@ final class Sentences {
      */
     record Sentence(String actor, String opening, String text, String location, double weight, List<Note> effects) {
         static final Sentence NONE = new Sentence("", "", "", "", SILENT, List.of());
+
+        /** Returns true if the location is that of an effect, rather than some line that the step reaches. */
+        boolean isLocated() {
+            return !location.isEmpty() && effects.stream().map(Note::location).anyMatch(location::equals);
+        }
     }
 
     Sentences(AnnotatedExecution execution, Violation violation) {
@@ -127,13 +132,6 @@ final class Sentences {
     /** Returns true if something is lost, refused, cancelled or left unfinished in a step. */
     boolean isAbsence(int step) {
         return of(step).effects.stream().anyMatch(effect -> effect.kind().compareTo(Kind.SETBACK) <= 0);
-    }
-
-    /** Attributes a step to the rarest of the given lines that it reaches, if any. */
-    void locate(int step, List<String> lines) {
-        Sentence old = of(step);
-        locations(step).filter(lines::contains).min(Comparator.comparing(visits::get)).ifPresent(
-                line -> all.set(step, new Sentence(old.actor, old.opening, old.text, line, old.weight, old.effects)));
     }
 
     /** Returns the name of an actor or thread. Machinery that never runs application code counts as its node. */
@@ -196,8 +194,10 @@ final class Sentences {
                 .filter(known -> !known.isEmpty()).orElse(rarest.isEmpty() && handover instanceof Fire
                         ? execution.origin(handover).site().location() : rarest);
         String text = plain(join(actor, opening, kept, location));
+        boolean saysNothing =
+                done.isEmpty() && (opening.isEmpty() || handover instanceof Run run && run.kind() == TaskKind.START);
         return new Sentence(actor, handover instanceof Deliver && !opening.isEmpty() ? plain(opening) : text, text,
-                location, opening.isEmpty() && done.isEmpty() ? FAINT : weight, done);
+                location, saysNothing ? FAINT : weight, done);
     }
 
     Stream<String> locations(int step) {

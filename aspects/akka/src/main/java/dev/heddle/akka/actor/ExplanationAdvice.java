@@ -130,7 +130,7 @@ public final class ExplanationAdvice {
     }
 
     private static void stashes(Object stash, Object message, String ifForever) {
-        does(Clause.Type.STASH, "stashes the message");
+        does(Clause.Type.OTHER, "stashes the message");
         Object command = PersistenceMessages.command(message);
         if (Texts.isOwn(command)) {
             Texts texts = ActorHost.current().texts();
