@@ -144,7 +144,7 @@ public final class PoolCalls {
 
     /** Records for explanations that the application cancels a scheduled task. */
     @Intercept.BeforeBody({"java.util.concurrent.ScheduledThreadPoolExecutor$ScheduledFutureTask.cancel",
-            "java.util.TimerTask.cancel"})
+        "java.util.TimerTask.cancel"})
     public static void beforeCancel(Object task) {
         StepNotes notes = SimulatedThread.current() == null ? null : StepNotes.current();
         if (notes != null && notes.site().callee().equals("cancel")

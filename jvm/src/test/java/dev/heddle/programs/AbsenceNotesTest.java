@@ -21,6 +21,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -72,7 +73,10 @@ class AbsenceNotesTest {
             AtomicInteger count = new AtomicInteger(3);
             count.set(count.get() + 1);
             new AtomicBoolean(true).compareAndSet(false, true);
-        }), "READ reads 3 from an AtomicInteger", "WRITE sets an AtomicInteger to 4",
+            new AtomicReference<>().set("hunter2");
+            new Semaphore(2).acquire();
+        }), "sets an AtomicReference to a string", "sets the permits of a Semaphore to 1",
+                "READ reads 3 from an AtomicInteger", "WRITE sets an AtomicInteger to 4",
                 "leaves an AtomicBoolean at true");
     }
 

@@ -15,7 +15,6 @@ import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.EventShape;
-import dev.heddle.report.explanation.Outline;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;

@@ -40,6 +40,8 @@ public record Clause(Type type, String template, List<Object> arguments) {
         DEAD_LETTER,
         STOP,
         CALL,
+        /** Something never happens after the step. */
+        UNMET,
         SET_TIMER,
         /** A timer is cancelled or replaced. The argument is its text. */
         CANCEL_TIMER,

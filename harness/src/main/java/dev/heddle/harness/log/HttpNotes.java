@@ -1,6 +1,7 @@
 package dev.heddle.harness.log;
 
 import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.secret.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ public final class HttpNotes {
     private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}\\uFFFD]");
     private static final int MAX_BYTES = 4_096;
     private static final int MAX_BODY_LENGTH = 80;
+    private static final int MAX_WORD_LENGTH = 7;
     private static final int FIRST_ERROR = 400;
 
     private final StepNotes notes;
@@ -31,7 +33,9 @@ public final class HttpNotes {
 
     /** Returns the note about a server's response to a request such as {@code GET /orders}. */
     public static Note response(String request, int status, String body, Note.Site site) {
-        String excerpt = Excerpt.of(body.strip().replaceAll("\\s+", " "), MAX_BODY_LENGTH);
+        // A long body without keys may be a token, which masking would miss.
+        boolean safe = status >= FIRST_ERROR || body.startsWith("{") || body.length() <= MAX_WORD_LENGTH;
+        String excerpt = !safe ? "" : Excerpt.of(Secrets.mask(body).strip().replaceAll("\\s+", " "), MAX_BODY_LENGTH);
         return new Note(status < FIRST_ERROR ? Note.Kind.EVENT : Note.Kind.SETBACK,
                 Clause.of(Clause.Type.HTTP_RESPONSE, "responds to %s with HTTP %s%s", request, status,
                         excerpt.isEmpty() || BINARY.matcher(excerpt).find() ? "" : Clause.of(" (%s)", excerpt)),
@@ -43,6 +47,7 @@ public final class HttpNotes {
         Matcher line = REQUEST.matcher(beginning(data));
         if (line.lookingAt()) {
             String request = Excerpt.ofValue(line.group(1));
+            response = unanswered.isEmpty() ? null : response;
             unanswered.add(request);
             if (immediate) {
                 notes.add(Note.Kind.EVENT, Clause.send(request, server), "");
@@ -64,9 +69,9 @@ public final class HttpNotes {
             notes.addLazily(() -> response(request, Integer.parseInt(line.group(1)), body(written), site));
         } else if (response != null && response.length() < MAX_BYTES) {
             response.append(text);
-        } else if (response == null && !unanswered.isEmpty()) {
+        } else if (response == null && !unanswered.isEmpty() && !text.startsWith("HTTP/1.1 1")) {
             // The server may write its status line in pieces.
-            answered.addAll(unanswered);
+            answered.add(unanswered.remove(0));
         }
     }
 

@@ -17,6 +17,9 @@ public final class StepNotes {
      */
     public static int takers;
 
+    /** The most expectations that are tracked. Others count as met. */
+    private static final int MAX_UNMET = 1_000;
+
     private final List<Supplier<Note>> notes = new ArrayList<>();
     private final QueuedRequests queuedRequests = new QueuedRequests();
     private Supplier<Note.Site> sites = () -> Note.Site.NONE;
@@ -107,6 +110,9 @@ public final class StepNotes {
     public void expect(Object holder, Object subject, Clause ifUnmet, Note.Site site) {
         if (wanted) {
             String id = "<expectation>" + expectations++;
+            if (unmet.size() == MAX_UNMET) {
+                add(Note.Kind.COMPLETION, Clause.NONE, unmet.remove(MAX_UNMET - 1).id, Note.Site.NONE);
+            }
             unmet.add(new Expectation(holder, subject, id));
             add(Note.Kind.EXPECTATION, ifUnmet, id, site);
         }

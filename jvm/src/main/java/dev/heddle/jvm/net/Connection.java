@@ -142,6 +142,7 @@ public final class Connection implements Impairments.Flow {
             peer = new Connection(port, peerNode, node, new Addresses(remote, local), path);
             peer.peer = this;
             if (listener == null) {
+                notes.refused = true;
                 peer.abort();
             } else {
                 peer.established = true;

@@ -13,6 +13,9 @@ final class ConnectionNotes {
     /** The longest timeout that is not reported. Connection pools test their sockets with very short reads. */
     private static final int POLL_MILLIS = 10;
 
+    /** True if nothing was listening when the request to connect arrived. */
+    boolean refused;
+
     private final Connection end;
     private final StepNotes notes;
     /** The lengths of the peer's writes that are not fully read, and the number of bytes read from the first. */
@@ -117,7 +120,7 @@ final class ConnectionNotes {
             setback("finds that its connection with %s has timed out");
         } else {
             setback(end.isEstablished() ? "finds that its connection with %s was reset"
-                    : "cannot connect to %s (connection refused)");
+                    : refused ? "cannot connect to %s (connection refused)" : "cannot connect to %s");
         }
     }
 }

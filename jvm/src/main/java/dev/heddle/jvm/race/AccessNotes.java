@@ -119,7 +119,9 @@ public final class AccessNotes {
         Optional<String> old = text(before);
         add(about, writes, location, () -> {
             Object value = valueOfAtomic(object);
-            Clause shown = text(value).map(Clause::value).orElse(Clause.of("an object"));
+            // A string may be a secret, and there is no field name to tell.
+            Clause shown = value instanceof String ? Clause.of("a string")
+                    : text(value).map(Clause::value).orElse(Clause.of("an object"));
             if (!writes) {
                 return Clause.of("reads %s from %s", shown, name);
             }

@@ -42,13 +42,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The record of an execution with the {@linkplain Note notes} on its steps. Steps are identified by their index. */
 final class AnnotatedExecution implements StepListener {
     /** The maximum number of recorded steps, which keeps their notes from exhausting memory. */
-    static final int MAX_STEPS = 300_000;
+    private static final int MAX_STEPS = 300_000;
 
     private static final int ROUTINE = 4;
 
@@ -76,6 +77,7 @@ final class AnnotatedExecution implements StepListener {
     private int clientEvents;
     private long serverCost;
     private ExecutionRecord record;
+    private Set<String> runners;
 
     /**
      * The creation of a message, timer or task.
@@ -262,7 +264,8 @@ final class AnnotatedExecution implements StepListener {
 
     /** Returns a step, its cause, the cause of that, and so on. */
     IntStream causes(int step) {
-        return IntStream.iterate(step, known -> known >= 0, known -> Math.min(cause(known), known - 1));
+        return IntStream.iterate(step, known -> known >= 0 && known < size(),
+                known -> Math.min(cause(known), known - 1));
     }
 
     /** Returns the actor, thread, node or client of a step, as schedules name it, or an empty string. */
@@ -288,6 +291,24 @@ final class AnnotatedExecution implements StepListener {
             first = cause(first);
         }
         return event(first) instanceof Run run && run.kind() == TaskKind.FUTURE ? first : -1;
+    }
+
+    /** Returns the name of an actor or thread. Machinery that never runs application code counts as its node. */
+    String name(String owner) {
+        if (runners == null) {
+            runners = IntStream.range(0, size()).filter(this::runsApplication).mapToObj(this::owner)
+                    .collect(Collectors.toSet());
+        }
+        return runners.contains(owner) ? ShortForms.uniqueName(owner) : ShortForms.name(owner);
+    }
+
+    boolean runsApplication(int step) {
+        return step < size() && notes(step).stream().anyMatch(note -> !note.location().isEmpty());
+    }
+
+    /** Returns false if the last steps were not recorded. */
+    boolean isComplete() {
+        return size() < MAX_STEPS;
     }
 
     /** Returns the label for a pool task, with a number if its actor has several. */
@@ -320,11 +341,7 @@ final class AnnotatedExecution implements StepListener {
 
     /** Returns the node of a step or, for a service step, the node whose request caused it. */
     String caller(int step) {
-        int request = step;
-        while (ofServices.get(request) && cause(request) >= 0) {
-            request = cause(request);
-        }
-        return step(request).nodeName();
+        return step(causes(step).dropWhile(ofServices::get).findFirst().orElse(step)).nodeName();
     }
 
     /** Returns true for a command or a fault. */

@@ -31,6 +31,8 @@ final class Contrast {
 
     private final Sentences failing;
     private final Sentences passing;
+    /** The number of steps with which both executions begin. */
+    private final int common;
     private final double[] novelty;
     /** The most relevant steps of the passing execution that the failing one lacks. */
     private final SortedSet<Integer> missing;
@@ -38,37 +40,43 @@ final class Contrast {
     Contrast(Sentences failing, Sentences passing, Violation violation) {
         this.failing = failing;
         this.passing = passing;
+        common = (int) IntStream.range(0, Math.min(failing.execution().size(), passing.execution().size()))
+                .takeWhile(step -> failing.execution().step(step).scheduled()
+                        .equals(passing.execution().step(step).scheduled()))
+                .count();
         novelty = novelty(failing, passing);
         double[] ofPassing = novelty(passing, failing);
-        Set<String> known = texts(failing);
+        Set<String> known = facts(failing).collect(Collectors.toSet());
         Relevance relevance = new Relevance(passing, ofPassing.length - 1);
         relevance.addContrast(ofPassing);
         relevance.addEvidence(violation);
         missing = relevance.choose(MAX_MISSING, step -> ofPassing[step] > OVERTIME * VARIANT
                 && passing.of(step).weight() == Sentences.OWN && !passing.execution().isIntervention(step)
-                && known.add(passing.of(step).text()));
+                && known.addAll(facts(passing, step).toList()));
     }
 
-    /** Adds the steps that only the failing execution has, and those from which it fails to go on. */
+    /** Adds the steps that only the failing execution has, and the last shared cause of each missing step. */
     void addTo(Relevance relevance) {
         relevance.addContrast(novelty);
-        missing.forEach(step -> relevance.addCausesOf(step, passing.execution()));
+        missing.forEach(step -> passing.execution().causes(step).filter(cause -> cause < common).limit(1)
+                .forEach(cause -> relevance.raise(cause, 1)));
     }
 
     /** Returns the told steps that the passing execution lacks. */
     List<Integer> unique(SortedSet<Integer> told) {
-        Set<String> known = texts(passing);
-        return told.tailSet(commonSteps(failing.execution(), passing.execution())).stream()
+        Set<String> known = passing.steps().mapToObj(step -> passing.of(step).text()).collect(Collectors.toSet());
+        return told.tailSet(common).stream()
                 .filter(step -> failing.of(step).weight() == Sentences.OWN)
                 .filter(step -> (novelty[step] > 0 || failing.execution().isIntervention(step))
-                && !known.contains(failing.of(step).text())).toList();
+                        && !known.contains(failing.of(step).text()))
+                .toList();
     }
 
     /** Returns the sentences that say where the executions part, and what only the passing one does. */
     List<String> words(SortedSet<Integer> told) {
         String parting = unique(told).stream().findFirst()
-                .map(step -> "Of these steps, " + (step + 1) + " is the first to differ in the nearest passing execution")
-                .map(sentence -> sentence + (missing.isEmpty() ? "." : ", which has:"))
+                .map(step -> "The nearest passing execution differs at step " + (step + 1))
+                .map(sentence -> sentence + (missing.isEmpty() ? "." : ", and has:"))
                 .orElse(missing.isEmpty() ? null : "The nearest passing execution also has:");
         return Stream.concat(Stream.ofNullable(parting), missing.stream().map(passing::of)
                 .map(step -> "- " + step.text() + (step.location().isEmpty() ? "" : " (" + step.location() + ")")))
@@ -84,27 +92,16 @@ final class Contrast {
         return new Lines(passing, shown, missing).all().stream().filter(Explanation.Line::told).toList();
     }
 
-    private static Set<String> texts(Sentences sentences) {
-        return sentences.steps().mapToObj(step -> sentences.of(step).text()).collect(Collectors.toSet());
-    }
-
-    /** Returns the number of steps with which both executions begin. */
-    static int commonSteps(AnnotatedExecution one, AnnotatedExecution other) {
-        return (int) IntStream.range(0, Math.min(one.size(), other.size()))
-                .takeWhile(step -> one.step(step).scheduled().equals(other.step(step).scheduled())).count();
-    }
-
     /** Returns a number for each step: 1 if it has a fact unlike any in the other execution, 0 if all occur there. */
-    private static double[] novelty(Sentences one, Sentences other) {
+    private double[] novelty(Sentences one, Sentences other) {
         Map<String, Integer> unmatched = new HashMap<>();
         Map<String, Integer> shapes = new HashMap<>();
-        IntStream.range(0, other.execution().size()).boxed().flatMap(step -> facts(other, step)).forEach(fact -> {
+        facts(other).forEach(fact -> {
             unmatched.merge(fact, 1, Integer::sum);
             shapes.merge(ShortForms.shape(fact), 1, Integer::sum);
         });
         Set<String> lines = other.reachedLines();
         long endNanos = other.execution().step(other.execution().size() - 1).nanos();
-        int common = commonSteps(one.execution(), other.execution());
         double[] novelty = new double[one.execution().size()];
         one.steps().forEach(step -> {
             novelty[step] = lines.addAll(one.locations(step).toList()) ? 1 : 0;
@@ -117,6 +114,10 @@ final class Contrast {
                     : one.execution().step(step).nanos() > endNanos ? OVERTIME : 1;
         });
         return novelty;
+    }
+
+    private static Stream<String> facts(Sentences sentences) {
+        return IntStream.range(0, sentences.execution().size()).boxed().flatMap(step -> facts(sentences, step));
     }
 
     /** Returns a step's facts. Whether its sentence mentions an access or a wait depends on later steps. */

@@ -32,7 +32,9 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
     public record Line(int step, String time, String actor, String text, String location, boolean told, Link link) {}
 
     /** The role of a step in the failure. A divergence is a step that the other execution lacks. */
-    public enum Mark { PLAIN, FAULT, ABSENCE, DIVERGENCE }
+    public enum Mark {
+        PLAIN, FAULT, ABSENCE, DIVERGENCE
+    }
 
     /**
      * The place of a told step in a sequence diagram.

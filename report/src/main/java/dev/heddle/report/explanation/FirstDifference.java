@@ -85,21 +85,22 @@ public record FirstDifference(
     private static List<Note> effects(Sentences.Sentence sentence, Set<String> ignored) {
         return sentence.effects().stream()
                 .filter(effect -> effect.kind().compareTo(Note.Kind.ACTION) <= 0 && !ignored.contains(effect.about()))
+                .filter(effect -> !effect.clause().is(Clause.Type.UNMET))
                 .toList();
     }
 
     /** Returns the effects that only one step has or, if it has none but still acts, those that it lacks. */
     private static Stream<String> shown(Sentences.Sentence one, Sentences.Sentence other) {
         List<String> own = only(one, other).toList();
-        List<String> lacking = only(other, one).map("never "::concat).toList();
+        List<String> lacking = only(other, one).limit(1).map("lacks this effect: "::concat).toList();
         return !own.isEmpty() || effects(one, Set.of()).isEmpty() ? own.stream()
                 : !lacking.isEmpty() ? lacking.stream() : only(one, Sentences.Sentence.NONE);
     }
 
     private static Stream<String> only(Sentences.Sentence one, Sentences.Sentence other) {
-        return Sentences.kept(effects(one, Set.of()).stream()
+        return EffectWords.kept(effects(one, Set.of()).stream()
                 .filter(effect -> !clauses(other.effects()).contains(effect.clause())).toList())
-                .stream().map(Sentences::words);
+                .stream().map(EffectWords::words);
     }
 
     private static List<Clause> clauses(List<Note> notes) {
@@ -107,7 +108,7 @@ public record FirstDifference(
     }
 
     private static String words(Stream<String> effects) {
-        return effects.reduce((some, next) -> some + ", " + next).map(ShortForms::plain).orElse("has no such effect");
+        return effects.reduce((some, next) -> some + ", " + next).map(ShortForms::plain).orElse("has no effect");
     }
 
     String words() {

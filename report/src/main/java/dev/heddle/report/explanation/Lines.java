@@ -38,7 +38,7 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
                 : unique.contains(step) ? Mark.DIVERGENCE : Mark.PLAIN;
         Event.Envelope message = execution.event(step) instanceof Deliver deliver ? deliver.message() : null;
         return new Explanation.Link(told.contains(cause) ? cause + 1 : 0,
-                message == null ? "" : sentences.name(message.from()),
+                message == null ? "" : execution.name(message.from()),
                 message == null ? "" : message.text().split("[\\[({]", 2)[0], mark);
     }
 

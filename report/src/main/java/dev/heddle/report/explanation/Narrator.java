@@ -85,7 +85,7 @@ public final class Narrator {
             Outcome outcome = replays.run(schedule, execution);
             return outcome instanceof Outcome.Violated end && end.violation().sameSignature(violation)
                     ? new Narration(new Narrator(replays, schedule, end, execution).explanation(withoutBugs, passed),
-                            execution.size() < AnnotatedExecution.MAX_STEPS ? execution.record() : null, end)
+                            execution.isComplete() ? execution.record() : null, end)
                     : Narration.untold(violation, "the violation does not occur when step recording is enabled");
         } catch (CancellationException cutShort) {
             return Narration.untold(violation, Objects.toString(cutShort.getMessage(), "the time limit was reached"));
@@ -97,8 +97,19 @@ public final class Narrator {
     /** Returns the first step that differs without the seeded bugs, or null if none can be found. */
     private FirstDifference difference(Replays withoutBugs) {
         try {
-            return withoutBugs == null || execution.cost() > Tuning.EXPENSIVE_STEPS ? null : FirstDifference.between(failing,
-                    record(withoutBugs, schedule), String.join(", ", schedule.header().bugs()));
+            return withoutBugs == null || execution.cost() > Tuning.EXPENSIVE_STEPS ? null
+                    : FirstDifference.between(failing,
+                            record(withoutBugs, schedule), String.join(", ", schedule.header().bugs()));
+        } catch (HookError | CancellationException unfit) {
+            return null;
+        }
+    }
+
+    /** Returns null if a neighbor cannot be recorded or described. */
+    private NearestPass.Found describe(Neighborhood.Neighbor other) {
+        try {
+            return new NearestPass(schedule.events(), failing, record(replays, other.schedule()), end.violation())
+                    .describe(other, variant -> record(replays, variant));
         } catch (HookError | CancellationException unfit) {
             return null;
         }
@@ -106,7 +117,7 @@ public final class Narrator {
 
     private Sentences record(Replays on, Schedule variant) {
         AnnotatedExecution recorded = new AnnotatedExecution(on.monitor(end.violation().invariant()));
-        if (on.run(variant, recorded) instanceof Outcome.Unsupported) {
+        if (on.run(variant, recorded) instanceof Outcome.Unsupported || recorded.size() == 0) {
             throw new CancellationException("a variant of the schedule cannot be controlled");
         }
         return new Sentences(recorded, end.violation());
@@ -119,26 +130,26 @@ public final class Narrator {
                 .filter(step -> failing.of(step).weight() > 0).toList();
         Optional<NearestPass.Found> pass = neighborhood
                 .passing(execution.record(), execution.cost(), movable, execution.ids())
-                .map(other -> new NearestPass(schedule.events(), failing, record(replays, other.schedule()), violation)
-                        .describe(other, variant -> record(replays, variant)))
-                .filter(Objects::nonNull).findFirst();
+                .map(this::describe).filter(Objects::nonNull).findFirst();
         FirstDifference difference = difference(withoutBugs);
-        boolean complete = execution.size() < AnnotatedExecution.MAX_STEPS;
         Relevance relevance = new Relevance(failing, execution.end(violation));
-        relevance.require(end.liveness() || !complete ? -1 : execution.end(violation));
+        relevance.require(end.liveness() || !execution.isComplete() ? -1 : execution.end(violation));
         List<Integer> decisive = new ArrayList<>(difference == null ? List.of() : List.of(difference.event() - 1));
         pass.ifPresent(found -> decisive.addAll(found.decisive()));
         decisive.forEach(relevance::require);
         relevance.follow(execution.unanswered(violation), 2);
         relevance.addEvidence(violation);
         relevance.addLandmarks();
-        Contrast contrast = pass.map(found -> new Contrast(failing, found.passing(), violation)).orElse(null);
-        pass.ifPresent(found -> contrast.addTo(relevance));
+        Contrast contrast = pass.filter(found -> execution.isComplete() && found.passing().execution().isComplete())
+                .map(found -> new Contrast(failing, found.passing(), violation)).orElse(null);
+        if (contrast != null) {
+            contrast.addTo(relevance);
+        }
         relevance.spread();
         SortedSet<Integer> told = relevance.choose(Explanation.MAX_STEPS, step -> true);
 
         List<String> ending = new ArrayList<>(stacks());
-        if (!complete) {
+        if (!execution.isComplete()) {
             ending.add("Only the first " + Quantity.of(execution.size(), "step") + " were examined.");
         }
         ending.addAll(difference != null ? List.of(difference.words())
@@ -149,7 +160,7 @@ public final class Narrator {
                         + (neighborhood.isExhausted() ? " (search limit reached)." : ".")));
         int located = decisive.stream().limit(1).filter(step -> told.contains(step) && failing.of(step).isLocated())
                 .findFirst().orElse(-1);
-        return new Explanation(violation.headline(), 
+        return new Explanation(violation.headline(),
                 new Lines(failing, told, contrast == null ? List.of() : contrast.unique(told)).all(),
                 contrast == null ? List.of() : contrast.counterparts(told),
                 new Explanation.Conclusion(ending, pass.isPresent(), difference, located + 1));
@@ -159,7 +170,7 @@ public final class Narrator {
     private List<String> stacks() {
         return execution.record().steps().stream().flatMap(step -> step.output().log().stream())
                 .filter(line -> line.level().equals(LogLine.STACK) && !line.text().isEmpty()).limit(MAX_STACKS)
-                .map(line -> "The stack of " + ShortForms.name(line.source()) + ": " + line.text()).toList();
+                .map(line -> "The stack of " + execution.name(line.source()) + ": " + line.text()).toList();
     }
 
     /**
@@ -169,8 +180,10 @@ public final class Narrator {
     private Optional<String> decisiveSetting(Set<Integer> told) {
         Set<String> delays = told.stream().map(step -> execution.origin(execution.event(step)).delayNanos())
                 .filter(nanos -> nanos > 0).map(ShortForms::duration).collect(Collectors.toSet());
-        String values =
-                told.stream().map(step -> failing.of(step).text()).collect(Collectors.joining(" ")).toLowerCase(Locale.ROOT);
+        String values = told.stream().flatMap(step -> Stream.concat(
+                Stream.of(failing.of(step).actor(), failing.label(step)),
+                failing.of(step).effects().stream().flatMap(effect -> effect.clause().values().stream())))
+                .collect(Collectors.joining(" ")).toLowerCase(Locale.ROOT);
         ToLongFunction<Note> mentions = setting -> Stream.of(setting.about().split("[.-]")).skip(1)
                 .filter(word -> word.length() > 3 && values.contains(word)).count();
         Set<String> paths = new HashSet<>();

@@ -72,7 +72,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
     private Found without(Event event, int step) {
         if (event instanceof SpuriousWakeup wakeup) {
             return new Found(passing,
-                    failing.name(wakeup.owner()) + " does not wake up spuriously at " + wakeup.location(),
+                    failing.execution().name(wakeup.owner()) + " does not wake up spuriously at " + wakeup.location(),
                     List.of());
         } else if (event instanceof Preempt preempt) {
             return preempt.location().equals(Deviations.AFTER_SEND) ? swapped(failing, sooner(preempt.owner()))
@@ -94,7 +94,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
                 .anyMatch(sent -> sent instanceof Run run && run.owner().equals(preempt.owner())
                         && preempt.location().equals(run.resumesAt())))
                 .max().orElse(-1);
-        Found plain = step < 0 ? null : at(step, execution.prefix(step) + failing.name(preempt.owner())
+        Found plain = step < 0 ? null : at(step, execution.prefix(step) + failing.execution().name(preempt.owner())
                 + " is not preempted at " + preempt.location());
         // A preemption during which no other application code runs matters only as a delay.
         return step < 0 || execution.ids().get(step) != null && !isOvertaken(step) ? swapped(failing, plain) : plain;
@@ -104,7 +104,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
         Run resumption = failing.execution().step(preempted).output().resumption();
         return IntStream.range(preempted + 1, failing.execution().size())
                 .takeWhile(step -> !failing.execution().event(step).equals(resumption))
-                .anyMatch(step -> failing.locations(step).findAny().isPresent());
+                .anyMatch(failing.execution()::runsApplication);
     }
 
     /** @param near a failing execution that may be closer to the passing one than the one being explained */
@@ -129,7 +129,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
     }
 
     private Found sooner(String owner) {
-        return new Found(passing, failing.name(owner) + " is scheduled sooner", List.of());
+        return new Found(passing, failing.execution().name(owner) + " is scheduled sooner", List.of());
     }
 
     private Found at(int step, String condition) {

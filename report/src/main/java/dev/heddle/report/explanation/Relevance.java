@@ -61,7 +61,7 @@ final class Relevance {
         raise(execution.causes(step).filter(cause -> cause < relevance.length).findFirst().orElse(-1), ESSENTIAL);
     }
 
-    private void raise(int step, double value) {
+    void raise(int step, double value) {
         if (step >= 0 && step < relevance.length) {
             relevance[step] = Math.max(relevance[step], value);
         }
@@ -74,12 +74,6 @@ final class Relevance {
             raise(step, novelty[step] * (BACKGROUND + value) * (sentences.isAbsence(step) ? IMPORTANT : 1));
             value *= novelty[step] == 1 && sentences.of(step).weight() == Sentences.OWN ? OF_WRITER : 1;
         }
-    }
-
-    /** Adds the steps that both executions share, and from which only the passing one gets to the given step. */
-    void addCausesOf(int missing, AnnotatedExecution passing) {
-        int common = Contrast.commonSteps(execution, passing);
-        passing.causes(missing).filter(step -> step < common).limit(1).forEach(step -> raise(step, 1));
     }
 
     /** Adds the steps that a command has caused, up to the first timer that repeats. */
@@ -121,7 +115,7 @@ final class Relevance {
                 preempted = Math.min(preempted, execution.cause(step));
             }
             raise(step, step >= preempted && !sentences.of(step).location().isEmpty() ? OF_PREDECESSOR : 0);
-            raise(step, sentences.isAbsence(step) && sentences.alike(step).indexOf(step) == 0 ? 1 : 0);
+            raise(step, sentences.isAbsence(step) && sentences.alike(step).get(0) == step ? 1 : 0);
         }
     }
 
@@ -139,8 +133,8 @@ final class Relevance {
                     boolean guilty = node != null && violation.nodes().contains(node);
                     boolean shown = execution.isRead(effect) || violation.evidence().values().contains(effect.about())
                             || violation.evidence().values().equals(effect.clause().values());
-                    raise(step, (shown && (guilty || violation.nodes().isEmpty()) ? IMPORTANT
-                            : shown || guilty || effect.about().isEmpty() || execution.step(step).chosen() ? OF_WRITER : 0)
+                    boolean matters = shown || guilty || effect.about().isEmpty() || execution.step(step).chosen();
+                    raise(step, (shown && (guilty || violation.nodes().isEmpty()) ? IMPORTANT : matters ? OF_WRITER : 0)
                             / age);
                 }
                 boolean handles = effect.kind() != Kind.READ && effect.clause().values().stream().anyMatch(isSubject);
@@ -194,6 +188,7 @@ final class Relevance {
             // A command's arrival makes the step that sends it redundant.
             chosen.removeAll(chosen.stream().filter(step -> execution.event(step) instanceof Deliver)
                     .map(execution::cause).filter(cause -> cause >= 0 && execution.event(cause) instanceof Command)
+                    .filter(cause -> relevance[cause] < ESSENTIAL)
                     .toList());
             sentences.alike(best).stream()
                     .filter(step -> !execution.isFault(step) || execution.event(step).equals(execution.event(best)))

@@ -29,7 +29,6 @@ import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -55,20 +54,15 @@ final class Sentences {
 
     /** The time within which a node's changes to one value are merged into one sentence. */
     private static final long BURST_NANOS = 100_000_000;
-    private static final Set<Type> SENDS = EnumSet.of(Type.SEND, Type.SERVICE_REQUEST, Type.SQL_REQUEST);
     /** The timers that only drive threads and the network. */
     private static final Set<TimerKind> ROUTINE_TIMERS = EnumSet.of(
             TimerKind.WAKE_UP, TimerKind.MAIN, TimerKind.TCP_BYTES, TimerKind.TCP_RETRANSMISSION, TimerKind.DNS);
     private static final int POLLING_VISITS = 200;
-    private static final int MAX_EFFECTS = 4;
     private static final int MAX_RECEIVED_LENGTH = 300;
-    private static final int MAX_MERGED_LENGTH = 116;
-    private static final int WORDING_PER_VALUE = 4;
 
     private final AnnotatedExecution execution;
     private final StepEffects effects;
-    private final Fields fields;
-    private final Set<String> runners;
+    private final MessageFields fields;
     private final Map<Integer, List<Integer>> alike = new HashMap<>();
     private final List<Sentence> all = new ArrayList<>();
     /** The number of steps at each source location. A rare location says more about a step than a frequent one. */
@@ -98,17 +92,20 @@ final class Sentences {
         effects = new StepEffects(execution, violation);
         visits = IntStream.range(0, execution.size()).boxed().flatMap(this::locations)
                 .collect(Collectors.groupingBy(location -> location, Collectors.counting()));
-        runners = IntStream.range(0, execution.size()).filter(step -> locations(step).findAny().isPresent())
-                .mapToObj(execution::owner).collect(Collectors.toSet());
-        fields = new Fields(execution.record().messages().stream().map(ExecutionRecord.Message::delivery)
+        fields = new MessageFields(execution.record().messages().stream().map(ExecutionRecord.Message::delivery)
                 .filter(sent -> sent instanceof Deliver && !execution.traits(sent).internal())
                 .map(sent -> ((Deliver) sent).message().text()), violation.evidence());
         IntStream.range(0, execution.size()).forEach(step -> all.add(describe(step)));
         int end = execution.end(violation);
-        steps().filter(step -> step <= end).boxed().collect(Collectors.groupingBy(step -> List.of(isAbsence(step),
-                execution.record().nodes().stream().filter(of(step).text::contains).toList(),
-                ShortForms.shape(of(step).text))))
+        steps().filter(step -> step <= end).boxed().collect(Collectors.groupingBy(this::shape))
                 .values().forEach(group -> group.forEach(step -> alike.put(step, group)));
+    }
+
+    /** Returns a key that is equal for similar steps. The numbers in the names of nodes count. */
+    private List<Object> shape(int step) {
+        String text = of(step).text;
+        return List.of(isAbsence(step), ShortForms.shape(text), execution.record().nodes().stream()
+                .filter(text::contains).sorted(Comparator.comparing(text::indexOf)).toList());
     }
 
     AnnotatedExecution execution() {
@@ -134,11 +131,6 @@ final class Sentences {
         return of(step).effects.stream().anyMatch(effect -> effect.kind().compareTo(Kind.SETBACK) <= 0);
     }
 
-    /** Returns the name of an actor or thread. Machinery that never runs application code counts as its node. */
-    String name(String owner) {
-        return runners.contains(owner) ? ShortForms.uniqueName(owner) : ShortForms.name(owner);
-    }
-
     boolean runsApplication() {
         return !visits.isEmpty();
     }
@@ -153,7 +145,7 @@ final class Sentences {
         Event event = namesOccasion.get(step) ? EventShape.handover(execution.event(step)) : null;
         return event instanceof Deliver deliver ? plain(deliver.message().text())
                 : event instanceof Fire fire ? fire.timer()
-                : event instanceof Run run && execution.isExternal(run) ? run.task() : "";
+                        : event instanceof Run run && execution.isExternal(run) ? run.task() : "";
     }
 
     private Sentence describe(int step) {
@@ -173,7 +165,7 @@ final class Sentences {
                 || handover != null && execution.isOfServer(step);
         String owner = execution.owner(step);
         String actor = ofNode && rarest.isEmpty() && !owner.startsWith(TestProgram.NODE + "/")
-                ? Event.nodeOf(owner) : execution.prefix(step) + name(owner);
+                ? Event.nodeOf(owner) : execution.prefix(step) + execution.name(owner);
         if (ofNode && done.size() == 1 && done.get(0).kind() == Kind.CHANGE) {
             continueBurst(step, actor, done);
         }
@@ -182,18 +174,19 @@ final class Sentences {
             opening = '"' + (run.kind() == TaskKind.CALLBACK ? run.kind().subject(run.task()) : run.task())
                     + "\" fails in transit";
         } else if (handover instanceof Deliver lost && execution.has(step, Kind.FAILED_CALL)) {
-            opening = '"' + lost.message().text() + "\" is lost in transit from " + name(lost.message().from());
+            opening =
+                    '"' + lost.message().text() + "\" is lost in transit from " + execution.name(lost.message().from());
         } else if (handover instanceof Deliver reply && reply.message().from().endsWith(JOURNAL)
                 && execution.has(step, Kind.SETBACK)) {
             // A journal's failure has the same text as its confirmation.
             opening = "";
         }
         namesOccasion.set(step, !opening.isEmpty());
-        List<Note> kept = kept(done);
+        List<Note> kept = EffectWords.kept(done);
         String location = kept.stream().min(Comparator.comparing(Note::kind)).map(Note::location)
                 .filter(known -> !known.isEmpty()).orElse(rarest.isEmpty() && handover instanceof Fire
                         ? execution.origin(handover).site().location() : rarest);
-        String text = plain(join(actor, opening, kept, location));
+        String text = plain(EffectWords.join(actor, opening, kept, location));
         boolean saysNothing =
                 done.isEmpty() && (opening.isEmpty() || handover instanceof Run run && run.kind() == TaskKind.START);
         return new Sentence(actor, handover instanceof Deliver && !opening.isEmpty() ? plain(opening) : text, text,
@@ -210,15 +203,15 @@ final class Sentences {
      */
     private String rarestLocation(int step) {
         Map<String, Double> rarity = locations(step).collect(Collectors.toMap(
-                Sentences::file, location -> 1.0 / (visits.get(location) * visits.get(location)), Double::sum));
-        return locations(step).min(Comparator.comparing((String location) -> -rarity.get(file(location)))
+                EffectWords::file, location -> 1.0 / (visits.get(location) * visits.get(location)), Double::sum));
+        return locations(step).min(Comparator.comparing((String location) -> -rarity.get(EffectWords.file(location)))
                 .thenComparing(visits::get)).orElse("");
     }
 
     /** Merges the node's previous change to the same value into this step's effects, if it happened just before. */
     private void continueBurst(int step, String node, List<Note> done) {
         Integer last = bursts.put(List.of(node, done.get(0).about()), step);
-        if (last != null && of(last).effects.size() < MAX_EFFECTS
+        if (last != null && of(last).effects.size() < EffectWords.MAX_EFFECTS
                 && execution.step(step).nanos() - execution.step(last).nanos() < BURST_NANOS) {
             done.addAll(0, all.set(last, Sentence.NONE).effects);
         }
@@ -237,7 +230,7 @@ final class Sentences {
             return FAINT;
         } else if (execution.isIntervention(step)
                 || done.stream().anyMatch(effect -> effect.kind().compareTo(Kind.LOG) < 0)) {
-            boolean onlyWarns = event instanceof Handover && !own && done.stream().allMatch(Sentences::isLog);
+            boolean onlyWarns = event instanceof Handover && !own && done.stream().allMatch(EffectWords::isLog);
             return event instanceof Boot || onlyWarns ? MINOR : OWN;
         } else if (execution.isOfServer(step) || onlyPolls(step, done)) {
             return SILENT;
@@ -275,7 +268,8 @@ final class Sentences {
     private boolean onlyForwards(int step, List<Note> done) {
         return !visits.isEmpty() && !execution.step(step).chosen() && !execution.isExternal(execution.event(step))
                 && done.stream().allMatch(effect -> effect.clause().is(Type.SEND) && effect.kind() == Kind.ACTION)
-                && (!done.isEmpty() || execution.owner(step).endsWith("/ask") && execution.event(step) instanceof Deliver);
+                && (!done.isEmpty()
+                        || execution.owner(step).endsWith("/ask") && execution.event(step) instanceof Deliver);
     }
 
     /** Returns true if a step does nothing but poll in a busy loop. */
@@ -284,88 +278,13 @@ final class Sentences {
                 && visits.getOrDefault(rarestLocation(step), 0L) > POLLING_VISITS;
     }
 
-    /** Returns the effects that fit into a sentence: the most important kinds, and the latest among those. */
-    static List<Note> kept(List<Note> done) {
-        List<Note> kept = new ArrayList<>();
-        Set<Clause> seen = new HashSet<>();
-        // One log line is enough, preferably a warning.
-        Note logged = done.stream().filter(Sentences::isLog).min(Comparator.comparing(Note::kind))
-                .filter(line -> done.stream().noneMatch(other -> LibraryLog.repeats(line, other))).orElse(null);
-        for (Note effect : done) {
-            boolean mayRepeat = effect.kind() == Kind.CHANGE || SENDS.contains(effect.clause().type());
-            if (isLog(effect) && effect != logged || !seen.add(effect.clause()) && !mayRepeat) {
-                continue;
-            }
-            Note last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
-            Clause merged = last == null ? null : last.clause().mergedWith(effect.clause());
-            if (merged != null && width(last.clause()) < MAX_MERGED_LENGTH) {
-                kept.set(kept.size() - 1, new Note(last.kind(), merged, "", last.site()));
-            } else {
-                kept.add(effect);
-            }
-            if (kept.size() > MAX_EFFECTS) {
-                kept.remove(Collections.max(kept, Comparator.comparing(Note::kind)));
-            }
-        }
-        return kept;
-    }
-
-    /** Estimates a clause's length from its values, so that rewording does not change which effects are shown. */
-    private static int width(Clause clause) {
-        return clause.values().stream().mapToInt(value -> value.length() + WORDING_PER_VALUE).sum();
-    }
-
-    private static String file(String location) {
-        return location.substring(0, location.indexOf(':') + 1);
-    }
-
-    private static boolean isLog(Note effect) {
-        return effect.clause().is(Type.LOG);
-    }
-
-    /**
-     * Returns the source line of an effect if the sentence does not show it. A send in another file is probably in a
-     * helper.
-     */
-    private static String location(Note effect, String location) {
-        String file = file(location);
-        boolean mayBeInHelper = SENDS.contains(effect.clause().type()) || effect.clause().is(Type.SET_TIMER);
-        return effect.location().isEmpty() || effect.location().equals(location)
-                || !effect.location().startsWith(file) && mayBeInHelper
-                        ? ""
-                        : " (" + effect.location().replace(file, file.isEmpty() ? "" : "line ") + ")";
-    }
-
-    /** Returns the wording for an effect that follows another clause. */
-    static String words(Note effect) {
-        return (effect.clause().is(Type.CONSEQUENCE) ? "so " : "") + effect.clause().words();
-    }
-
-    private static String join(String actor, String opening, List<Note> kept, String location) {
-        if (kept.isEmpty()) {
-            return opening.isEmpty() ? actor + " continues" + (location.isEmpty() ? "" : " at " + location) : opening;
-        }
-        StringBuilder text = new StringBuilder(opening);
-        boolean actorIsNamed = opening.startsWith(actor + " ");
-        for (int i = 0; i < kept.size(); i++) {
-            Note effect = kept.get(i);
-            boolean consequence = effect.clause().is(Type.CONSEQUENCE);
-            boolean first = text.isEmpty();
-            text.append(first ? "" : i < kept.size() - 1 || consequence ? ", " : ", and ")
-                    .append(consequence || actorIsNamed ? "" : actor + " ")
-                    .append(first ? effect.clause().words() : words(effect)).append(location(effect, location));
-            actorIsNamed = !consequence;
-        }
-        return text.toString();
-    }
-
     /** Describes a command, a fault or another event that no actor handles. */
     String happening(Event event) {
         if (event instanceof Command command && !command.startsSession()) {
             return command.client() + " sends " + command.text() + " to " + command.node();
         } else if (event instanceof Handover handover) {
-            return Optional.of(occasion(handover, name(handover.owner()))).filter(words -> !words.isEmpty())
-                    .orElse(name(handover.owner()) + " runs");
+            return Optional.of(occasion(handover, execution.name(handover.owner()))).filter(words -> !words.isEmpty())
+                    .orElse(execution.name(handover.owner()) + " runs");
         }
         return event instanceof HandoverFault fault && fault.during() instanceof Run run
                 ? fault.wordsDuring(happening(run))
@@ -376,7 +295,7 @@ final class Sentences {
     private String occasion(Handover handover, String actor) {
         AnnotatedExecution.Creation origin = execution.origin(handover);
         if (handover instanceof Deliver deliver) {
-            String from = name(deliver.message().from().endsWith("/user") && origin.step() >= 0
+            String from = execution.name(deliver.message().from().endsWith("/user") && origin.step() >= 0
                     ? execution.owner(origin.step())
                     : deliver.message().from());
             if (SessionPlan.parse(deliver.message().text()).isPresent()) {
@@ -425,10 +344,11 @@ final class Sentences {
     private String exchangeEnds(Run run) {
         String label = Excerpt.ofValue(run.task());
         if (run.owner().endsWith(JOURNAL)) {
-            return run.kind() == TaskKind.PERSIST ? name(run.owner()) + " stores " + run.kind().subject(label)
+            return run.kind() == TaskKind.PERSIST ? execution.name(run.owner()) + " stores " + run.kind().subject(label)
                     : "the request to " + label + " arrives";
         }
-        return run.kind() == TaskKind.CALLBACK ? name(run.owner()) + " gets the result of " + run.kind().subject(label)
+        return run.kind() == TaskKind.CALLBACK
+                ? execution.name(run.owner()) + " gets the result of " + run.kind().subject(label)
                 : '"' + label + "\" arrives";
     }
 }

@@ -49,7 +49,8 @@ final class StepEffects {
     private final AnnotatedExecution execution;
     private final Violation violation;
     private final int end;
-    private final Outline outline;
+    /** The actors of libraries, which are recognized by their internal messages. */
+    private final Set<String> libraryActors;
     /** The steps that use each variable; the actors, tasks and threads that use it; and the variables that changed. */
     private final Map<String, Set<Integer>> uses = new HashMap<>();
     private final Map<String, Set<Object>> users = new HashMap<>();
@@ -65,7 +66,10 @@ final class StepEffects {
         this.execution = execution;
         this.violation = violation;
         end = execution.end(violation);
-        outline = new Outline(execution.record());
+        libraryActors = execution.record().messages().stream().filter(Message::internal).map(Message::delivery)
+                .filter(sent -> sent instanceof Deliver || sent instanceof Run run && run.kind() == TaskKind.START)
+                .map(Handover::owner).filter(owner -> !execution.record().nodes().contains(owner))
+                .collect(Collectors.toSet());
         ended = execution.record().messages().stream().collect(Collectors.groupingBy(message -> message.ended() - 1));
         for (int step = 0; step < execution.size(); step++) {
             NodeChange node = execution.step(step).node();
@@ -93,7 +97,7 @@ final class StepEffects {
 
     /** Returns true if the application is the sender or receiver of a message, or the owner of a timer. */
     boolean isOwn(Handover handover) {
-        return !outline.isInternal(handover) && !outline.isOfLibrary(handover.owner())
+        return !execution.traits(handover).internal() && !libraryActors.contains(handover.owner())
                 && !execution.traits(handover).protocol()
                 || handover instanceof Deliver && SENDING.matcher(execution.origin(handover).site().callee()).matches()
                         && !handover.owner().matches(".*(deadLetterListener|log\\d+-\\w+)")
@@ -116,15 +120,15 @@ final class StepEffects {
             if (effect != null) {
                 String doer = note.kind() == Kind.CHANGE ? execution.step(step).nodeName() : running;
                 boolean nested = !doer.equals(owner) && !doer.equals(Event.nodeOf(owner)) && note.kind() != Kind.LOG
-                        && !effect.about().equals(ShortForms.name(doer)) && !effect.clause().is(Type.CONSEQUENCE);
+                        && !effect.about().equals(execution.name(doer)) && !effect.clause().is(Type.CONSEQUENCE);
                 effects.add(!nested ? effect : with(effect, effect.kind(),
-                        Clause.of(Type.CONSEQUENCE, "%s %s", ShortForms.name(doer), effect.clause())));
+                        Clause.of(Type.CONSEQUENCE, "%s %s", execution.name(doer), effect.clause())));
             }
         }
         if (effects.stream().anyMatch(effect -> effect.clause().is(Type.HTTP_RESPONSE))) {
-            effects.removeIf(effect -> effect.clause().is(Type.SEND) && effect.value().matches("HTTP \\d+.*"));
+            effects.removeIf(effect -> effect.clause().is(Type.SEND) && effect.value().startsWith("HTTP"));
         }
-        effects.sort(Comparator.comparing(effect -> unmet.containsKey(effect.about())));
+        effects.sort(Comparator.comparing(effect -> effect.clause().is(Type.UNMET)));
         StepRecord record = execution.step(step);
         record.output().replies().stream().filter(reply -> !execution.isOfClient(step))
                 .map(reply -> Clause.of("replies to %s with %s", reply.client(), reply.text()))
@@ -164,7 +168,8 @@ final class StepEffects {
                             ? with(note, note.kind(), new Clause(Type.HTTP_RESPONSE, "responds with HTTP %s%s",
                                     note.clause().arguments().subList(1, 3)))
                             : note;
-            case EXPECTATION -> isUnmet(note, step) ? with(note, Kind.LOSS, note.clause()) : null;
+            case EXPECTATION -> isUnmet(note, step) ? with(note, Kind.LOSS, Clause.of(Type.UNMET, "%s", note.clause()))
+                    : null;
             case CREATION ->
                 execution.event(step) instanceof Command || execution.step(step).node() == null
                         || execution.owner(step).endsWith(Sentences.JOURNAL)
@@ -179,17 +184,19 @@ final class StepEffects {
                             Clause.of(Type.LOG, "logs \"%s\"", LibraryLog.excerpt(note)));
             case WAIT -> !placed || note.clause().isEmpty()
                     && (endsSoon(step) || execution.notes(step).stream().anyMatch(other -> isUnmet(other, step))) ? null
-                    : note.clause().isEmpty() ? with(note, Kind.WAIT, Clause.of("waits in %s", note.site().callee()))
-                            : note;
+                            : note.clause().isEmpty()
+                                    ? with(note, Kind.WAIT, Clause.of("waits in %s", note.site().callee()))
+                                    : note;
             default -> null;
         };
     }
 
-    /** Returns true for an expectation that is not met, although the execution leaves it at least a second. */
+    /** Returns true for an expectation that is not met, despite a recovery phase or at least a second of time. */
     private boolean isUnmet(Note note, int step) {
         long nanos = execution.step(step).nanos();
-        return note.kind() == Kind.EXPECTATION && unmet.get(note.about()) == note
-                && (nanos == Event.UNTIMED || execution.step(end).nanos() - nanos >= TimeUnit.SECONDS.toNanos(1));
+        return note.kind() == Kind.EXPECTATION && unmet.get(note.about()) == note && execution.isComplete()
+                && (nanos == Event.UNTIMED ? !execution.step(end).chosen()
+                        : execution.step(end).nanos() - nanos >= TimeUnit.SECONDS.toNanos(1));
     }
 
     /** Returns true for a note that duplicates a fault, change or send in the same step. */
@@ -248,7 +255,7 @@ final class StepEffects {
             return run.resumesAt().equals(Deviations.AFTER_SEND) ? null
                     : new Note(Kind.EVENT, Clause.of("is preempted"), "", new Note.Site(run.resumesAt(), ""));
         } else if (created instanceof Deliver deliver) {
-            String receiver = ShortForms.name(deliver.owner());
+            String receiver = execution.name(deliver.owner());
             boolean lost = message.ended() == message.sent() && !isLocal(deliver);
             boolean passedOn = execution.origin(created).step() + 1 != message.sent();
             Object shown = deliver.owner().equals(deliver.message().from()) && execution.task(message.sent() - 1) < 0
@@ -271,14 +278,13 @@ final class StepEffects {
                             ShortForms.duration(note.nanos())))
                     : null;
         }
-        boolean runsApplication = message.ended() == 0
-                || execution.notes(message.ended() - 1).stream().anyMatch(later -> !later.location().isEmpty());
+        boolean runsApplication = message.ended() == 0 || execution.runsApplication(message.ended() - 1);
         return !isOwn(created) || !runsApplication ? null : switch (((Run) created).kind()) {
             case FUTURE -> with(note, Kind.CREATION, Clause.of("starts %s", execution.nameOfTask((Run) created)));
-            case START -> with(note, Kind.CREATION, Clause.of("starts %s", ShortForms.name(created.owner())));
+            case START -> with(note, Kind.CREATION, Clause.of("starts %s", execution.name(created.owner())));
             case RESUME -> note.site().callee().matches(SENDING + "|shutdown")
                     || ShortForms.isMachinery(created) ? null
-                            : with(note, Kind.CREATION, Clause.of("wakes %s", ShortForms.name(created.owner())));
+                            : with(note, Kind.CREATION, Clause.of("wakes %s", execution.name(created.owner())));
             default -> null;
         };
     }

@@ -97,13 +97,27 @@ class NarratorTest {
     }
 
     @Test
-    void hasAtMostFifteenLines() {
+    void tellsAtMostSixteenSteps() {
         String[] additions = IntStream.rangeClosed(1, 40).mapToObj(n -> "add " + n).toArray(String[]::new);
         String crashes = "crash n2\nrecover n2\n".repeat(10);
         Explanation explanation =
                 explanation(Relay.thatDoubles(2, 1640), Relay.of(2, 1640), BOOT + crashes + commands(additions));
-        assertEquals(15, explanation.lines().size(), explanation.lines().toString());
+        assertTrue(explanation.told().size() <= 16, explanation.lines().toString());
         assertTells(explanation, "n1 gets add 1 ", "n1 gets add 40 ");
+    }
+
+    @Test
+    void foldsSimilarStepsAndMarksTheOmission() {
+        String[] additions = IntStream.rangeClosed(1, 40).mapToObj(n -> "add " + n).toArray(String[]::new);
+        Explanation explanation = explanation(Relay.of(2, 820), BOOT + commands(additions));
+        long shown = explanation.told().stream().filter(line -> line.text().startsWith("n1 gets add")).count();
+        assertTells(explanation, "gets add 40 .*\\[\\+" + (40 - shown) + " similar]", "\n  … +\\d+\\. ");
+    }
+
+    @Test
+    void tellsWhatOnlyThePassingExecutionDoes() {
+        assertTells(blaming("crash n1", BOOT + commands("add 44") + "crash n1\nrecover n1\n" + commands("publish")),
+                "differs at step 5, and has:\n  - n1 gets publish.*produces 44");
     }
 
     @Test

@@ -50,7 +50,7 @@ class TextLayoutTest {
 
     @Test
     void linksTakeNoColumns() {
-        Explanation explanation = new Explanation("", 
+        Explanation explanation = new Explanation("",
                 List.of(new Explanation.Line(1, "", "", "", "A.java:3", true, null)),
                 List.of(), Explanation.NONE.conclusion());
         TextLayout layout = new TextLayout(40, true);

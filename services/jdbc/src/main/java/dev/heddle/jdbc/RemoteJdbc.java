@@ -81,7 +81,9 @@ final class RemoteJdbc implements InvocationHandler {
     private Object exchange(Method method, Object[] arguments, String sql) throws Throwable {
         String command = SqlText.summary(sql);
         StepNotes notes = StepNotes.current();
-        Clause shown = notes == null ? Clause.NONE : quoted(prepared.isEmpty() ? sql : command);
+        // A definition may contain a password.
+        Clause shown = notes == null ? Clause.NONE
+                : quoted(prepared.isEmpty() && !command.matches("(create|alter|set).*") ? sql : command);
         values.clear();
         session.send(command);
         Object result;

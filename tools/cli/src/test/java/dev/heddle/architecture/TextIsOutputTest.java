@@ -54,6 +54,7 @@ class TextIsOutputTest {
             entry("PlatformEngine", "the errors of the JDK's service loader"),
             entry("SecretScanner", "the application's values"),
             entry("Segment", "HTTP"),
+            entry("ShortForms", "HTTP, and the application's messages"),
             entry("SqlNotes", "the command tags of PostgreSQL"),
             entry("SqlText", "SQL"),
             entry("StableText", "the exceptions of the JVM"),

@@ -131,7 +131,7 @@ public final class ExplanationAdvice {
 
     private static void stashes(Object stash, Object message, String ifForever) {
         does(Clause.Type.OTHER, "stashes the message");
-        Object command = PersistenceMessages.command(message);
+        Object command = SimulatedJvm.withoutEffect(() -> PersistenceMessages.command(message));
         if (Texts.isOwn(command)) {
             Texts texts = ActorHost.current().texts();
             String text = SimulatedJvm.withoutEffect(() -> texts.text(texts.state(command)));
@@ -142,7 +142,7 @@ public final class ExplanationAdvice {
     /** Called before a typed stash gives up its first message. */
     public static void unstashes(Object buffer) {
         if (StepNotes.current() != null) {
-            StepNotes.current().complete(buffer, ((StashBuffer<?>) buffer).head());
+            StepNotes.current().complete(buffer, SimulatedJvm.withoutEffect(((StashBuffer<?>) buffer)::head));
         }
     }
 

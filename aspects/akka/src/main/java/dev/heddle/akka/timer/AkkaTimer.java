@@ -94,7 +94,7 @@ final class AkkaTimer extends Timer implements Cancellable {
         boolean byAkka = site.location().isEmpty();
         String template = byAkka ? "loses the timer %s"
                 : STARTS.matcher(site.callee()).matches() ? "replaces the pending timer %s" : "cancels the timer %s";
-        notes.add(Note.Kind.SETBACK, 
+        notes.add(Note.Kind.SETBACK,
                 Clause.of(Clause.Type.CANCEL_TIMER, template, SimulatedJvm.withoutEffect(plan.job.name())), "",
                 byAkka ? origin : site);
     }

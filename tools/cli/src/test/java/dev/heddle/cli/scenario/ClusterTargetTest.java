@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The target {@code cluster}, which tests the settings of a cluster. */
 @Tag("long")
 class ClusterTargetTest {
+    /** The headline, 16 steps, and the conclusions. */
+    private static final int MAX_LINES = 23;
     private static final Path SCHEDULES = Path.of("../../examples/cluster/schedules");
 
     @TempDir
@@ -41,9 +43,9 @@ class ClusterTargetTest {
 
     @Test
     @Tag("nightly")
-    void manyPartitionsAreExplainedInFifteenLines() {
+    void manyPartitionsAreExplainedBriefly() {
         List<String> explanation = checkedExplanation(SCHEDULES.resolve("eleven-events.schedule"));
-        assertTrue(explanation.size() <= 15, explanation.toString());
+        assertTrue(explanation.size() <= MAX_LINES, explanation.toString());
     }
 
     /** Defects of Akka and Pekko, see docs/bugs-found.md. */
@@ -54,9 +56,9 @@ class ClusterTargetTest {
             two-crashes | resolver .*DownIndirectlyConnected
             """)
     @Tag("nightly")
-    void defectsOfAkkaAreExplainedInFifteenLines(String defect, String decision) {
+    void defectsOfAkkaAreExplainedBriefly(String defect, String decision) {
         List<String> explanation = checkedExplanation(SCHEDULES.resolve(defect + ".schedule"));
-        assertTrue(explanation.size() <= 15 && explanation.toString().matches(".*" + decision + ".*"),
+        assertTrue(explanation.size() <= MAX_LINES && explanation.toString().matches(".*" + decision + ".*"),
                 explanation.toString());
     }
 

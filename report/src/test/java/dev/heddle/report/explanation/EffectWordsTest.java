@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class SentencesTest {
+class EffectWordsTest {
     private static List<List<String>> keptValues(String template) {
         List<Note> changes = IntStream.range(0, 20).mapToObj(n -> Clause.of(Clause.Type.CHANGE, template, "field" + n))
                 .map(clause -> new Note(Note.Kind.CHANGE, clause, "", Note.Site.NONE)).toList();
-        return Sentences.kept(changes).stream().map(note -> note.clause().values()).toList();
+        return EffectWords.kept(changes).stream().map(note -> note.clause().values()).toList();
     }
 
     @Test

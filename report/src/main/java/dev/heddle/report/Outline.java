@@ -1,4 +1,4 @@
-package dev.heddle.report.explanation;
+package dev.heddle.report;
 
 import dev.heddle.harness.event.Arrive;
 import dev.heddle.harness.event.Deliver;
@@ -21,13 +21,13 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The division of an execution's steps into those that a reader needs and those that explanations and diagrams leave
+ * The division of an execution's steps into those that a reader needs and those that diagrams leave
  * out. Steps are identified by their 0-based index.
  *
  * <p>A <em>minor</em> step is left out silently. A <em>quiet period</em> is a long run of automatic steps that change
  * no state, and is summarized in one line.
  */
-public final class Outline {
+final class Outline {
     /** The shortest quiet period, in steps that are not minor. */
     private static final int MIN_QUIET_STEPS = 10;
     /** The number of steps cut from the end of a quiet period, because they may explain the next change. */
@@ -45,7 +45,7 @@ public final class Outline {
     private final BitSet quiet = new BitSet();
     private final BitSet meanwhile = new BitSet();
 
-    public Outline(ExecutionRecord execution) {
+    Outline(ExecutionRecord execution) {
         steps = execution.steps();
         for (Message message : execution.messages()) {
             messages.put(message.delivery(), message);
@@ -77,40 +77,35 @@ public final class Outline {
      * Returns true for an unremarkable step of a library's own actor, an arrival, or a step that only schedules a
      * preemption.
      */
-    public boolean isMinor(int step) {
+    boolean isMinor(int step) {
         return minor.get(step);
     }
 
     /** Returns true if a step is in a quiet period. */
-    public boolean isQuiet(int step) {
+    boolean isQuiet(int step) {
         return quiet.get(step);
     }
 
     /** Returns true if a message, timer or task belongs to a library's bookkeeping. */
-    public boolean isInternal(Handover delivery) {
+    boolean isInternal(Handover delivery) {
         return delivery instanceof Fire fire && libraryActors.contains(fire.owner())
                 || messages.containsKey(delivery) && messages.get(delivery).internal();
     }
 
-    /** Returns true for a library actor. */
-    boolean isOfLibrary(String actor) {
-        return libraryActors.contains(actor);
-    }
-
     /** Returns the source location at which a step's code was preempted, or null if it was not. */
-    public String preemptedAt(int step) {
+    String preemptedAt(int step) {
         Run resumption = resumption(step);
         return resumption == null ? null : resumption.resumesAt();
     }
 
     /** Returns the step that created the message, timer or task that a step handles, or -1. */
-    public int cause(int step) {
+    int cause(int step) {
         Message message = messages.get(handover(step));
         return message == null ? -1 : message.sent() - 1;
     }
 
     /** Returns true if other code on the step's node is preempted during the step. */
-    public boolean isMeanwhile(int step) {
+    boolean isMeanwhile(int step) {
         return meanwhile.get(step);
     }
 

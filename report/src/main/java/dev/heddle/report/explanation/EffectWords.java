@@ -1,0 +1,98 @@
+package dev.heddle.report.explanation;
+
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Clause.Type;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.Note.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The wording of a step's effects as one sentence. */
+final class EffectWords {
+    private static final Set<Type> SENDS = EnumSet.of(Type.SEND, Type.SERVICE_REQUEST, Type.SQL_REQUEST);
+    static final int MAX_EFFECTS = 4;
+    private static final int MAX_MERGED_LENGTH = 116;
+    private static final int WORDING_PER_VALUE = 4;
+
+    private EffectWords() {}
+
+    /** Returns the effects that fit into a sentence: the most important kinds, and the latest among those. */
+    static List<Note> kept(List<Note> done) {
+        List<Note> kept = new ArrayList<>();
+        Set<Clause> seen = new HashSet<>();
+        // One log line is enough, preferably a warning.
+        Note logged = done.stream().filter(EffectWords::isLog).min(Comparator.comparing(Note::kind))
+                .filter(line -> done.stream().noneMatch(other -> LibraryLog.repeats(line, other))).orElse(null);
+        for (Note effect : done) {
+            boolean mayRepeat = effect.kind() == Kind.CHANGE || SENDS.contains(effect.clause().type());
+            if (isLog(effect) && effect != logged || !seen.add(effect.clause()) && !mayRepeat) {
+                continue;
+            }
+            Note last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
+            Clause merged = last == null ? null : last.clause().mergedWith(effect.clause());
+            if (merged != null && width(last.clause()) < MAX_MERGED_LENGTH) {
+                kept.set(kept.size() - 1, new Note(last.kind(), merged, "", last.site()));
+            } else {
+                kept.add(effect);
+            }
+            if (kept.size() > MAX_EFFECTS) {
+                kept.remove(Collections.max(kept, Comparator.comparing(Note::kind)));
+            }
+        }
+        return kept;
+    }
+
+    /** Estimates a clause's length from its values, so that rewording does not change which effects are shown. */
+    private static int width(Clause clause) {
+        return clause.values().stream().mapToInt(value -> value.length() + WORDING_PER_VALUE).sum();
+    }
+
+    static String file(String location) {
+        return location.substring(0, location.indexOf(':') + 1);
+    }
+
+    static boolean isLog(Note effect) {
+        return effect.clause().is(Type.LOG);
+    }
+
+    /**
+     * Returns the source line of an effect if the sentence does not show it. A send in another file is probably in a
+     * helper.
+     */
+    private static String location(Note effect, String location) {
+        String file = file(location);
+        boolean mayBeInHelper = SENDS.contains(effect.clause().type()) || effect.clause().is(Type.SET_TIMER);
+        return effect.location().isEmpty() || effect.location().equals(location)
+                || !effect.location().startsWith(file) && mayBeInHelper
+                        ? ""
+                        : " (" + effect.location().replace(file, file.isEmpty() ? "" : "line ") + ")";
+    }
+
+    /** Returns the wording for an effect that follows another clause. */
+    static String words(Note effect) {
+        return (effect.clause().is(Type.CONSEQUENCE) ? "so " : "") + effect.clause().words();
+    }
+
+    static String join(String actor, String opening, List<Note> kept, String location) {
+        if (kept.isEmpty()) {
+            return opening.isEmpty() ? actor + " continues" + (location.isEmpty() ? "" : " at " + location) : opening;
+        }
+        StringBuilder text = new StringBuilder(opening);
+        boolean actorIsNamed = opening.startsWith(actor + " ");
+        for (int i = 0; i < kept.size(); i++) {
+            Note effect = kept.get(i);
+            boolean consequence = effect.clause().is(Type.CONSEQUENCE);
+            boolean first = text.isEmpty();
+            text.append(first ? "" : i < kept.size() - 1 || consequence ? ", " : ", and ")
+                    .append(consequence || actorIsNamed ? "" : actor + " ")
+                    .append(first ? effect.clause().words() : words(effect)).append(location(effect, location));
+            actorIsNamed = !consequence;
+        }
+        return text.toString();
+    }
+}
