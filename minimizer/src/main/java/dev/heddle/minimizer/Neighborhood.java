@@ -84,8 +84,8 @@ public final class Neighborhood {
                 movable.stream().flatMap(step -> overtaken(execution, step, ids.get(step)))
                         .limit(Tuning.MAX_REPLAY_STEPS / Tuning.START_STEPS));
         Stream<Neighbor> large = ids.stream().anyMatch(Objects::nonNull) ? Stream.concat(defaultSchedules(), known())
-                : last(List.of(fault, Command.class::isInstance, Fire.class::isInstance,
-                        HandoverFault.class::isInstance, NetworkFault.class::isInstance)).map(this::removed);
+                : last(List.of(fault, HandoverFault.class::isInstance, NetworkFault.class::isInstance,
+                        Command.class::isInstance, Fire.class::isInstance)).map(this::removed);
         // A large change nearly always passes, so it is tried even if the small ones have reached the limit.
         return Stream.of(small.flatMap(kind -> kind), large).flatMap(neighbors -> {
             replays = 0;

@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -350,6 +351,13 @@ final class AnnotatedExecution implements StepListener {
         return event instanceof Event.External && !event.last() && !(event instanceof SpuriousWakeup)
                 && !(event instanceof Settle.NextRound || event instanceof Boot)
                 && !(event instanceof Preempt || event instanceof Postpone);
+    }
+
+    /** Returns true if a step delivers a message or a call that has been in transit for over a second. */
+    boolean isOverdue(int step) {
+        return (event(step) instanceof Deliver && !traits(event(step)).protocol || isExternal(event(step)))
+                && cause(step) >= 0 && !isIntervention(cause(step))
+                && step(step).nanos() - step(cause(step)).nanos() > TimeUnit.SECONDS.toNanos(1);
     }
 
     /** Returns true for a fault, for the end of one, and for a call that a fault hits. */

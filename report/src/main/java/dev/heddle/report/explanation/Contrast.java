@@ -74,11 +74,13 @@ final class Contrast {
 
     /** Returns the sentences that say where the executions part, and what only the passing one does. */
     List<String> words(SortedSet<Integer> told) {
+        if (missing.isEmpty()) {
+            return List.of();
+        }
         String parting = unique(told).stream().findFirst()
-                .map(step -> "The nearest passing execution differs at step " + (step + 1))
-                .map(sentence -> sentence + (missing.isEmpty() ? "." : ", and has:"))
-                .orElse(missing.isEmpty() ? null : "The nearest passing execution also has:");
-        return Stream.concat(Stream.ofNullable(parting), missing.stream().map(passing::of)
+                .map(step -> "The nearest passing execution differs at step " + (step + 1) + ", and has:")
+                .orElse("The nearest passing execution also has:");
+        return Stream.concat(Stream.of(parting), missing.stream().map(passing::of)
                 .map(step -> "- " + step.text() + (step.location().isEmpty() ? "" : " (" + step.location() + ")")))
                 .toList();
     }

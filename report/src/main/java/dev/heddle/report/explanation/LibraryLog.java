@@ -36,6 +36,7 @@ final class LibraryLog {
     static String excerpt(Note line) {
         String message = line.value().replaceFirst("(?s)\\R(\\V*\\R)?\\tat .*", "");
         String plain = ShortForms.plain(message).replaceFirst("^Cluster Node \\[\\S+\\] - ", "");
-        return Excerpt.of(plain.split("(?<=.{60})\\. |(?<=.{70}), (?=all |full )|\\.$", 2)[0], MAX_LENGTH);
+        String[] parts = plain.split("(?<=.{60})\\. |(?<=.{70}), (?=all |full )|\\.$", 2);
+        return Excerpt.of(parts[0] + (parts.length > 1 && !parts[1].isBlank() ? "…" : ""), MAX_LENGTH);
     }
 }

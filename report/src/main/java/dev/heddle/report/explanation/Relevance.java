@@ -88,7 +88,7 @@ final class Relevance {
         }
     }
 
-    /** Adds the commands, faults, preemptions and absences, and the work that each fault interrupts. */
+    /** Adds the commands, faults, preemptions, absences and late messages, and the work that each fault interrupts. */
     void addLandmarks() {
         double ofFault = IMPORTANT;
         double ofCommand = 1;
@@ -115,6 +115,7 @@ final class Relevance {
                 preempted = Math.min(preempted, execution.cause(step));
             }
             raise(step, step >= preempted && !sentences.of(step).location().isEmpty() ? OF_PREDECESSOR : 0);
+            raise(step, execution.isOverdue(step) ? IMPORTANT : 0);
             raise(step, sentences.isAbsence(step) && sentences.alike(step).get(0) == step ? 1 : 0);
         }
     }
@@ -193,6 +194,12 @@ final class Relevance {
             sentences.alike(best).stream()
                     .filter(step -> !execution.isFault(step) || execution.event(step).equals(execution.event(best)))
                     .forEach(step -> scores.computeIfPresent(step, (any, score) -> score / penalty));
+            // The last of many polls shows where they got stuck.
+            int last = Collections.max(sentences.alike(best).isEmpty() ? List.of(best) : sentences.alike(best));
+            if (sentences.alike(best).size() >= ROUTINE && execution.has(best, Kind.READ)
+                    && !sentences.of(last).text().equals(sentences.of(best).text())) {
+                scores.computeIfPresent(last, (any, score) -> Math.max(score, BACKGROUND));
+            }
         }
         return chosen;
     }

@@ -15,6 +15,7 @@ import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.external.Boot;
 import dev.heddle.harness.external.Command;
+import dev.heddle.harness.fault.CrashPoint;
 import dev.heddle.harness.fault.HandoverFault;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Clause;
@@ -174,12 +175,15 @@ final class Sentences {
             opening = '"' + (run.kind() == TaskKind.CALLBACK ? run.kind().subject(run.task()) : run.task())
                     + "\" fails in transit";
         } else if (handover instanceof Deliver lost && execution.has(step, Kind.FAILED_CALL)) {
-            opening =
-                    '"' + lost.message().text() + "\" is lost in transit from " + execution.name(lost.message().from());
+            String what = lost.message().text();
+            opening = (what.equals("data") ? "a write" : '"' + what + '"') + " is lost before "
+                    + execution.name(lost.owner()) + " reads it";
         } else if (handover instanceof Deliver reply && reply.message().from().endsWith(JOURNAL)
                 && execution.has(step, Kind.SETBACK)) {
             // A journal's failure has the same text as its confirmation.
             opening = "";
+        } else if (event instanceof CrashPoint && done.stream().anyMatch(effect -> effect.kind() != Kind.LOSS)) {
+            opening += "; in that step";
         }
         namesOccasion.set(step, !opening.isEmpty());
         List<Note> kept = EffectWords.kept(done);
@@ -303,7 +307,8 @@ final class Sentences {
             }
             String text = Excerpt.of(fields.shorten(plain(deliver.message().text())), MAX_RECEIVED_LENGTH);
             return text.equals("AsyncInput") ? "" : actor + " gets " + text
-                    + (from.equals(actor) ? "" : " from " + from);
+                    + (from.equals(actor) || from.equals(Event.nodeOf(deliver.owner())) && origin.site().location().isEmpty()
+                            && runsApplication() ? "" : " from " + from);
         } else if (handover instanceof Fire fire) {
             String delay = duration(origin.delayNanos());
             return switch (fire.kind()) {

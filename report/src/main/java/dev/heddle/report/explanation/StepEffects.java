@@ -23,8 +23,10 @@ import dev.heddle.harness.run.NodeState.DiskUse;
 import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Quantity;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -54,7 +56,6 @@ final class StepEffects {
     /** The steps that use each variable; the actors, tasks and threads that use it; and the variables that changed. */
     private final Map<String, Set<Integer>> uses = new HashMap<>();
     private final Map<String, Set<Object>> users = new HashMap<>();
-    private final Set<String> firedTimers = new HashSet<>();
     private final Set<String> written = new HashSet<>();
     private final Map<Integer, List<Message>> ended;
     /** The last expectation or completion with each id. */
@@ -75,9 +76,6 @@ final class StepEffects {
             NodeChange node = execution.step(step).node();
             if (node != null && !node.after().up()) {
                 lastCrashes.put(node.node(), step);
-            }
-            if (execution.event(step) instanceof Fire fire) {
-                firedTimers.add(fire.timer());
             }
             for (Note note : execution.notes(step)) {
                 if (step <= end && (note.kind() == Kind.EXPECTATION || note.kind() == Kind.COMPLETION)) {
@@ -109,8 +107,14 @@ final class StepEffects {
         List<Note> effects = new ArrayList<>();
         String owner = execution.owner(step);
         String running = owner;
-        for (Note note : execution.notes(step)) {
-            if (step == end && AnnotatedExecution.fails(note, violation)) {
+        StepRecord record = execution.step(step);
+        Deque<Clause> replies = record.output().replies().stream().filter(reply -> !execution.isOfClient(step))
+                .map(reply -> Clause.of("replies to %s with %s", reply.client(), reply.text()))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        for (Note note : inProgramOrder(execution.notes(step))) {
+            if (note.about().equals("<reply>") && !replies.isEmpty()) {
+                effects.add(new Note(Kind.CHANGE, replies.remove(), "", note.site()));
+            } else if (step == end && AnnotatedExecution.fails(note, violation)) {
                 effects.add(new Note(Kind.LOSS, Clause.of("fails"), "",
                         new Note.Site(note.value().replaceFirst("[^@]*@?", ""), "")));
                 return effects;
@@ -129,10 +133,7 @@ final class StepEffects {
             effects.removeIf(effect -> effect.clause().is(Type.SEND) && effect.value().startsWith("HTTP"));
         }
         effects.sort(Comparator.comparing(effect -> effect.clause().is(Type.UNMET)));
-        StepRecord record = execution.step(step);
-        record.output().replies().stream().filter(reply -> !execution.isOfClient(step))
-                .map(reply -> Clause.of("replies to %s with %s", reply.client(), reply.text()))
-                .forEach(reply -> effects.add(plain(Kind.CHANGE, reply)));
+        replies.forEach(reply -> effects.add(plain(Kind.CHANGE, reply)));
         Stream.ofNullable(record.output().uncaught()).forEach(thrown -> effects.add(new Note(Kind.LOSS,
                 Clause.of("throws %s", step != end ? thrown.exception()
                         : thrown.exception().replaceFirst("(?s):.*", "").replaceAll(".*\\.", "")),
@@ -145,6 +146,16 @@ final class StepEffects {
             addDiskUse(record.node().before().disk(), record.node().after().disk(), effects);
         }
         return effects;
+    }
+
+    /** Moves each change of state to the last write at its line. Changes are detected only when a step ends. */
+    private static List<Note> inProgramOrder(List<Note> notes) {
+        List<Note> ordered = new ArrayList<>(notes);
+        notes.stream().filter(note -> note.kind() == Kind.CHANGE && !note.location().isEmpty())
+                .forEach(change -> IntStream.range(0, notes.size()).filter(i -> ordered.get(i).kind() == Kind.WRITE
+                        && ordered.get(i).site().equals(change.site())).max()
+                        .ifPresent(write -> ordered.add(write, ordered.remove(ordered.indexOf(change)))));
+        return ordered;
     }
 
     private static Note plain(Kind kind, Clause clause) {
@@ -205,7 +216,9 @@ final class StepEffects {
             case STOP ->
                 note.location().isEmpty() && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE));
             case CALL -> note.location().isEmpty() && !execution.isOfClient(step);
-            case CANCEL_TIMER -> isRenewed(note.value(), step);
+            // Without a clock, a timer that replaces another can fire just as early.
+            case CANCEL_TIMER -> execution.step(step).nanos() == Event.UNTIMED
+                    && execution.step(step).output().sent().stream().anyMatch(Fire.class::isInstance);
             case DEAD_LETTER -> execution.event(step) instanceof Crash;
             case REPLY -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
                     .anyMatch(sent -> sent.owner().endsWith("/ask"));
@@ -213,13 +226,6 @@ final class StepEffects {
                     && execution.event(step).delivery() instanceof Deliver deliver
                     && deliver.message().text().contains("InitializeLogger");
         };
-    }
-
-    /** Returns true if a step sets another timer, unless that keeps the cancelled one from ever firing. */
-    private boolean isRenewed(String timer, int step) {
-        return execution.step(step).output().sent().stream().anyMatch(sent -> sent instanceof Fire fire
-                && (execution.step(step).nanos() == Event.UNTIMED || fire.timer().equals(timer)
-                        && firedTimers.contains(timer)));
     }
 
     /** Returns true if the code that waits in a step resumes a moment later. */
@@ -272,8 +278,9 @@ final class StepEffects {
         } else if (note.location().isEmpty()) {
             return null;
         } else if (created instanceof Fire fire) {
-            boolean fires = message.ended() > 0 && fire.equals(execution.event(message.ended() - 1));
-            return fires && note.site().callee().matches(SETTING_TIMER) ? with(note, Kind.WAIT,
+            boolean matters = message.ended() > 0
+                    && (execution.step(0).nanos() != Event.UNTIMED || fire.equals(execution.event(message.ended() - 1)));
+            return matters && note.site().callee().matches(SETTING_TIMER) ? with(note, Kind.WAIT,
                     Clause.of(Type.SET_TIMER, "sets the timer %s to %s", fire.timer(),
                             ShortForms.duration(note.nanos())))
                     : null;
@@ -283,7 +290,8 @@ final class StepEffects {
             case FUTURE -> with(note, Kind.CREATION, Clause.of("starts %s", execution.nameOfTask((Run) created)));
             case START -> with(note, Kind.CREATION, Clause.of("starts %s", execution.name(created.owner())));
             case RESUME -> note.site().callee().matches(SENDING + "|shutdown")
-                    || ShortForms.isMachinery(created) ? null
+                    || ShortForms.isMachinery(created)
+                    || !Event.nodeOf(created.owner()).equals(execution.step(message.sent() - 1).nodeName()) ? null
                             : with(note, Kind.CREATION, Clause.of("wakes %s", execution.name(created.owner())));
             default -> null;
         };
