@@ -175,6 +175,14 @@ final class Frames {
         });
     }
 
+    /** Returns the innermost application line in an exception's stack trace. */
+    static Optional<Note.Site> siteOf(Throwable thrown, Predicate<String> isApplication) {
+        StackTraceElement[] stack = SimulatedJvm.withoutEffect(thrown::getStackTrace);
+        return SimulatedJvm.outside(() -> Stream.ofNullable(stack).flatMap(Frames::own)
+                .filter(frame -> frame.getLineNumber() > 0 && isApplication.test(frame.getClassName())).findFirst()
+                .map(frame -> new Note.Site(frame.getFileName() + ":" + frame.getLineNumber(), "")));
+    }
+
     /** Returns the source location in the application from which the mocked method was called. */
     static Optional<String> callerOfMock(Predicate<String> isApplication) {
         return SimulatedJvm.outside(() -> WALKER.walk(frames -> frames

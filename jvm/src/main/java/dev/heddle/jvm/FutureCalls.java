@@ -2,6 +2,12 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.schedule.StableText;
+import dev.heddle.jvm.race.ConcurrentObjects;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
@@ -9,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.RunnableScheduledFuture;
 
 /**
  * The exceptions that futures catch. They are lost unless the application retrieves them. A process that may have
@@ -47,7 +54,7 @@ public final class FutureCalls {
     @Intercept.BeforeBody({TASK + ".setException", FORK_JOIN + ".trySetThrown"})
     public static void beforeTaskFails(Object task, Throwable thrown) {
         if (SimulatedThread.current() != null && !((Future<?>) task).isCancelled()) {
-            beforeFutureFails(thrown);
+            fails(task, thrown);
         }
     }
 
@@ -57,12 +64,35 @@ public final class FutureCalls {
 
     @Intercept.BeforeBody(COMPLETABLE + ".encodeThrowable")
     public static void beforeFutureFails(Throwable thrown) {
+        fails(null, thrown);
+    }
+
+    /** @param task null for a stage of a {@code CompletableFuture} */
+    private static void fails(Object task, Throwable thrown) {
         SimulatedProcess process = SimulatedProcess.current();
+        if (process != null && StepNotes.current() != null) {
+            note(task, thrown, process);
+        }
         if (process != null && process.futures.first == null
                 && (process.node().isClient() ? thrown instanceof AssertionError : process.jvm.port.faultFree())
                 && SimulatedJvm.withoutEffect(() -> isOfApplication(thrown, process))) {
             process.futures.first = thrown;
         }
+    }
+
+    private static void note(Object task, Throwable thrown, SimulatedProcess process) {
+        boolean periodic = ConcurrentObjects.contains(task) && task instanceof RunnableScheduledFuture<?> scheduled
+                && scheduled.isPeriodic();
+        if (thrown == null || thrown instanceof ProcessEnded
+                || !periodic && SimulatedJvm.withoutEffect(() -> CauseChain.anyMatch(thrown, FutureCalls::stopsTask))) {
+            return;
+        }
+        Frames.siteOf(thrown, process::isApplication).ifPresent(site -> {
+            Clause clause = Clause.of(
+                    periodic ? "throws %s, which cancels the periodic task" : "throws %s, which its future keeps",
+                    SimulatedJvm.withoutEffect(() -> Excerpt.ofValue(StableText.of(thrown))));
+            StepNotes.current().addException(thrown, true, () -> new Note(Note.Kind.SETBACK, clause, "", site));
+        });
     }
 
     /** Returns false for library tasks, and for exceptions that merely signal that a task was stopped. */

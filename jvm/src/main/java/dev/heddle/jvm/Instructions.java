@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
@@ -153,9 +154,19 @@ public final class Instructions {
         }
         if (thread != null && StepNotes.current() != null
                 && Frames.site(thread.process::isApplication).callee().equals("caught")) {
-            StepNotes.note(Note.Kind.ACTION, () -> Clause.of("encounters %s", SimulatedJvm.withoutEffect(
-                    () -> StableText.of(thrown) + CauseChain.causes(thrown, StableText::of))));
+            noteCaught(thrown, thread.process, StepNotes.current());
         }
+    }
+
+    /** Records an exception at the line where it arose, unless the step goes on to report it as uncaught. */
+    private static void noteCaught(Throwable thrown, SimulatedProcess process, StepNotes notes) {
+        Clause clause = Clause.of("encounters %s",
+                SimulatedJvm.withoutEffect(() -> StableText.of(thrown) + CauseChain.causes(thrown, StableText::of)));
+        Note.Site site = Frames.siteOf(thrown, process::isApplication).orElseGet(notes::site);
+        notes.addException(thrown, false, () -> {
+            Failure uncaught = process.jvm.world.cluster().failure();
+            return uncaught != null && uncaught.cause() == thrown ? null : new Note(Note.Kind.ACTION, clause, "", site);
+        });
     }
 
     /** Called before each loop iteration after the first. Terminates the code of an aborted execution. */

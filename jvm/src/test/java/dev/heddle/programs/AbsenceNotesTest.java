@@ -11,11 +11,21 @@ import dev.heddle.jvm.files.Errno;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import java.io.IOException;
+import java.io.StringReader;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +33,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -78,6 +89,64 @@ class AbsenceNotesTest {
         }), "sets an AtomicReference to a string", "sets the permits of a Semaphore to 1",
                 "READ reads 3 from an AtomicInteger", "WRITE sets an AtomicInteger to 4",
                 "leaves an AtomicBoolean at true");
+    }
+
+    private static final class Shop {
+        final Set<String> topics = new HashSet<>();
+        final Map<String, Integer> prices = new ConcurrentHashMap<>();
+        final Queue<String> jobs = new ConcurrentLinkedQueue<>();
+        final AtomicBoolean open = new AtomicBoolean();
+        int stock;
+    }
+
+    @Test
+    void accessesAreInProgramOrderAndNameTheirReceivers() {
+        String[] facts = {"add(\"gold\") on topics (a HashSet without the key)",
+            "put(\"tin\") on prices (a ConcurrentHashMap without the key)",
+            "add(\"gold\") on topics (a HashSet that contains the key)", "poll on jobs (a ConcurrentLinkedQueue)",
+            "poll on jobs (a ConcurrentLinkedQueue that is empty)", "sets open to true", "sets stock to 2"};
+        String notes = assertNotes(new Simulation(() -> start("clerk", () -> {
+            Shop shop = new Shop();
+            shop.stock = 1;
+            shop.topics.add("gold");
+            shop.prices.put("tin", shop.stock + 1);
+            shop.topics.add("gold");
+            shop.jobs.add("sweep");
+            shop.jobs.poll();
+            shop.jobs.poll();
+            shop.open.set(true);
+            shop.stock = 2;
+        })), facts);
+        assertEquals(List.of(facts), Stream.of(facts).sorted(Comparator.comparing(notes::indexOf)).toList());
+    }
+
+    private static void refuse(String message) {
+        throw new IllegalStateException(message);
+    }
+
+    @Test
+    void exceptionsThatFuturesCatchAreSetbacks() {
+        assertNotes(new Simulation(() -> {
+            Executors.newScheduledThreadPool(1).scheduleAtFixedRate(() -> refuse("tick"), 0, 1, TimeUnit.SECONDS);
+            Executors.newFixedThreadPool(1).submit(() -> refuse("task"));
+            CompletableFuture.completedFuture(1).thenRun(() -> refuse("stage"));
+        }), "tick, which cancels the periodic task", "task, which its future keeps", "stage, which its future keeps");
+    }
+
+    @Test
+    void anExceptionIsNotedOnceWhereItArises() {
+        int line = assertThrows(IllegalStateException.class, () -> refuse("")).getStackTrace()[0].getLineNumber();
+        String notes = assertNotes(new Simulation(() -> {
+            try (StringReader reader = new StringReader("")) {
+                refuse("handled " + reader.read());
+            } catch (IllegalStateException e) {
+                refuse("uncaught");
+            } finally {
+                Simulation.note("done");
+            }
+        }));
+        assertEquals(1, notes.lines().filter(note -> note.contains("encounters")).count(), notes);
+        assertTrue(notes.contains("handled -1 at AbsenceNotesTest.java:" + line), notes);
     }
 
     @Test

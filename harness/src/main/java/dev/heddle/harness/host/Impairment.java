@@ -21,7 +21,7 @@ public enum Impairment {
     CLOSE_ON_REUSE(Unit.NONE, "just as %s next reuses a keep-alive connection, %s closes it"),
     DISCONNECT(Unit.NONE, "all connections from %s to %s are reset"),
 
-    HANG(Unit.MILLIS, "requests from %s to %s are accepted but never read, for %s"),
+    HANG(Unit.MILLIS, "requests from %s to %s that arrive within %s are accepted but never read"),
     STALL_REPLY(Unit.BYTES, "the next reply from %s to %s stalls indefinitely after %s"),
 
     LOSE_CONNECT(Unit.NONE, "the next connection attempt from %s to %s gets no response"),

@@ -17,6 +17,9 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
     /** The id prefix for database tables. */
     public static final String TABLE = "<table>";
 
+    /** The id of the {@link Kind#LINE} note that marks the position of a reply to a client. */
+    public static final String REPLY = "<reply>";
+
     /** The kinds of note. If a step has too many for one sentence, those that come first here are kept. */
     public enum Kind {
         /** A message or data that is lost. */

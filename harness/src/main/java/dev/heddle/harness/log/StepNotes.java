@@ -2,7 +2,9 @@ package dev.heddle.harness.log;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The {@linkplain Note notes} on the current step. */
@@ -19,6 +21,8 @@ public final class StepNotes {
 
     /** The most expectations that are tracked. Others count as met. */
     private static final int MAX_UNMET = 1_000;
+    /** The most notes that are searched for an earlier one about the same exception. */
+    private static final int MAX_LOOKBACK = 200;
 
     private final List<Supplier<Note>> notes = new ArrayList<>();
     private final QueuedRequests queuedRequests = new QueuedRequests();
@@ -29,6 +33,13 @@ public final class StepNotes {
     /** The unmet expectations. They are in a list, because asking for an identity hash would change the execution. */
     private final List<Expectation> unmet = new ArrayList<>();
     private int expectations;
+
+    private record OfException(Throwable thrown, Supplier<Note> note) implements Supplier<Note> {
+        @Override
+        public Note get() {
+            return note.get();
+        }
+    }
 
     private record Expectation(Object holder, Object subject, String id) {}
 
@@ -133,14 +144,30 @@ public final class StepNotes {
         return wanted ? sites.get() : Note.Site.NONE;
     }
 
-    /** Adds a note whose clause is known only at the end of the step. */
+    /** Adds a note whose clause is known only at the end of the step. The supplier returns null to omit it. */
     public void addLazily(Supplier<Note> note) {
         notes.add(note);
     }
 
+    /**
+     * Like {@link #addLazily}, but keeps only one note per step about an exception.
+     *
+     * @param replaces true to keep this note rather than an earlier one
+     */
+    public void addException(Throwable thrown, boolean replaces, Supplier<Note> note) {
+        Predicate<Supplier<Note>> same = other -> other instanceof OfException known && known.thrown == thrown;
+        List<Supplier<Note>> recent = notes.subList(Math.max(0, notes.size() - MAX_LOOKBACK), notes.size());
+        if (replaces) {
+            recent.removeIf(same);
+        }
+        if (recent.stream().noneMatch(same)) {
+            notes.add(new OfException(thrown, note));
+        }
+    }
+
     /** Returns and clears the notes of the step that just ended. */
     public List<Note> take() {
-        List<Note> taken = List.copyOf(notes).stream().map(Supplier::get).toList();
+        List<Note> taken = List.copyOf(notes).stream().map(Supplier::get).filter(Objects::nonNull).toList();
         notes.clear();
         return taken;
     }

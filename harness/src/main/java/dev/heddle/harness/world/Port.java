@@ -202,6 +202,7 @@ public final class Port {
         Node node = response.from().node();
         if (node == null || node.up()) {
             clients.replied(response);
+            log.notes().add(Note.Kind.LINE, Clause.NONE, Note.REPLY);
         }
     }
 

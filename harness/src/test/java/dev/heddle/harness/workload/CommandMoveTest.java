@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.delivery.Response;
 import dev.heddle.harness.external.Command;
 import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.toy.Bench;
@@ -47,6 +49,16 @@ class CommandMoveTest {
     private void answer(String node, String text) {
         bench.follow("command c1 -> " + node + " ask");
         bench.world.port().respond(new Response(bench.at(node), bench.at("c1"), 0, new Reply(text)));
+    }
+
+    @Test
+    void eachReplyHasANote() {
+        StepNotes notes = bench.world.log().notes();
+        notes.begin(true, "");
+        answer("n3", "no");
+        long replies = notes.take().stream().map(Note::about).filter(Note.REPLY::equals).count();
+        notes.begin(false, "");
+        assertEquals(1, replies);
     }
 
     @Test

@@ -30,6 +30,8 @@ public final class AccessNotes {
     private static final int MAX_PER_STEP = 5_000;
     /** The number of recently used objects that are distinguished for each variable. */
     private static final int MAX_OBJECTS = 100;
+    /** The number of different calls that are noted for each collection in a step, besides the last change. */
+    private static final int MAX_CALLS = 8;
 
     private final StepNotes notes;
     private final LongSupplier steps;
@@ -41,12 +43,18 @@ public final class AccessNotes {
     private final Set<String> noted = new HashSet<>();
     /** The source locations of the branches reached so far in each class. */
     private final Map<boolean[], String[]> branches = new HashMap<>();
-    private final Map<String, Supplier<Note>> lastWrites = new HashMap<>();
+    private final Map<String, Write> lastWrites = new HashMap<>();
+    /** The lines and keys of the step's calls to each collection. */
+    private final Map<String, Set<String>> distinctCalls = new HashMap<>();
+    private final ReceiverNames names = new ReceiverNames();
     private int calls;
     private int count;
+    private int writeCount;
     private long step;
 
     private record Numbered(Object object, int number) {}
+
+    private record Write(int number, Supplier<Note> note) {}
 
     /** @param steps returns a number that changes with each step */
     public AccessNotes(StepNotes notes, LongSupplier steps) {
@@ -58,8 +66,8 @@ public final class AccessNotes {
     public void clear() {
         objects.clear();
         lastWrites.replaceAll((variable, write) -> {
-            Note note = write.get();
-            return () -> note;
+            Note note = write.note.get();
+            return new Write(write.number, () -> note);
         });
     }
 
@@ -74,6 +82,8 @@ public final class AccessNotes {
             step = steps.getAsLong();
             noted.clear();
             lastWrites.clear();
+            distinctCalls.clear();
+            names.beginStep();
             calls = 0;
         }
         if (calls == MAX_PER_STEP) {
@@ -103,7 +113,32 @@ public final class AccessNotes {
 
     /** Records the first read and the last write of a variable in a step. Must be called before the access. */
     public void access(Access access, String variable, boolean writes, String location) {
-        add(variable + "#" + number(variable, access.target()), writes, location, () -> clause(access));
+        String about = variable + "#" + number(variable, access.target());
+        if (access instanceof Access.OfCall call) {
+            call(call, about, writes, location);
+        } else {
+            add(about, "", writes, location, () -> clause(access));
+        }
+    }
+
+    private void call(Access.OfCall call, String about, boolean writes, String location) {
+        Set<String> distinct = distinctCalls.computeIfAbsent(about, any -> new HashSet<>());
+        boolean plain = call.key() instanceof String || call.key() instanceof Integer || call.key() instanceof Long;
+        String variant = " " + location + " " + (plain ? call.key() : text(call.key()).orElse(""));
+        if (distinct.size() < MAX_CALLS && !(call.target() instanceof CharSequence)) {
+            distinct.add(variant);
+        }
+        String field = names.find(location, call.method());
+        String state = CollectionStates.before(call);
+        add(about, distinct.contains(variant) ? variant : "", writes, location, () -> {
+            Clause key = call.key() instanceof String string
+                    ? Clause.of("(\"%s\")", Clause.subject(Excerpt.ofValue(Secrets.mask(field, string))))
+                    : text(call.key()).map(text -> Clause.of("(%s)", text)).orElse(Clause.NONE);
+            Clause type = Clause.of(state, call.subject());
+            Clause receiver = field.isEmpty() ? type : Clause.of("%s (%s)", field, type);
+            return call.readsAll() ? Clause.of("reads all of%s %s", key, receiver)
+                    : Clause.of(Clause.Type.CALL, "calls %s%s on %s", call.operator(), key, receiver);
+        });
     }
 
     /** Like {@link #access}, for a call to an atomic variable, a semaphore or a latch. Ignores other objects. */
@@ -113,13 +148,15 @@ public final class AccessNotes {
         }
         String type = object.getClass().getSimpleName();
         String about = type + "#" + number(type, object);
-        Clause name = Clause.of(object instanceof Semaphore ? "the permits of a %s"
-                : object instanceof CountDownLatch ? "a %s" : "an %s", type);
+        String field = names.find(location, object.getClass().getName());
+        Clause holder = !field.isEmpty() ? Clause.value(field)
+                : Clause.of(object instanceof Semaphore || object instanceof CountDownLatch ? "a %s" : "an %s", type);
+        Clause name = object instanceof Semaphore ? Clause.of("the permits of %s", holder) : holder;
         Object before = valueOfAtomic(object);
         Optional<String> old = text(before);
-        add(about, writes, location, () -> {
+        add(about, "", writes, location, () -> {
             Object value = valueOfAtomic(object);
-            // A string may be a secret, and there is no field name to tell.
+            // A string may be a secret, and there may be no field name to tell.
             Clause shown = value instanceof String ? Clause.of("a string")
                     : text(value).map(Clause::value).orElse(Clause.of("an object"));
             if (!writes) {
@@ -145,14 +182,16 @@ public final class AccessNotes {
         return object instanceof AtomicBoolean flag ? flag.get() : null;
     }
 
-    private void add(String about, boolean writes, String location, Supplier<Clause> clause) {
+    /** @param variant distinguishes the accesses to one variable that get separate notes */
+    private void add(String about, String variant, boolean writes, String location, Supplier<Clause> clause) {
         Note.Site site = new Note.Site(location, "");
+        String id = about + variant;
         if (writes) {
+            int number = writeCount++;
             // The value of a field is known only after the write.
-            if (lastWrites.put(about, () -> new Note(Note.Kind.WRITE, clause.get(), about, site)) == null) {
-                notes.addLazily(() -> lastWrites.remove(about).get());
-            }
-        } else if (noted.add(about)) {
+            lastWrites.put(id, new Write(number, () -> new Note(Note.Kind.WRITE, clause.get(), about, site)));
+            notes.addLazily(() -> lastWrites.get(id).number == number ? lastWrites.remove(id).note.get() : null);
+        } else if (noted.add(id)) {
             notes.add(Note.Kind.READ, clause.get(), about, site);
         }
     }
@@ -172,13 +211,7 @@ public final class AccessNotes {
     }
 
     private static Clause clause(Access access) {
-        if (access instanceof Access.OfCall call) {
-            Clause key = call.key() instanceof String string
-                    ? Clause.of("(\"%s\")", Clause.subject(Excerpt.ofValue(string)))
-                    : text(call.key()).map(text -> Clause.of("(%s)", text)).orElse(Clause.NONE);
-            return call.readsAll() ? Clause.of("reads all of%s %s", key, call.subject())
-                    : Clause.of(Clause.Type.CALL, "calls %s%s on %s", call.operator(), key, call.subject());
-        } else if (access instanceof Access.OfElement element) {
+        if (access instanceof Access.OfElement element) {
             return clause(element.writes(), Clause.of("element %s of an array", element.index()),
                     element.index() < 0 || element.index() >= Array.getLength(element.target())
                             ? null

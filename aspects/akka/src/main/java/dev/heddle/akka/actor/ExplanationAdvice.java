@@ -149,7 +149,7 @@ public final class ExplanationAdvice {
     /** Called when supervision begins to restart the running actor. */
     public static void restarts(Throwable cause) {
         if (isInApplication()) {
-            note(Note.Kind.SETBACK, texts -> Clause.of("is restarted by its supervisor because of %s",
+            note(Note.Kind.SETBACK, texts -> Clause.of("will be restarted by its supervisor because of %s",
                     Excerpt.ofValue(texts.normalize(StableText.of(cause)))));
         }
     }

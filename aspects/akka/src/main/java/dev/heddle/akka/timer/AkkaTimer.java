@@ -92,7 +92,8 @@ final class AkkaTimer extends Timer implements Cancellable {
     private void noteCancellation(StepNotes notes) {
         Note.Site site = notes.site();
         boolean byAkka = site.location().isEmpty();
-        String template = byAkka ? "loses the timer %s"
+        String loses = isPeriodic() ? "loses the periodic timer %s" : "loses the timer %s";
+        String template = byAkka ? loses
                 : STARTS.matcher(site.callee()).matches() ? "replaces the pending timer %s" : "cancels the timer %s";
         notes.add(Note.Kind.SETBACK,
                 Clause.of(Clause.Type.CANCEL_TIMER, template, SimulatedJvm.withoutEffect(plan.job.name())), "",
