@@ -101,10 +101,10 @@ class AbsenceNotesTest {
 
     @Test
     void accessesAreInProgramOrderAndNameTheirReceivers() {
-        String[] facts = {"add(\"gold\") on topics (a HashSet without the key)",
-            "put(\"tin\") on prices (a ConcurrentHashMap without the key)",
-            "add(\"gold\") on topics (a HashSet that contains the key)", "poll on jobs (a ConcurrentLinkedQueue)",
-            "poll on jobs (a ConcurrentLinkedQueue that is empty)", "sets open to true", "sets stock to 2"};
+        String[] facts = {"add(\"gold\") on topics, which lacks the key",
+            "put(\"tin\") on prices, which lacks the key",
+            "add(\"gold\") on topics, which contains the key", "poll on jobs",
+            "poll on jobs, which is empty", "sets open to true", "sets stock to 2"};
         String notes = assertNotes(new Simulation(() -> start("clerk", () -> {
             Shop shop = new Shop();
             shop.stock = 1;

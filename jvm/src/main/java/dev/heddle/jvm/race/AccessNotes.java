@@ -134,8 +134,7 @@ public final class AccessNotes {
             Clause key = call.key() instanceof String string
                     ? Clause.of("(\"%s\")", Clause.subject(Excerpt.ofValue(Secrets.mask(field, string))))
                     : text(call.key()).map(text -> Clause.of("(%s)", text)).orElse(Clause.NONE);
-            Clause type = Clause.of(state, call.subject());
-            Clause receiver = field.isEmpty() ? type : Clause.of("%s (%s)", field, type);
+            Clause receiver = Clause.of(state, field.isEmpty() ? call.subject() : field);
             return call.readsAll() ? Clause.of("reads all of%s %s", key, receiver)
                     : Clause.of(Clause.Type.CALL, "calls %s%s on %s", call.operator(), key, receiver);
         });

@@ -44,9 +44,9 @@ final class CollectionStates {
                         || call.receiver() instanceof Set && call.method().equals("contains"))) {
             boolean present = receiver instanceof Map<?, ?> map ? map.containsKey(key)
                     : ((Set<?>) receiver).contains(key);
-            return present ? "%s that contains the key" : "%s without the key";
+            return present ? "%s, which contains the key" : "%s, which lacks the key";
         }
-        return TAKING.contains(call.method()) && isEmptyQueue(receiver) ? "%s that is empty" : "%s";
+        return TAKING.contains(call.method()) && isEmptyQueue(receiver) ? "%s, which is empty" : "%s";
     }
 
     private static boolean isEmptyQueue(Object queue) {
