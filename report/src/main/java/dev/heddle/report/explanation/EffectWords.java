@@ -23,6 +23,15 @@ final class EffectWords {
 
     /** Returns the effects that fit into a sentence: the most important kinds, and the latest among those. */
     static List<Note> kept(List<Note> done) {
+        return kept(done, MAX_EFFECTS);
+    }
+
+    /** Returns the mark that follows a sentence with too many effects, or an empty string. */
+    static String omission(List<Note> done) {
+        return done.size() > MAX_EFFECTS && kept(done, MAX_EFFECTS + 1).size() > MAX_EFFECTS ? " [and more]" : "";
+    }
+
+    private static List<Note> kept(List<Note> done, int limit) {
         List<Note> kept = new ArrayList<>();
         Set<Clause> seen = new HashSet<>();
         // One log line is enough, preferably a warning.
@@ -40,7 +49,7 @@ final class EffectWords {
             } else {
                 kept.add(effect);
             }
-            if (kept.size() > MAX_EFFECTS) {
+            if (kept.size() > limit) {
                 kept.remove(Collections.max(kept, Comparator.comparing(Note::kind)));
             }
         }

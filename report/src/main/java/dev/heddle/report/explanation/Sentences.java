@@ -190,7 +190,7 @@ final class Sentences {
         String location = kept.stream().min(Comparator.comparing(Note::kind)).map(Note::location)
                 .filter(known -> !known.isEmpty()).orElse(rarest.isEmpty() && handover instanceof Fire
                         ? execution.origin(handover).site().location() : rarest);
-        String text = plain(EffectWords.join(actor, opening, kept, location));
+        String text = plain(EffectWords.join(actor, opening, kept, location)) + EffectWords.omission(done);
         boolean saysNothing =
                 done.isEmpty() && (opening.isEmpty() || handover instanceof Run run && run.kind() == TaskKind.START);
         return new Sentence(actor, handover instanceof Deliver && !opening.isEmpty() ? plain(opening) : text, text,

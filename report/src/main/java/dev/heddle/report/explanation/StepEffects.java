@@ -112,7 +112,7 @@ final class StepEffects {
                 .map(reply -> Clause.of("replies to %s with %s", reply.client(), reply.text()))
                 .collect(Collectors.toCollection(ArrayDeque::new));
         for (Note note : inProgramOrder(execution.notes(step))) {
-            if (note.about().equals("<reply>") && !replies.isEmpty()) {
+            if (note.about().equals(Note.REPLY) && !replies.isEmpty()) {
                 effects.add(new Note(Kind.CHANGE, replies.remove(), "", note.site()));
             } else if (step == end && AnnotatedExecution.fails(note, violation)) {
                 effects.add(new Note(Kind.LOSS, Clause.of("fails"), "",
