@@ -106,7 +106,7 @@ public final class TextLayout {
         String prefix = FIRST_COLUMNS.matcher(text).results().findFirst().orElseThrow().group();
         boolean isRow = !prefix.isBlank();
         int indent = prefix.length() + (isRow ? 0 : HANGING_INDENT);
-        List<Word> words = words(text.substring(prefix.length()));
+        List<Word> words = words(text.substring(prefix.length()), isRow);
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder(prefix);
         int column = prefix.length();
@@ -132,11 +132,13 @@ public final class TextLayout {
         return width < UNLIMITED && start + word.width > width && (indent + word.width <= width || start > width / 4);
     }
 
-    private List<Word> words(String text) {
+    /** @param isRow true to split long values after their commas too */
+    private List<Word> words(String text, boolean isRow) {
+        String rest = isRow ? "([^ ]{20,}?,|[^ ]*)" : "([^ ]*)";
         String known = literals.keySet().stream().filter(literal -> !literal.isEmpty() && text.contains(literal))
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(literal -> Pattern.quote(literal) + "(?![\\w/-])|").collect(Collectors.joining());
-        return Pattern.compile("( *+)(?=[^ ])(\\(?)(" + known + ")([^ ]*)").matcher(text).results().map(word -> {
+        return Pattern.compile("( *+)(?=[^ ])(\\(?)(" + known + ")" + rest).matcher(text).results().map(word -> {
             Literal literal = literals.getOrDefault(word.group(3), new Literal("", null));
             String visible = word.group(2) + literal.text + word.group(4);
             return new Word(word.group(1).length(), word.group(2) + linked(literal) + word.group(4),

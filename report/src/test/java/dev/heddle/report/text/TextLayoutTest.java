@@ -33,6 +33,13 @@ class TextLayoutTest {
     }
 
     @Test
+    void aLongValueInAStepBreaksAfterAComma() {
+        assertEquals(List.of("… 7. db stores ('aaaaaaaaaaaaaaaaaaaa',", "     'bbbbbbbbbbbbbbbbbbbb')"),
+                new TextLayout(40, false)
+                        .wrap(List.of("… 7. db stores ('aaaaaaaaaaaaaaaaaaaa','bbbbbbbbbbbbbbbbbbbb')")));
+    }
+
+    @Test
     void anUnlimitedWidthKeepsLogicalLines() {
         assertEquals(LINES, new TextLayout(TextLayout.UNLIMITED, false).wrap(LINES));
     }

@@ -76,7 +76,7 @@ final class FuzzCommand extends Subcommand {
             output().heading("seed " + header.seed() + ": " + target
                     + (header.bugs().isEmpty() ? "" : " with " + String.join(", ", header.bugs())));
             resolved.source().factory().bugs().stream().filter(bug -> header.bugs().contains(bug.id()))
-                    .filter(bug -> !bug.summary().isEmpty())
+                    .filter(bug -> !bug.summary().isEmpty()).distinct()
                     .forEach(bug -> output().detail("seeded bug: " + bug.summary()));
             configuration.notCovered().forEach(gap -> output().wrappedRemark("not covered: " + gap));
             double secondsBefore = Launch.secondsSinceStart();
