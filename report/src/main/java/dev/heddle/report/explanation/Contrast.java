@@ -6,6 +6,7 @@ import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.schedule.Event;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,12 +48,14 @@ final class Contrast {
         novelty = novelty(failing, passing);
         double[] ofPassing = novelty(passing, failing);
         Set<String> known = facts(failing).collect(Collectors.toSet());
+        Set<String> shapes = new HashSet<>();
         Relevance relevance = new Relevance(passing, ofPassing.length - 1);
         relevance.addContrast(ofPassing);
         relevance.addEvidence(violation);
         missing = relevance.choose(MAX_MISSING, step -> ofPassing[step] > OVERTIME * VARIANT
                 && passing.of(step).weight() == Sentences.OWN && !passing.execution().isIntervention(step)
-                && known.addAll(facts(passing, step).toList()));
+                && !facts(passing, step).allMatch(known::contains)
+                && shapes.addAll(facts(passing, step).map(ShortForms::shape).toList()));
     }
 
     /** Adds the steps that only the failing execution has, and the last shared cause of each missing step. */

@@ -36,7 +36,8 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
         int cause = chain.isEmpty() ? -1 : execution.cause(chain.get(chain.size() - 1));
         Mark mark = execution.isFault(step) ? Mark.FAULT : sentences.isAbsence(step) ? Mark.ABSENCE
                 : unique.contains(step) ? Mark.DIVERGENCE : Mark.PLAIN;
-        Event.Envelope message = execution.event(step) instanceof Deliver deliver ? deliver.message() : null;
+        Event.Envelope message = execution.event(step) instanceof Deliver deliver
+                && !(sentences.label(step).isEmpty() && StepEffects.isLocal(deliver)) ? deliver.message() : null;
         return new Explanation.Link(told.contains(cause) ? cause + 1 : 0,
                 message == null ? "" : execution.name(message.from()),
                 message == null ? "" : message.text().split("[\\[({]", 2)[0], mark);
