@@ -353,7 +353,7 @@ final class AnnotatedExecution implements StepListener {
                 && !(event instanceof Preempt || event instanceof Postpone);
     }
 
-    /** Returns true if a step delivers a message or a call that has been in transit for over a second. */
+    /** Returns true if a step delivers a message or a call that was sent over a second ago. */
     boolean isOverdue(int step) {
         return (event(step) instanceof Deliver && !traits(event(step)).protocol || isExternal(event(step)))
                 && cause(step) >= 0 && !isIntervention(cause(step))

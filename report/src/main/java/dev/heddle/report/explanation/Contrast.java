@@ -35,7 +35,7 @@ final class Contrast {
     /** The number of steps with which both executions begin. */
     private final int common;
     private final double[] novelty;
-    /** The most relevant steps of the passing execution that the failing one lacks. */
+    /** The first relevant steps of the passing execution that the failing one lacks. */
     private final SortedSet<Integer> missing;
 
     Contrast(Sentences failing, Sentences passing, Violation violation) {
@@ -52,10 +52,11 @@ final class Contrast {
         Relevance relevance = new Relevance(passing, ofPassing.length - 1);
         relevance.addContrast(ofPassing);
         relevance.addEvidence(violation);
-        missing = relevance.choose(MAX_MISSING, step -> ofPassing[step] > OVERTIME * VARIANT
+        missing = relevance.choose(2 * MAX_MISSING, step -> ofPassing[step] > OVERTIME * VARIANT
                 && passing.of(step).weight() == Sentences.OWN && !passing.execution().isIntervention(step)
                 && !facts(passing, step).allMatch(known::contains)
-                && shapes.addAll(facts(passing, step).map(ShortForms::shape).toList()));
+                && shapes.addAll(facts(passing, step).map(ShortForms::shape).toList()))
+                .stream().limit(MAX_MISSING).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Adds the steps that only the failing execution has, and the last shared cause of each missing step. */

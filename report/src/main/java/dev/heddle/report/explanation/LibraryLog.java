@@ -5,6 +5,7 @@ import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.Excerpt;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The rules for lines logged by the application and its libraries. */
 final class LibraryLog {
@@ -19,7 +20,8 @@ final class LibraryLog {
     static boolean isNoise(Note line) {
         return VERBOSE_LEVELS.contains(line.about()) || line.site().callee().equals("poll")
                 || line.about().equals("INFO") && KAFKA_CLIENT.matcher(line.value()).lookingAt()
-                || line.value().startsWith("No default snapshot store");
+                || Stream.of("No default snapshot store", "Using the Java serializer")
+                        .anyMatch(line.value()::startsWith);
     }
 
     /** Returns true if a line quotes a long value of an absence, such as an exception. */

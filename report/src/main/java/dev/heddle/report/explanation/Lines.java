@@ -25,7 +25,8 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
         String time = nanos == Event.UNTIMED ? "" : String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
         Sentences.Sentence sentence = sentences.of(step);
         boolean shown = told.contains(step);
-        return new Explanation.Line(step + 1, time, sentence.actor(), sentence.text() + (shown ? delay(step) + repeats(step) : ""),
+        return new Explanation.Line(step + 1, time, sentence.actor(),
+                sentence.text() + (shown ? delay(step) + repeats(step) : ""),
                 sentence.location(), shown, shown ? link(step) : Explanation.Link.NONE);
     }
 
@@ -45,8 +46,8 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
 
     private String delay(int step) {
         AnnotatedExecution execution = sentences.execution();
-        return !execution.isOverdue(step) ? "" : " [after " + ShortForms.duration(
-                execution.step(step).nanos() - execution.step(execution.cause(step)).nanos()) + " in transit]";
+        return !execution.isOverdue(step) ? "" : " [sent " + ShortForms.duration(
+                execution.step(step).nanos() - execution.step(execution.cause(step)).nanos()) + " earlier]";
     }
 
     /** Returns the count of the untold steps that resemble a told one, unless a later told one has that count. */

@@ -100,7 +100,7 @@ final class Relevance {
             if (execution.isFault(step)) {
                 raise(step, ofFault);
                 for (String node : event.nodes()) {
-                    ofVictim.put(node, ofFault / IMPORTANT);
+                    ofVictim.put(node, ofFault * OF_PREDECESSOR);
                 }
                 ofFault *= OF_WRITER;
             } else if (execution.isIntervention(step) && ofCommand > THRESHOLD) {
@@ -109,7 +109,7 @@ final class Relevance {
                 ofCommand *= OF_WRITER;
             } else if (sentences.of(step).weight() == Sentences.OWN && sentences.alike(step).size() < ROUTINE) {
                 raise(step, ofVictim.getOrDefault(execution.caller(step), 0.0));
-                ofVictim.computeIfPresent(execution.caller(step), (node, value) -> value * OF_WRITER);
+                ofVictim.computeIfPresent(execution.caller(step), (node, value) -> Math.min(1, value) * OF_WRITER);
             }
             if (event instanceof Run run && Objects.toString(run.resumesAt()).contains(":")) {
                 preempted = Math.min(preempted, execution.cause(step));

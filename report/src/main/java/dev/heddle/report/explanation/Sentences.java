@@ -307,8 +307,9 @@ final class Sentences {
             }
             String text = Excerpt.of(fields.shorten(plain(deliver.message().text())), MAX_RECEIVED_LENGTH);
             return text.equals("AsyncInput") ? "" : actor + " gets " + text
-                    + (from.equals(actor) || from.equals(Event.nodeOf(deliver.owner())) && origin.site().location().isEmpty()
-                            && runsApplication() ? "" : " from " + from);
+                    + (from.equals(actor)
+                            || from.equals(Event.nodeOf(deliver.owner())) && origin.site().location().isEmpty()
+                                    && runsApplication() ? "" : " from " + from);
         } else if (handover instanceof Fire fire) {
             String delay = duration(origin.delayNanos());
             return switch (fire.kind()) {

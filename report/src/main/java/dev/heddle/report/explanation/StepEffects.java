@@ -58,6 +58,7 @@ final class StepEffects {
     private final Map<String, Set<Object>> users = new HashMap<>();
     private final Set<String> written = new HashSet<>();
     private final Map<Integer, List<Message>> ended;
+    private final Map<String, Integer> cancellations = new HashMap<>();
     /** The last expectation or completion with each id. */
     private final Map<String, Note> unmet = new HashMap<>();
     /** The last step in which each node goes down. Only the writes and syncs before that step matter. */
@@ -80,6 +81,9 @@ final class StepEffects {
             for (Note note : execution.notes(step)) {
                 if (step <= end && (note.kind() == Kind.EXPECTATION || note.kind() == Kind.COMPLETION)) {
                     unmet.put(note.about(), note);
+                }
+                if (note.clause().is(Type.CANCEL_TIMER)) {
+                    cancellations.merge(note.value(), 1, Integer::sum);
                 }
                 if (note.kind() == Kind.READ || note.kind() == Kind.WRITE) {
                     uses.computeIfAbsent(note.about(), any -> new HashSet<>()).add(step);
@@ -216,8 +220,9 @@ final class StepEffects {
             case STOP ->
                 note.location().isEmpty() && (execution.isIntervention(step) || execution.has(step, Kind.CHANGE));
             case CALL -> note.location().isEmpty() && !execution.isOfClient(step);
-            // Without a clock, a timer that replaces another can fire just as early.
-            case CANCEL_TIMER -> execution.step(step).nanos() == Event.UNTIMED
+            // Resetting a timer means nothing if there is no clock, or if it is routine, as for a heartbeat.
+            case CANCEL_TIMER -> (execution.step(step).nanos() == Event.UNTIMED
+                    || cancellations.get(note.value()) >= Relevance.ROUTINE)
                     && execution.step(step).output().sent().stream().anyMatch(Fire.class::isInstance);
             case DEAD_LETTER -> execution.event(step) instanceof Crash;
             case REPLY -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
@@ -278,8 +283,9 @@ final class StepEffects {
         } else if (note.location().isEmpty()) {
             return null;
         } else if (created instanceof Fire fire) {
-            boolean matters = message.ended() > 0
-                    && (execution.step(0).nanos() != Event.UNTIMED || fire.equals(execution.event(message.ended() - 1)));
+            boolean matters = message.ended() > 0 && (fire.equals(execution.event(message.ended() - 1))
+                    || execution.notes(message.ended() - 1).stream().anyMatch(later -> later.clause()
+                            .is(Type.CANCEL_TIMER) && !isRedundant(later, message.ended() - 1)));
             return matters && note.site().callee().matches(SETTING_TIMER) ? with(note, Kind.WAIT,
                     Clause.of(Type.SET_TIMER, "sets the timer %s to %s", fire.timer(),
                             ShortForms.duration(note.nanos())))

@@ -53,7 +53,7 @@ class ClusterTargetTest {
     @CsvSource(delimiter = '|', textBlock = """
             rolling-update | n3\\S* gets HandOverDone from n1, starts the singleton job
             second-failure | n3 .*resolver, which downs n1, n2 .DownIndirectlyConnected
-            two-crashes | resolver .*DownIndirectlyConnected
+            two-crashes | resolver, .*DownIndirectlyConnected
             """)
     @Tag("nightly")
     void defectsOfAkkaAreExplainedBriefly(String defect, String decision) {
