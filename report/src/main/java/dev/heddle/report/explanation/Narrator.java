@@ -139,7 +139,7 @@ public final class Narrator {
         decisive.forEach(relevance::require);
         relevance.follow(execution.unanswered(violation), 2);
         relevance.addEvidence(violation);
-        relevance.addLandmarks();
+        relevance.addLandmarks(pass.isPresent());
         Contrast contrast = pass.filter(found -> execution.isComplete() && found.passing().execution().isComplete())
                 .map(found -> new Contrast(failing, found.passing(), violation)).orElse(null);
         if (contrast != null) {

@@ -71,7 +71,8 @@ final class Relevance {
     void addContrast(double[] novelty) {
         double value = 1;
         for (int step = 0; step < relevance.length; step++) {
-            raise(step, novelty[step] * (BACKGROUND + value) * (sentences.isAbsence(step) ? IMPORTANT : 1));
+            boolean newAbsence = novelty[step] == 1 && sentences.isAbsence(step);
+            raise(step, novelty[step] * (BACKGROUND + value) * (newAbsence ? IMPORTANT : 1));
             value *= novelty[step] == 1 && sentences.of(step).weight() == Sentences.OWN ? OF_WRITER : 1;
         }
     }
@@ -89,7 +90,9 @@ final class Relevance {
     }
 
     /** Adds the commands, faults, preemptions, absences and late messages, and the work that each fault interrupts. */
-    void addLandmarks() {
+    void addLandmarks(boolean contrasted) {
+        // An absence that the passing execution has too is probably harmless.
+        double ofAbsence = contrasted ? BACKGROUND : 1;
         double ofFault = IMPORTANT;
         double ofCommand = 1;
         int preempted = relevance.length;
@@ -116,7 +119,7 @@ final class Relevance {
             }
             raise(step, step >= preempted && !sentences.of(step).location().isEmpty() ? OF_PREDECESSOR : 0);
             raise(step, execution.isOverdue(step) ? IMPORTANT : 0);
-            raise(step, sentences.isAbsence(step) && sentences.alike(step).get(0) == step ? 1 : 0);
+            raise(step, sentences.isAbsence(step) && sentences.alike(step).get(0) == step ? ofAbsence : 0);
         }
     }
 
@@ -134,9 +137,9 @@ final class Relevance {
                     boolean guilty = node != null && violation.nodes().contains(node);
                     boolean shown = execution.isRead(effect) || violation.evidence().values().contains(effect.about())
                             || violation.evidence().values().equals(effect.clause().values());
-                    boolean matters = shown || guilty || effect.about().isEmpty() || execution.step(step).chosen();
-                    raise(step, (shown && (guilty || violation.nodes().isEmpty()) ? IMPORTANT : matters ? OF_WRITER : 0)
-                            / age);
+                    boolean matters = shown || effect.about().isEmpty() || execution.step(step).chosen();
+                    raise(step, (shown && (guilty || violation.nodes().isEmpty()) ? IMPORTANT
+                            : guilty ? IMPORTANT / 2 : matters ? OF_WRITER : 0) / age);
                 }
                 boolean handles = effect.kind() != Kind.READ && effect.clause().values().stream().anyMatch(isSubject);
                 raise(step, handles ? IMPORTANT / 2 : 0);

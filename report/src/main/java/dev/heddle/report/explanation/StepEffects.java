@@ -174,6 +174,9 @@ final class StepEffects {
         boolean placed = !note.location().isEmpty();
         if (isRedundant(note, step)) {
             return null;
+        } else if (note.clause().is(Type.CANCEL_TIMER) && execution.has(step, Kind.CHANGE)) {
+            // The change of state is the main effect, and the cancellation is probably part of it.
+            return with(note, Kind.ACTION, note.clause());
         }
         return switch (note.kind()) {
             case LOSS -> !note.about().equals(LogLine.DISK) ? note
