@@ -211,7 +211,7 @@ final class Relevance {
     private double weight(int step, boolean starting) {
         Sentences.Sentence sentence = sentences.of(step);
         boolean automatic = !execution.step(step).chosen();
-        boolean routine = automatic && sentences.alike(step).size() >= ROUTINE && !sentences.isAbsence(step);
+        boolean routine = automatic && sentences.alike(step).size() >= ROUTINE;
         boolean setup = automatic && starting && (sentence.location().isEmpty() || sentence.effects().isEmpty());
         // A library's message counts in full if no code of the application could explain the step that it causes.
         boolean protocol = sentence.weight() == Sentences.MINOR && execution.event(step) instanceof Deliver

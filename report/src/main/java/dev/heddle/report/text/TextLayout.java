@@ -65,6 +65,12 @@ public final class TextLayout {
         return new TextLayout(width >= UNLIMITED ? width : width - LOG_PREFIX, false, null);
     }
 
+    /** Wraps a result's lines for a build's log, except for the last paragraph, which has the commands and paths. */
+    public static List<String> wrapResult(List<String> lines) {
+        int end = lines.lastIndexOf("") + 1;
+        return Stream.concat(ofBuild().wrap(lines.subList(0, end)).stream(), lines.stream().skip(end)).toList();
+    }
+
     /** Returns the first valid width among {@code COLUMNS}, the terminal's, and the default. */
     public static int width(String ofTerminal) {
         return Stream.of(System.getenv("COLUMNS"), ofTerminal)

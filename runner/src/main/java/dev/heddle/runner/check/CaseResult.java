@@ -76,16 +76,9 @@ public record CaseResult(TestStatus status, String message, List<String> details
         return new CaseResult(status, message, all);
     }
 
-    /** Wraps a result's lines for a build's log, except for the last paragraph, which has the commands and paths. */
-    public static List<String> wrap(List<String> lines) {
-        int end = lines.lastIndexOf("") + 1;
-        return Stream.concat(TextLayout.ofBuild().wrap(lines.subList(0, end)).stream(), lines.stream().skip(end))
-                .toList();
-    }
-
     /** Returns the message and the details, wrapped for a build's log. */
     String text(String prefix) {
         return String.join(System.lineSeparator(),
-                wrap(Stream.concat(Stream.of(prefix + message), details.stream()).toList()));
+                TextLayout.wrapResult(Stream.concat(Stream.of(prefix + message), details.stream()).toList()));
     }
 }

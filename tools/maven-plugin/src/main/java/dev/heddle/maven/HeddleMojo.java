@@ -6,7 +6,6 @@ import dev.heddle.probe.TestLaunch;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.check.CaseResult;
 import dev.heddle.runner.settings.BuildProperties;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.SettingValues;
@@ -313,7 +312,8 @@ abstract class HeddleMojo extends AbstractMojo {
                 case FAILED -> TextLayout.ofBuild().wrap(List.of(line)).forEach(getLog()::error);
                 case ERROR -> {}
             }
-            CaseResult.wrap(c.text().lines().map(l -> l.isEmpty() ? l : "  " + l).toList()).forEach(getLog()::info);
+            TextLayout.wrapResult(c.text().lines().map(l -> l.isEmpty() ? l : "  " + l).toList())
+                    .forEach(getLog()::info);
         }
         return report;
     }

@@ -18,7 +18,7 @@ class DependencyTest {
                 "dev.heddle.maven..", "dev.heddle.harness..", "dev.heddle.jvm.agent", "org.apache.maven..",
                 "org.codehaus.plexus..", "dev.heddle.report.json", "org.w3c.dom..", "org.xml.sax..",
                 "org.eclipse.aether", "javax.xml..", "dev.heddle.report.junit", "dev.heddle.probe", "javax.inject",
-                "dev.heddle.runner.settings", "java..")
+                "dev.heddle.report.text", "dev.heddle.runner.settings", "java..")
                 .or(belongToAnyOf(Shard.class, UsageException.class)))
                 .check(new ClassFileImporter().importPath(Path.of("target/classes")));
     }
