@@ -62,6 +62,11 @@ final class Contrast {
     /** Adds the steps that only the failing execution has, and the last shared cause of each missing step. */
     void addTo(Relevance relevance) {
         relevance.addContrast(novelty);
+        // An action that both executions have, but with an unlike value, is where a wrong value shows first.
+        Set<String> actions = passing.steps().filter(step -> step >= common).boxed()
+                .flatMap(step -> actions(passing, step)).collect(Collectors.toSet());
+        failing.steps().filter(step -> novelty[step] == 1 && actions.removeAll(actions(failing, step).toList()))
+                .limit(MAX_MISSING).forEach(step -> relevance.raise(step, 2));
         missing.forEach(step -> passing.execution().causes(step).filter(cause -> cause < common).limit(1)
                 .forEach(cause -> relevance.raise(cause, 1)));
     }
@@ -120,6 +125,11 @@ final class Contrast {
                     : one.execution().step(step).nanos() > endNanos ? OVERTIME : 1;
         });
         return novelty;
+    }
+
+    private static Stream<String> actions(Sentences sentences, int step) {
+        return sentences.of(step).effects().stream().filter(effect -> effect.kind() == Kind.EVENT).map(Note::clause)
+                .filter(clause -> clause.is(Clause.Type.OTHER)).map(Clause::template);
     }
 
     private static Stream<String> facts(Sentences sentences) {

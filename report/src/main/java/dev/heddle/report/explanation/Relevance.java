@@ -119,8 +119,12 @@ final class Relevance {
             }
             raise(step, step >= preempted && !sentences.of(step).location().isEmpty() ? OF_PREDECESSOR : 0);
             raise(step, execution.isOverdue(step) ? IMPORTANT : 0);
-            raise(step, sentences.isAbsence(step) && sentences.alike(step).get(0) == step ? ofAbsence : 0);
+            raise(step, isFirstAbsence(step) ? ofAbsence : 0);
         }
+    }
+
+    private boolean isFirstAbsence(int step) {
+        return sentences.isAbsence(step) && sentences.alike(step).get(0) == step;
     }
 
     /** Adds the last changes to the state that a violation shows, and the steps that handle the value it is about. */
@@ -211,7 +215,7 @@ final class Relevance {
     private double weight(int step, boolean starting) {
         Sentences.Sentence sentence = sentences.of(step);
         boolean automatic = !execution.step(step).chosen();
-        boolean routine = automatic && sentences.alike(step).size() >= ROUTINE;
+        boolean routine = automatic && sentences.alike(step).size() >= ROUTINE && !isFirstAbsence(step);
         boolean setup = automatic && starting && (sentence.location().isEmpty() || sentence.effects().isEmpty());
         // A library's message counts in full if no code of the application could explain the step that it causes.
         boolean protocol = sentence.weight() == Sentences.MINOR && execution.event(step) instanceof Deliver
