@@ -272,7 +272,8 @@ final class Sentences {
     private boolean onlyForwards(int step, List<Note> done) {
         boolean answers = execution.event(step) instanceof Deliver got && effects.isOwn(got) && done.stream().anyMatch(
                 sent -> sent.clause().is(Type.SEND) && !got.message().text().contains(EventShape.kind(sent.value())));
-        return !answers && !visits.isEmpty() && !execution.step(step).chosen() && !execution.isExternal(execution.event(step))
+        return !answers && !visits.isEmpty() && !execution.step(step).chosen()
+                && !execution.isExternal(execution.event(step))
                 && done.stream().allMatch(effect -> effect.clause().is(Type.SEND) && effect.kind() == Kind.ACTION)
                 && (!done.isEmpty()
                         || execution.owner(step).endsWith("/ask") && execution.event(step) instanceof Deliver);
