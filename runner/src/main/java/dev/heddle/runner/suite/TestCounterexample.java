@@ -1,7 +1,9 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.harness.suite.TestCheck;
 import dev.heddle.harness.suite.TestProgress;
@@ -23,6 +25,9 @@ import java.util.stream.Stream;
 
 /** A failing execution of an existing test, with the results of the pipeline stages completed so far. */
 final class TestCounterexample implements Counterexample {
+    /** The length of the explained part of a livelock, as a multiple of a passing execution. */
+    private static final int LIVELOCK_FACTOR = 4;
+
     private final TestExecutor executor;
     private final String test;
     private final TestTally tally;
@@ -60,10 +65,12 @@ final class TestCounterexample implements Counterexample {
 
     @Override
     public boolean verify() {
-        // Each replay of a test that exceeded a limit would run to that limit again, and an accepted failure needs no
-        // explanation.
-        if (tally.failing.excess(test) != null || tally.kept && tally.passing != null && tally.isListed()) {
+        // An accepted failure needs no explanation.
+        if (tally.kept && tally.passing != null && tally.isListed()) {
             return false;
+        } else if (isOverLimit()) {
+            // A loop within one step has no steps to tell. Its stack is reported instead.
+            return tally.passing != null && tally.failing.steps() > livelockSteps();
         }
         // If a stop request interrupted the replay, its result is inconclusive.
         repeats = executor.isStopped() || executor.replay(tally.failing.interleaving(), test).failed(test)
@@ -71,8 +78,21 @@ final class TestCounterexample implements Counterexample {
         return repeats;
     }
 
+    /** Returns true if a whole replay would run until it reaches a limit, which takes too long. */
+    private boolean isOverLimit() {
+        return tally.failing.excess(test) != null;
+    }
+
+    /** Returns the number of steps of a livelock that are explained. */
+    private long livelockSteps() {
+        return LIVELOCK_FACTOR * tally.passing.steps();
+    }
+
     @Override
     public void minimize() {
+        if (isOverLimit()) {
+            return;
+        }
         executor.untilStopped(() -> {
             lookForPass();
             minimized = isolate() && record(replays.shortest(examples.failing), this::failsAlike);
@@ -147,7 +167,13 @@ final class TestCounterexample implements Counterexample {
     public void explain() {
         long startNanos = WallClock.nanos();
         executor.untilStopped(() -> {
-            if (minimized || record(examples.failing.interleaving(), trial -> trial.failed(test))) {
+            if (isOverLimit()) {
+                Violation livelock = tally.failing.failures().get(test).violation();
+                replays.addPassing(tally.passing);
+                explanation = Narrator.tell(replays.within(livelockSteps(), livelock), null,
+                        tally.failing.interleaving().schedule(test), livelock, replays.passed()).explanation();
+                remarks.add("Only the first " + Quantity.of(livelockSteps(), "step") + " were examined.");
+            } else if (minimized || record(examples.failing.interleaving(), trial -> trial.failed(test))) {
                 narrate(shortest.trial());
             }
         });

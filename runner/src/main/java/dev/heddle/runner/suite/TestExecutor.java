@@ -73,6 +73,7 @@ final class TestExecutor implements AutoCloseable {
     private TestLoader loader;
     private Opened opened;
     private boolean hurried;
+    private long maxSteps = Long.MAX_VALUE;
     private boolean spuriousWakeups;
 
     /** True if a stop request prevents further executions; see {@link #untilStopped}. */
@@ -162,6 +163,16 @@ final class TestExecutor implements AutoCloseable {
         return run(interleaving, focus, listener, new LoopThrottle(Mode.OFF), world -> () -> {});
     }
 
+    /** Replays only the first steps of an execution. */
+    Trial replayPrefix(Interleaving interleaving, String focus, StepListener listener, long steps) {
+        maxSteps = steps;
+        try {
+            return replay(interleaving, focus, listener);
+        } finally {
+            maxSteps = Long.MAX_VALUE;
+        }
+    }
+
     /** Replays an execution and records its steps. */
     Recorded record(Interleaving interleaving, String focus) {
         ExecutionRecorder recorder = new ExecutionRecorder();
@@ -235,7 +246,7 @@ final class TestExecutor implements AutoCloseable {
                 }
             }
             beforeStep[0].run();
-            return replay.choose(world);
+            return history.steps() - stepsBefore < maxSteps ? replay.choose(world) : null;
         };
         // An execution that is abandoned before it starts must not show the previous execution's results.
         program.begin(() -> 0);

@@ -4,6 +4,7 @@ import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.StepId;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
@@ -64,6 +65,12 @@ final class TestReplays implements Experiment, Replays {
                 return false;
             }
         };
+    }
+
+    /** Returns replays for a livelock, in which a test counts as failed unless it passes within some steps. */
+    Replays within(long steps, Violation livelock) {
+        return (schedule, listener) -> executor.replayPrefix(Interleaving.of(schedule), test, listener, steps)
+                .passed(test) ? new Outcome.Passed() : new Outcome.Violated(livelock);
     }
 
     /** Returns an interleaving with fewer deviations in which the test fails in the same way. */

@@ -235,6 +235,15 @@ class SuiteRunTest {
 
     @Test
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "2s")
+    void theFirstStepsOfAFlakyLivelockAreExplained() {
+        TestVerdict verdict = test("RacyRetries", 20, RunControl.NONE).get("finishes");
+
+        assertSays("sets ready to true", verdict);
+        assertSays("It passes if", verdict);
+    }
+
+    @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "2s")
     void aLoopInAnotherThreadFails() {
         TestVerdict verdict = test("Background", 1, RunControl.NONE).get("leavesALoopBehind");
 
