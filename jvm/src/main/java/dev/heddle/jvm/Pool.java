@@ -4,6 +4,8 @@ import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.NamedTask;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.StepNotes;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -80,6 +82,11 @@ public final class Pool implements Executor {
         } else {
             waiting.add(job);
             process.jvm.deadlocks.suspect(this);
+            StepNotes notes = process.jvm.port.log().notes();
+            if (notes.areWanted()) {
+                notes.expect(this, job, Clause.of("queues work that never starts, as all threads of %s (size %s) stay"
+                        + " busy", kind.name(), kind.size()), notes.site());
+            }
         }
     }
 
@@ -147,6 +154,7 @@ public final class Pool implements Executor {
         job.pool = null;
         if (job.offered == null) {
             waiting.remove(job);
+            process.jvm.port.log().notes().complete(this, job);
         } else {
             process.jvm.port.withdraw(job.offered);
             job.offered = null;
@@ -169,6 +177,7 @@ public final class Pool implements Executor {
     void release() {
         taken--;
         if (hasFreeThread() && !waiting.isEmpty() && process.isAlive()) {
+            process.jvm.port.log().notes().complete(this, waiting.element());
             offer(waiting.remove());
         }
     }

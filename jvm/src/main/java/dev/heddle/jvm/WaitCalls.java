@@ -64,9 +64,10 @@ public final class WaitCalls {
         boolean locked = holder != null && holder != thread && holder.owner() != null;
         notes.add(Note.Kind.WAIT,
                 locked ? Clause.of("waits for a lock held by %s", nameOf(holder, thread)) : Clause.NONE, "", site);
-        if (thread.waitsForever() && !site.location().isEmpty()) {
+        // A server that waits for its next connection is merely idle.
+        if (thread.waitsForever() && !site.location().isEmpty() && !site.callee().equals("accept")) {
             notes.expect(thread, null,
-                    locked ? Clause.of("never gets the lock") : Clause.of("never returns from %s", site.callee()),
+                    locked ? Clause.of("never gets the lock") : Clause.of("calls %s, which never returns", site.callee()),
                     site);
         }
     }

@@ -67,8 +67,21 @@ class AbsenceNotesTest {
             Thread.sleep(1_000);
             lock.lock();
             new Semaphore(0).acquire();
-        }), "waits for a lock held by n1/keeper", "EXPECTATION never returns from acquire");
+        }), "waits for a lock held by n1/keeper", "EXPECTATION calls acquire, which never returns");
         assertFalse(notes.contains("never gets the lock"), notes);
+    }
+
+    @Test
+    void filesAndSocketsShowTheirTextButNoTokens() {
+        assertNotes(new Simulation(() -> {
+            Files.writeString(Path.of("notes"), "1;eggs;0123456789abcdef01\n");
+            Files.write(Path.of("index"), new byte[9]);
+            try (ServerSocket server = new ServerSocket(7000); Socket client = new Socket("localhost", 7000)) {
+                write(client, "ann");
+                server.accept().getInputStream().read(new byte[3]);
+            }
+        }), "writes \"1;eggs;…\\n\" to notes", "writes 9 bytes to index", "writes \"ann\" to localhost",
+                "reads \"ann\" from localhost");
     }
 
     @Test
@@ -88,7 +101,7 @@ class AbsenceNotesTest {
             new Semaphore(2).acquire();
         }), "sets an AtomicReference to a string", "sets the permits of a Semaphore to 1",
                 "READ reads 3 from an AtomicInteger", "WRITE sets an AtomicInteger to 4",
-                "leaves an AtomicBoolean at true");
+                "tries to update an AtomicBoolean, which stays true");
     }
 
     private static final class Shop {

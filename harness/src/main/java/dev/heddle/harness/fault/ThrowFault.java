@@ -3,6 +3,8 @@ package dev.heddle.harness.fault;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.event.Action;
 import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.event.Run;
+import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.Match;
 import dev.heddle.harness.schedule.Event;
@@ -48,7 +50,8 @@ record ThrowFault(Handover during) implements HandoverFault {
 
     @Override
     public String wordsDuring(String delivery) {
-        return delivery + ", and an exception is injected before the handler runs";
+        return delivery + (during instanceof Run run && run.kind() == TaskKind.CALLBACK
+                ? " (replaced by an injected exception)" : ", and an exception is injected before the handler runs");
     }
 
     @Override

@@ -26,6 +26,7 @@ public final class HttpNotes {
     private final List<String> answered = new ArrayList<>();
     /** The beginning of the last response, or null. Many servers write the head and the body separately. */
     private StringBuilder response;
+    private boolean isHttp;
 
     public HttpNotes(StepNotes notes) {
         this.notes = notes;
@@ -49,6 +50,7 @@ public final class HttpNotes {
             String request = Excerpt.ofValue(line.group(1));
             response = unanswered.isEmpty() ? null : response;
             unanswered.add(request);
+            isHttp = true;
             if (immediate) {
                 notes.add(Note.Kind.EVENT, Clause.send(request, server), "");
             }
@@ -73,6 +75,11 @@ public final class HttpNotes {
             // The server may write its status line in pieces.
             answered.add(unanswered.remove(0));
         }
+    }
+
+    /** Returns true once the client has sent an HTTP request. */
+    public boolean isHttp() {
+        return isHttp;
     }
 
     /** Completes the requests that the server has responded to. */

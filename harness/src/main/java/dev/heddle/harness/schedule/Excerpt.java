@@ -1,7 +1,10 @@
 package dev.heddle.harness.schedule;
 
 import dev.heddle.harness.secret.Secrets;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /**
  * Shortened forms of application values, which keep report lines readable. Secrets are masked first,
@@ -13,7 +16,26 @@ public final class Excerpt {
     /** The number of characters that are kept on each side of a difference, and at the beginning of a string. */
     private static final int CONTEXT = 30;
 
+    /** The most bytes that are examined, and the most binary ones that text may have, such as a length prefix. */
+    private static final int MAX_BYTES = 512;
+    private static final int MAX_BINARY_BYTES = 4;
+    private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}\\uFFFD&&[^\\s]]");
+    /** Matches a long word. It may be a token, which masking would miss without its key. */
+    private static final Pattern LONG_WORD = Pattern.compile("[\\w+/-]{16,}");
+
     private Excerpt() {}
+
+    /** Returns the beginning of a buffer's remaining bytes as quoted text, or their number if they are binary. */
+    public static String ofBytes(ByteBuffer bytes) {
+        String text = StandardCharsets.UTF_8
+                .decode(bytes.slice(bytes.position(), Math.min(bytes.remaining(), MAX_BYTES))).toString();
+        long binary = BINARY.matcher(text).results().count();
+        if (binary > MAX_BINARY_BYTES || 2 * binary > text.length()) {
+            return bytes.remaining() + (bytes.remaining() == 1 ? " byte" : " bytes");
+        }
+        String readable = LONG_WORD.matcher(Secrets.mask(BINARY.matcher(text).replaceAll("·"))).replaceAll("…");
+        return '"' + of(Escapes.escape(readable), 2 * CONTEXT) + '"';
+    }
 
     /** Returns the text or, if it has more than {@code length} characters, its beginning and an ellipsis. */
     public static String of(String whole, int length) {

@@ -2,12 +2,15 @@ package dev.heddle.jvm.files;
 
 import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.disk.DiskPoint;
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.schedule.Excerpt;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** An open file and its position. */
 public final class OpenFile {
@@ -65,17 +68,20 @@ public final class OpenFile {
         Errno.EBADF.raiseIf(!options.contains(StandardOpenOption.WRITE));
         int count = from.remaining();
         long at = options.contains(StandardOpenOption.APPEND) ? size() : wanted;
-        change("writes to %s", at + count > size(), content -> content.write(at, from));
+        ByteBuffer written = from.duplicate();
+        change(path -> Clause.of("writes %s to %s", Excerpt.ofBytes(written), path), at + count > size(),
+                content -> content.write(at, from));
         return count;
     }
 
     /** Truncates the file, or extends it with zeros. */
     public void resize(long size) throws ErrnoException {
         Errno.EINVAL.raiseIf(size < 0 || !options.contains(StandardOpenOption.WRITE));
-        change(size == 0 ? "empties %s" : "resizes %s", false, content -> content.resize(size));
+        change(path -> Clause.of(size == 0 ? "empties %s" : "resizes %s", path), false, content -> content.resize(size));
     }
 
-    private void change(String words, boolean needsSpace, Consumer<FileContent> change) throws ErrnoException {
+    private void change(Function<String, Clause> words, boolean needsSpace, Consumer<FileContent> change)
+            throws ErrnoException {
         RegularFile file = regular();
         files.beforeWrite(needsSpace);
         files.writeBack.beforeChange(file);

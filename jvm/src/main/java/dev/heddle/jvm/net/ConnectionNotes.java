@@ -4,14 +4,17 @@ import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.HttpNotes;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.Excerpt;
 import java.nio.ByteBuffer;
 import java.util.LinkedList;
 import java.util.Queue;
+import java.util.regex.Pattern;
 
 /** The notes about the traffic and the failures at one end of a connection. */
 final class ConnectionNotes {
     /** The longest timeout that is not reported. Connection pools test their sockets with very short reads. */
     private static final int POLL_MILLIS = 10;
+    private static final Pattern STREAM_CALL = Pattern.compile("(read|write|print)\\w*|flush|nextLine");
 
     /** True if nothing was listening when the request to connect arrived. */
     boolean refused;
@@ -62,6 +65,17 @@ final class ConnectionNotes {
         } else if (other.http != null) {
             other.http.serverSends(data);
         }
+        noteBytes("writes %s to %s", ByteBuffer.wrap(data));
+    }
+
+    /** Records the data of a protocol that the application implements itself. */
+    private void noteBytes(String template, ByteBuffer bytes) {
+        HttpNotes exchanges = end.isClient() ? http : end.peer().notes.http;
+        // Streams read numbers and lengths byte by byte.
+        if (bytes.remaining() > 1 && (exchanges == null || !exchanges.isHttp())
+                && STREAM_CALL.matcher(notes.site().callee()).matches()) {
+            notes.add(Note.Kind.ACTION, Clause.of(template, Excerpt.ofBytes(bytes), peer()), "<socket>");
+        }
     }
 
     void receives() {
@@ -79,9 +93,10 @@ final class ConnectionNotes {
         }
     }
 
-    /** Records a read that leaves room in its buffer, but ends in the middle of a write. Returns the count. */
+    /** Records a read, and whether it ends within a write although its buffer has room. Returns the count. */
     int read(int count, ByteBuffer into) {
         if (count > 0 && areWanted()) {
+            noteBytes("reads %s from %s", into.slice(into.position() - count, count));
             consumed += count;
             while (!writes.isEmpty() && consumed >= writes.element()) {
                 consumed -= writes.remove();

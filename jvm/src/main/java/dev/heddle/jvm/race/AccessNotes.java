@@ -163,7 +163,7 @@ public final class AccessNotes {
             }
             // A compare-and-set may have failed.
             boolean same = value == before || old.isPresent() && old.equals(text(value));
-            return Clause.of(same ? "leaves %s at %s" : "sets %s to %s", name, shown);
+            return Clause.of(same ? "tries to update %s, which stays %s" : "sets %s to %s", name, shown);
         });
     }
 

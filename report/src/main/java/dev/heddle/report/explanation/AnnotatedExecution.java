@@ -127,7 +127,8 @@ final class AnnotatedExecution implements StepListener {
         }
         own.stream().filter(note -> note.kind() == Kind.ACTION).forEach(note -> actions.put(note.clause(), size()));
         if (world.acted() >= 0) {
-            own.addAll(0, changes(recorder.last().node(), world, own));
+            own.addAll(0, fieldChanges(recorder.last().node(), world, own));
+            addReadChanges(recorder.last().node(), world, own);
         }
         while (clientEvents < world.clients().size()) {
             ClientEvent event = world.clients().get(clientEvents++);
@@ -157,18 +158,23 @@ final class AnnotatedExecution implements StepListener {
                 new Creation(sent == null ? size() : sent, creation.site(), creation.nanos(), traits));
     }
 
-    /** Returns the changes to a node's fields, and to the values that the property reads. */
-    private List<Note> changes(NodeChange node, World world, List<Note> others) {
+    private List<Note> fieldChanges(NodeChange node, World world, List<Note> others) {
         NodeView view = world.cluster().view(world.acted());
-        List<Note> changes = new ArrayList<>();
         Node acting = world.nodes().get(world.acted());
         Integer shown = view == null ? null : incarnations.put(acting.name(), acting.incarnation());
-        if (shown != null && shown != acting.incarnation() && acting.host().isProcess() && node.before().up()) {
+        boolean restarted = shown != null && shown != acting.incarnation();
+        if (restarted && acting.host().isProcess() && node.before().up()) {
             // A process exposes its state a few steps after it starts. These are not changes to the old one's fields.
-            changes.add(new Note(Kind.EVENT, Clause.of("is up again as a new process"), "", Note.Site.NONE));
-        } else if (view != null && node.before() != null) {
-            node.fields().forEach(change -> changes.add(ChangeWords.note(change, view, others)));
+            return List.of(new Note(Kind.EVENT, Clause.of("is up again as a new process"), "", Note.Site.NONE));
         }
+        return view == null || node.before() == null ? List.of() : node.fields().stream()
+                .map(change -> restarted ? ChangeWords.afterRestart(change) : ChangeWords.note(change, view, others))
+                .filter(change -> !change.clause().isEmpty()).toList();
+    }
+
+    /** Adds the changes to the values that the property reads. A database changes after its statement has run. */
+    private void addReadChanges(NodeChange node, World world, List<Note> others) {
+        List<Note> changes = new ArrayList<>();
         monitor.readings(world.cluster()).forEach((read, value) -> {
             String before = readings.put(read, value);
             // A property stops reading while a node is down, so it may see another node's change late.
@@ -183,7 +189,9 @@ final class AnnotatedExecution implements StepListener {
             }
         });
         changes.removeIf(change -> change.clause().isEmpty());
-        return changes;
+        boolean runsSql = ofServices.get(size())
+                || recorder.last().event() instanceof Run run && run.kind() == TaskKind.SQL;
+        others.addAll(runsSql ? others.size() : 0, changes);
     }
 
     /** Returns the plain record. The execution must have ended. */

@@ -27,6 +27,13 @@ final class ChangeWords {
                 site(change.field(), others));
     }
 
+    /** Describes a field that differs after a crash. No code has changed it. */
+    static Note afterRestart(FieldChange change) {
+        return new Note(Kind.CHANGE, !change.replaced() ? Clause.NONE : Clause.of(Clause.Type.CHANGE, "now has %s",
+                Clause.of("%s = %s (was %s)", change.field(), Excerpt.ofValue(change.after()),
+                        Excerpt.ofValue(change.before()))), change.field(), Note.Site.NONE);
+    }
+
     /** Describes a change to a value that a property reads. */
     static Note note(ReadValue read, String before, String after, List<Note> others) {
         return new Note(Kind.CHANGE, clause(read.label(), new FieldChange(read.key(), before, after)),

@@ -2,6 +2,7 @@ package dev.heddle.report.explanation;
 
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.explanation.Explanation.Mark;
@@ -25,9 +26,12 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
         String time = nanos == Event.UNTIMED ? "" : String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
         Sentences.Sentence sentence = sentences.of(step);
         boolean shown = told.contains(step);
-        return new Explanation.Line(step + 1, time, sentence.actor(),
-                sentence.text() + (shown ? delay(step) + repeats(step) : ""),
-                sentence.location(), shown, shown ? link(step) : Explanation.Link.NONE);
+        // The step passes through this line, but a library may perform the effects after it.
+        boolean indirect = !sentence.location().isEmpty() && !sentence.isLocated() && !sentence.effects().isEmpty()
+                && sentence.effects().stream().noneMatch(effect -> effect.kind() == Note.Kind.CHANGE);
+        return new Explanation.Line(step + 1, time, sentence.actor(), sentence.text()
+                + (indirect ? " (via " + sentence.location() + ")" : "") + (shown ? delay(step) + repeats(step) : ""),
+                indirect ? "" : sentence.location(), shown, shown ? link(step) : Explanation.Link.NONE);
     }
 
     private Explanation.Link link(int step) {
@@ -50,15 +54,19 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
                 execution.step(step).nanos() - execution.step(execution.cause(step)).nanos()) + " earlier]";
     }
 
-    /** Returns the count of the untold steps that resemble a told one, unless a later told one has that count. */
+    /** Returns the counts of the untold steps that resemble a told one. Each belongs to the told one before it. */
     private String repeats(int step) {
         List<Integer> alike = sentences.alike(step);
-        List<String> folded = alike.stream().filter(other -> !told.contains(other))
-                .map(other -> sentences.of(other).text()).toList();
-        if (folded.isEmpty() || told.tailSet(step + 1).stream().anyMatch(alike::contains)) {
-            return "";
-        }
-        return " [+" + Quantity.of(folded.size())
-                + (folded.stream().allMatch(sentences.of(step).text()::equals) ? " identical]" : " similar]");
+        List<Integer> before = alike.stream().filter(other -> other < step).toList();
+        List<Integer> after = alike.stream().filter(other -> other > step).takeWhile(other -> !told.contains(other))
+                .toList();
+        return (before.stream().anyMatch(told::contains) ? "" : count(before, step, "earlier"))
+                + count(after, step, "later");
+    }
+
+    private String count(List<Integer> folded, int step, String when) {
+        boolean same = folded.stream().allMatch(other -> sentences.of(other).text().equals(sentences.of(step).text()));
+        return folded.isEmpty() ? ""
+                : " [+" + Quantity.of(folded.size()) + (same ? " identical " : " similar ") + when + "]";
     }
 }

@@ -118,9 +118,17 @@ final class Relevance {
                 preempted = Math.min(preempted, execution.cause(step));
             }
             raise(step, step >= preempted && !sentences.of(step).location().isEmpty() ? OF_PREDECESSOR : 0);
-            raise(step, execution.isOverdue(step) ? IMPORTANT : 0);
+            raise(step, execution.isOverdue(step) || isDuplicated(step) ? IMPORTANT : 0);
             raise(step, isFirstAbsence(step) ? ofAbsence : 0);
         }
+    }
+
+    /** Returns true if the last step handles the same message as an earlier step of its actor. */
+    private boolean isDuplicated(int step) {
+        int last = relevance.length - 1;
+        return execution.event(step) instanceof Deliver && !execution.isRoutine(execution.event(step))
+                && !sentences.label(step).isEmpty() && sentences.label(step).equals(sentences.label(last))
+                && execution.owner(step).equals(execution.owner(last));
     }
 
     private boolean isFirstAbsence(int step) {

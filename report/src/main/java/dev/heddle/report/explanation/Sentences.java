@@ -65,6 +65,8 @@ final class Sentences {
     private final StepEffects effects;
     private final MessageFields fields;
     private final Map<Integer, List<Integer>> alike = new HashMap<>();
+    /** The text of each step without its waits, which depend on the timing. */
+    private final Map<Integer, String> texts = new HashMap<>();
     private final List<Sentence> all = new ArrayList<>();
     /** The number of steps at each source location. A rare location says more about a step than a frequent one. */
     private final Map<String, Long> visits;
@@ -104,7 +106,7 @@ final class Sentences {
 
     /** Returns a key that is equal for similar steps. The numbers in the names of nodes count. */
     private List<Object> shape(int step) {
-        String text = of(step).text;
+        String text = texts.getOrDefault(step, "");
         return List.of(isAbsence(step), ShortForms.shape(text), execution.record().nodes().stream()
                 .filter(text::contains).sorted(Comparator.comparing(text::indexOf)).toList());
     }
@@ -176,14 +178,14 @@ final class Sentences {
                     + "\" fails in transit";
         } else if (handover instanceof Deliver lost && execution.has(step, Kind.FAILED_CALL)) {
             String what = lost.message().text();
-            opening = (what.equals("data") ? "a write" : '"' + what + '"') + " is lost before "
-                    + execution.name(lost.owner()) + " reads it";
+            opening = (what.equals("data") ? "a write" : '"' + what + '"') + " is never read by "
+                    + execution.name(lost.owner());
         } else if (handover instanceof Deliver reply && reply.message().from().endsWith(JOURNAL)
                 && execution.has(step, Kind.SETBACK)) {
             // A journal's failure has the same text as its confirmation.
             opening = "";
         } else if (event instanceof CrashPoint && done.stream().anyMatch(effect -> effect.kind() != Kind.LOSS)) {
-            opening += "; in that step";
+            opening += EffectWords.EARLIER;
         }
         namesOccasion.set(step, !opening.isEmpty());
         List<Note> kept = EffectWords.kept(done);
@@ -191,6 +193,8 @@ final class Sentences {
                 .filter(known -> !known.isEmpty()).orElse(rarest.isEmpty() && handover instanceof Fire
                         ? execution.origin(handover).site().location() : rarest);
         String text = plain(EffectWords.join(actor, opening, kept, location)) + EffectWords.omission(done);
+        texts.put(step, kept.size() < 2 ? text : plain(EffectWords.join(actor, opening,
+                kept.stream().filter(effect -> effect.kind() != Kind.WAIT).toList(), location)));
         boolean saysNothing =
                 done.isEmpty() && (opening.isEmpty() || handover instanceof Run run && run.kind() == TaskKind.START);
         return new Sentence(actor, handover instanceof Deliver && !opening.isEmpty() ? plain(opening) : text, text,
@@ -306,11 +310,11 @@ final class Sentences {
                     ? execution.owner(origin.step())
                     : deliver.message().from());
             if (SessionPlan.parse(deliver.message().text()).isPresent()) {
-                return actor + " starts a session";
+                return "";
             }
             String text = Excerpt.of(fields.shorten(plain(deliver.message().text())), MAX_RECEIVED_LENGTH);
             return text.equals("AsyncInput") ? "" : actor + " gets " + text
-                    + (from.equals(actor)
+                    + (from.equals(actor) || from.endsWith(JOURNAL) && text.contains("Snapshot")
                             || from.equals(Event.nodeOf(deliver.owner())) && origin.site().location().isEmpty()
                                     && runsApplication() ? "" : " from " + from);
         } else if (handover instanceof Fire fire) {
@@ -331,7 +335,6 @@ final class Sentences {
         Run run = (Run) handover;
         return execution.isExternal(run) ? exchangeEnds(run) : switch (run.kind()) {
             case START -> actor + " starts";
-            case RESTART -> actor + " restarts";
             case DEATH_WATCH -> actor + " learns that a child or a watched actor has stopped";
             case SUPERVISION -> actor + " learns that a child has failed";
             case RESUME_AT -> run.resumesAt().equals(Deviations.AFTER_SEND) ? "" : actor + " resumes";

@@ -230,9 +230,10 @@ final class StepEffects {
             case DEAD_LETTER -> execution.event(step) instanceof Crash;
             case REPLY -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
                     .anyMatch(sent -> sent.owner().endsWith("/ask"));
-            default -> note.kind() == Kind.LOG && execution.owner(step).matches(".*/log\\d+-\\w+")
+            default -> note.kind() == Kind.LOG && execution.owner(step).matches(".*/log\\d+-[\\w$]+")
                     && execution.event(step).delivery() instanceof Deliver deliver
-                    && deliver.message().text().contains("InitializeLogger");
+                    && (deliver.message().text().contains("InitializeLogger")
+                            || deliver.message().from().endsWith("deadLetterListener"));
         };
     }
 

@@ -111,7 +111,7 @@ class NarratorTest {
         String[] additions = IntStream.rangeClosed(1, 40).mapToObj(n -> "add " + n).toArray(String[]::new);
         Explanation explanation = explanation(Relay.of(2, 820), BOOT + commands(additions));
         long shown = explanation.told().stream().filter(line -> line.text().startsWith("n1 gets add")).count();
-        assertTells(explanation, "gets add 40 .*\\[\\+" + (40 - shown) + " similar]", "\n  … +\\d+\\. ");
+        assertTells(explanation, "gets add 39 .*\\[\\+" + (40 - shown) + " similar earlier]", "\n  … +\\d+\\. ");
     }
 
     @Test
@@ -124,7 +124,7 @@ class NarratorTest {
     void tellsTheStateThatACrashHasLost() {
         assertTells(
                 explanation(Relay.of(2, 9), BOOT + commands("add 4") + "crash n1\nrecover n1\n" + commands("add 9")),
-                "5\\. n1 crashes", "6\\. n1 restarts.*sum from 4 to 0");
+                "5\\. n1 crashes", "6\\. n1 restarts.*sum = 0 .was 4");
     }
 
     @Test

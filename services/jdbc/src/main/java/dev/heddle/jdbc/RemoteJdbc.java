@@ -83,7 +83,7 @@ final class RemoteJdbc implements InvocationHandler {
         StepNotes notes = StepNotes.current();
         // A definition may contain a password.
         Clause shown = notes == null ? Clause.NONE
-                : quoted(prepared.isEmpty() && !command.matches("(create|alter|set).*") ? sql : command);
+                : quoted(command.matches("(create|alter|set).*") ? command : sql);
         values.clear();
         session.send(command);
         Object result;

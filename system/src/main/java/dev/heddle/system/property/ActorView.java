@@ -6,12 +6,17 @@ import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.secret.Secrets;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.rewriting.RewriterOwner;
+import dev.heddle.jvm.rewriting.Scope;
 import dev.heddle.system.reflection.Scala;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The default view of a node, used if the scenario defines no {@link NodeView}.
@@ -58,14 +63,22 @@ public record ActorView(Object actor, Object state, int starts) implements NodeV
         if (hasFields()) {
             ObjectText.fields(state, state == actor && !isValue(), (name, value) -> {
                 // Each actor stores its own address in this field.
-                if (state != actor || !name.equals("self") || value == null
-                        || !value.getClass().getName().endsWith("Ref")) {
+                boolean self = state == actor && name.equals("self") && value != null
+                        && value.getClass().getName().endsWith("Ref");
+                if (!self && !isLibraryResource(value)) {
                     field.accept(name, value);
                 }
             });
         } else {
             field.accept("state", state);
         }
+    }
+
+    /** Returns true for a library's client, pool or connection, whose fields mean nothing to the reader. */
+    private static boolean isLibraryResource(Object value) {
+        return value instanceof AutoCloseable && Stream.<Class<?>>iterate(value.getClass(), Objects::nonNull,
+                Class::getSuperclass).anyMatch(type -> type.getClassLoader() instanceof RewriterOwner loader
+                        && SimulatedJvm.outside(() -> loader.scope(type.getName())) == Scope.LIBRARY);
     }
 
     /** Returns a node's state as the end of a sentence about the node. */

@@ -51,6 +51,11 @@ public aspect Noting {
         ExplanationAdvice.stops();
     }
 
+    @Advises(value = "akka.actor.ActorCell", method = "become", optional = true)
+    before() : execution(void akka.actor.ActorCell.become(scala.PartialFunction, boolean)) {
+        ExplanationAdvice.becomes();
+    }
+
     /** Records an overflow. A stage asks its strategy for a log level whenever it is about to drop an element. */
     @Advises(value = "akka.stream.OverflowStrategies$Drop*", method = "logLevel", optional = true)
     before(Object strategy) : execution(int akka.stream..*Drop*.logLevel()) && this(strategy) {

@@ -149,8 +149,23 @@ public final class ExplanationAdvice {
     /** Called when supervision begins to restart the running actor. */
     public static void restarts(Throwable cause) {
         if (isInApplication()) {
-            note(Note.Kind.SETBACK, texts -> Clause.of("will be restarted by its supervisor because of %s",
+            note(Note.Kind.SETBACK, texts -> Clause.of("is restarted by its supervisor because of %s",
                     Excerpt.ofValue(texts.normalize(StableText.of(cause)))));
+        }
+    }
+
+    /** Called before a classic actor changes its behavior. */
+    public static void becomes() {
+        if (isInApplication() && StepNotes.current().site().callee().equals("become")) {
+            StepNotes.current().add(Note.Kind.ACTION, Clause.of("switches its behavior"), "");
+        }
+    }
+
+    /** Called when a snapshot store has loaded the running actor's state. */
+    public static void loadsSnapshot(Object state) {
+        if (isInApplication()) {
+            note(Note.Kind.CHANGE, texts -> Clause.of("loads a snapshot with the state %s",
+                    Excerpt.ofValue(texts.text(texts.state(state)))));
         }
     }
 

@@ -18,6 +18,7 @@ import akka.persistence.SnapshotProtocol.LoadSnapshotResult;
 import akka.persistence.SnapshotProtocol.SaveSnapshot;
 import akka.persistence.SnapshotSelectionCriteria;
 import com.typesafe.config.Config;
+import dev.heddle.akka.actor.ExplanationAdvice;
 import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.akka.internal.Payloads;
 import dev.heddle.jvm.machine.ClockCalls;
@@ -108,6 +109,7 @@ final class SimulatedSnapshots extends AddressRef {
             for (StoredSnapshot candidate : snapshots(request.persistenceId()).descendingMap().values()) {
                 if (criteria.matches(metadata(candidate))) {
                     newest = Option.apply(read(candidate));
+                    ExplanationAdvice.loadsSnapshot(newest.get().snapshot());
                     break;
                 }
             }
