@@ -5,6 +5,7 @@ import dev.heddle.harness.delivery.NamedTask;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -84,7 +85,7 @@ public final class Pool implements Executor {
             process.jvm.deadlocks.suspect(this);
             StepNotes notes = process.jvm.port.log().notes();
             if (notes.areWanted()) {
-                notes.expect(this, job, Clause.of("queues work that never starts, as all threads of %s (size %s) stay"
+                notes.expect(this, job, Clause.of("never gets a thread for this work, as the pool %s (size %s) stays"
                         + " busy", kind.name(), kind.size()), notes.site());
             }
         }
@@ -131,6 +132,9 @@ public final class Pool implements Executor {
                     process.jvm.port.enters();
                 }
                 task.run();
+                if (!internal) {
+                    process.jvm.port.log().notes().add(Note.Kind.TASK, Clause.NONE, "", Note.Site.NONE);
+                }
             }
         }, false);
     }

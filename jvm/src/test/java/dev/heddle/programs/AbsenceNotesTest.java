@@ -76,12 +76,13 @@ class AbsenceNotesTest {
         assertNotes(new Simulation(() -> {
             Files.writeString(Path.of("notes"), "1;eggs;0123456789abcdef01\n");
             Files.write(Path.of("index"), new byte[9]);
+            assertThrows(IOException.class, () -> Files.createFile(Path.of("index")));
             try (ServerSocket server = new ServerSocket(7000); Socket client = new Socket("localhost", 7000)) {
                 write(client, "ann");
                 server.accept().getInputStream().read(new byte[3]);
             }
         }), "writes \"1;eggs;…\\n\" to notes", "writes 9 bytes to index", "writes \"ann\" to localhost",
-                "reads \"ann\" from localhost");
+                "reads \"ann\" from localhost", "cannot create index, which already exists");
     }
 
     @Test

@@ -36,6 +36,8 @@ public record Clause(Type type, String template, List<Object> arguments) {
         /** A request or a reply is sent to or from a service that has no node. */
         SERVICE_REQUEST,
         SQL_REQUEST,
+        /** A database runs a statement. */
+        SQL_STATEMENT,
         REPLY,
         DEAD_LETTER,
         STOP,

@@ -50,6 +50,8 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
         COMPLETION,
         /** The start or the end of a handler. The note's subject is the actor that runs from then on. */
         ACTOR,
+        /** The end of a task, which may have waited since it started. */
+        TASK,
         /** An executed line of application code. */
         LINE,
         /** A read of a configured duration. The note holds the setting's path and its value in nanoseconds. */

@@ -198,6 +198,9 @@ public final class SimulatedFileSystem {
     }
 
     private void add(Location at, Inode inode) throws ErrnoException {
+        if (at.inode() instanceof RegularFile) {
+            at.note("cannot create %s, which already exists");
+        }
         Errno.EEXIST.raiseIf(at.inode() != null);
         at.requireChangeable();
         beforeWrite(true);

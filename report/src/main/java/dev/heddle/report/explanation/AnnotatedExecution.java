@@ -189,8 +189,7 @@ final class AnnotatedExecution implements StepListener {
             }
         });
         changes.removeIf(change -> change.clause().isEmpty());
-        boolean runsSql = ofServices.get(size())
-                || recorder.last().event() instanceof Run run && run.kind() == TaskKind.SQL;
+        boolean runsSql = others.stream().anyMatch(note -> note.clause().is(Clause.Type.SQL_STATEMENT));
         others.addAll(runsSql ? others.size() : 0, changes);
     }
 
@@ -327,6 +326,9 @@ final class AnnotatedExecution implements StepListener {
 
     /** Returns the prefix for the name of a step's actor: the task's label, if the step is a task. */
     String prefix(int step) {
+        if (task(step) < 0 && has(step, Kind.TASK)) {
+            return "a task of ";
+        }
         return task(step) < 0 ? "" : nameOfTask((Run) event(task(step))) + " of ";
     }
 

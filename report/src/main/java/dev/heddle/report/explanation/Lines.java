@@ -26,9 +26,10 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
         String time = nanos == Event.UNTIMED ? "" : String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
         Sentences.Sentence sentence = sentences.of(step);
         boolean shown = told.contains(step);
-        // The step passes through this line, but a library may perform the effects after it.
-        boolean indirect = !sentence.location().isEmpty() && !sentence.isLocated() && !sentence.effects().isEmpty()
-                && sentence.effects().stream().noneMatch(effect -> effect.kind() == Note.Kind.CHANGE);
+        // A library may perform the effects after this line, and a timer that runs no code has the line that set it.
+        boolean indirect = !sentence.location().isEmpty() && !sentence.isLocated() && (sentence.effects().isEmpty()
+                ? !sentences.execution().runsApplication(step)
+                : sentence.effects().stream().noneMatch(effect -> effect.kind() == Note.Kind.CHANGE));
         return new Explanation.Line(step + 1, time, sentence.actor(), sentence.text()
                 + (indirect ? " (via " + sentence.location() + ")" : "") + (shown ? delay(step) + repeats(step) : ""),
                 indirect ? "" : sentence.location(), shown, shown ? link(step) : Explanation.Link.NONE);

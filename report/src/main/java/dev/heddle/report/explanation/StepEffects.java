@@ -157,7 +157,9 @@ final class StepEffects {
         List<Note> ordered = new ArrayList<>(notes);
         notes.stream().filter(note -> note.kind() == Kind.CHANGE && !note.location().isEmpty())
                 .forEach(change -> IntStream.range(0, notes.size()).filter(i -> ordered.get(i).kind() == Kind.WRITE
-                        && ordered.get(i).site().equals(change.site())).max()
+                        && ordered.get(i).site().equals(change.site())).boxed()
+                        .max(Comparator.comparing((Integer i) -> ordered.get(i).about().contains(change.about() + "#"))
+                                .thenComparing(i -> i))
                         .ifPresent(write -> ordered.add(write, ordered.remove(ordered.indexOf(change)))));
         return ordered;
     }

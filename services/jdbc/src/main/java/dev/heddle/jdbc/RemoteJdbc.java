@@ -110,7 +110,8 @@ final class RemoteJdbc implements InvocationHandler {
     /** Records an executed statement, so that explanations can link a query to earlier writes. */
     private void note(StepNotes notes, String sql, Clause shown, boolean changedRows) {
         String summary = SqlText.summary(sql);
-        notes.add(summary.startsWith("select") ? Note.Kind.READ : Note.Kind.ACTION, Clause.of("runs %s", shown),
+        notes.add(summary.startsWith("select") ? Note.Kind.READ : Note.Kind.ACTION,
+                Clause.of(Clause.Type.SQL_STATEMENT, "runs %s", shown),
                 summary.contains(" ") ? Note.TABLE + summary.replaceAll(".* ", "") : "");
         session.reader.ran(sql, changedRows, shown, notes.site());
         if (summary.equals("rollback")) {

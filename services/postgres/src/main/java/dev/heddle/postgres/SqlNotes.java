@@ -125,8 +125,8 @@ final class SqlNotes {
         if (notes.areWanted() && !ROUTINE.matcher(statement.parsed().sql).matches()) {
             boolean commits = committingBatch == batch;
             boolean reads = tag.startsWith("SELECT") && !commits && !table(statement).isEmpty();
-            Clause clause =
-                    Clause.of(commits ? "commits %s%s" : "runs %s%s", forClient(statement), outcome(summary, tag));
+            Clause clause = Clause.of(Clause.Type.SQL_STATEMENT, commits ? "commits %s%s" : "runs %s%s",
+                    forClient(statement), outcome(summary, tag));
             unconfirmed.add(() -> note(reads ? Note.Kind.READ : Note.Kind.ACTION, clause, statement));
             unconfirmed.add(() -> reader.ran(
                     statement.parsed().sql, !NO_ROW.matcher(tag).matches(), forClient(statement), statement.site()));

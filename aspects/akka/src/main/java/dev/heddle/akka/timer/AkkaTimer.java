@@ -5,6 +5,8 @@ import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ControlledDispatcher;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.event.Fire;
+import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
@@ -84,6 +86,10 @@ final class AkkaTimer extends Timer implements Cancellable {
         cancelled |= done;
         if (done && origin != Note.Site.NONE && STARTS.matcher(origin.callee()).matches()) {
             noteCancellation(plan.process.jvm().port().log().notes());
+        } else if (done && StepNotes.current() != null && !isInternal()
+                && SimulatedJvm.withoutEffect(this::toEvent) instanceof Fire fire
+                && fire.kind() == TimerKind.RECEIVE_TIMEOUT) {
+            StepNotes.note(Note.Kind.ACTION, () -> Clause.of("resets its receive timeout"));
         }
         return done;
     }
@@ -92,12 +98,12 @@ final class AkkaTimer extends Timer implements Cancellable {
     private void noteCancellation(StepNotes notes) {
         Note.Site site = notes.site();
         boolean byAkka = site.location().isEmpty();
-        String loses = isPeriodic() ? "loses the periodic timer %s" : "loses the timer %s";
-        String template = byAkka ? loses
-                : STARTS.matcher(site.callee()).matches() ? "replaces the pending timer %s" : "cancels the timer %s";
-        notes.add(Note.Kind.SETBACK,
-                Clause.of(Clause.Type.CANCEL_TIMER, template, SimulatedJvm.withoutEffect(plan.job.name())), "",
-                byAkka ? origin : site);
+        String name = SimulatedJvm.withoutEffect(plan.job.name());
+        String replaces = STARTS.matcher(site.callee()).matches() ? "replaces the pending" : "cancels the";
+        notes.add(Note.Kind.SETBACK, byAkka
+                ? Clause.of(Clause.Type.CANCEL_TIMER, (isPeriodic() ? "loses the periodic" : "loses the")
+                        + " timer %s (set at %s)", name, origin.location())
+                : Clause.of(Clause.Type.CANCEL_TIMER, replaces + " timer %s", name), "", site);
     }
 
     @Override
