@@ -3,6 +3,7 @@ package dev.heddle.api;
 import com.grack.nanojson.JsonParser;
 import com.grack.nanojson.JsonParserException;
 import com.grack.nanojson.JsonWriter;
+import dev.heddle.harness.schedule.ScalaParts;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
@@ -35,12 +36,13 @@ final class JsonBodies {
         return value;
     }
 
-    /** Returns the JSON for a map, a collection or a record. Other objects within them are written as strings. */
+    /** Returns the JSON for a map, a collection, a record or a case class. Other objects become strings. */
     static String write(Object body) {
         return JsonWriter.string(plain(body));
     }
 
-    private static Object plain(Object value) {
+    private static Object plain(Object given) {
+        Object value = ScalaParts.toJava(given);
         if (value instanceof Map<?, ?> map) {
             Map<String, Object> members = new TreeMap<>();
             map.forEach((name, member) -> members.put(String.valueOf(name), plain(member)));

@@ -100,7 +100,17 @@ final class Scopes {
         boolean related =
                 roots.contains(root(name)) && ApplicationCode.contains(dotted)
                         && !SpecialCase.RELOCATED.appliesTo(name);
-        return project.includes(dotted).or(() -> related ? Optional.of(true) : Optional.empty());
+        return project.includes(dotted)
+                .or(() -> isOfFramework(name) ? Optional.of(false) : related ? Optional.of(true) : Optional.empty());
+    }
+
+    /** Returns true for a class in a framework's jar, and for a router that Play has generated. */
+    private boolean isOfFramework(String name) {
+        String outer = name.contains("$") ? name.substring(0, name.indexOf('$')) : name;
+        return SpecialCase.FRAMEWORK.appliesTo(name) && (!ApplicationCode.contains(name)
+                || classPath.find(name + ".class") instanceof ClassPathEntry.Jar)
+                || outer.endsWith("/RoutesPrefix")
+                || outer.endsWith("/Routes") && classPath.find(outer + "Prefix.class") != null;
     }
 
     /** Returns everything that a class's scope depends on, other than {@link #byPackage} and its jar or directory. */

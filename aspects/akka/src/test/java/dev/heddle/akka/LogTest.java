@@ -72,7 +72,7 @@ class LogTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             typed-absences | set set cancel | replaces the pending timer tick; cancels the timer tick
-            typed-absences | set fail | loses the periodic timer tick .set at .*; is restarted .*IllegalStateException: no
+            typed-absences | set fail | loses the periodic timer tick .set at .*; is restarted .*Exception: no
             typed-absences | a unstash b    | never unstashes b
             absences       | ask            | never gets a reply to its ask; never handles the stashed question
             absences       | ask unstash    | ''

@@ -4,6 +4,8 @@ package dev.heddle.harness.event;
 public enum TimerKind {
     /** The start of a main thread. */
     MAIN("main"),
+    /** The start of an orderly shutdown, after the signal or a call to {@code System.exit}. */
+    SHUTDOWN("SIGTERM"),
     /** The check of a test's time limit. */
     TIME_LIMIT("time-limit"),
     /** The end of a thread's sleep or timed wait. */

@@ -11,7 +11,7 @@ public enum SpecialCase {
     /** Runtimes and test frameworks. A source location in their code says nothing about the application. */
     NOT_APPLICATION("java.", "javax.", "jdk.", "sun.", "com.sun.", "akka.", "org.apache.pekko.", "scala.",
             "org.junit.", "org.scalatest.", "munit.", "org.testng.", "org.specs2.", "kotlin.", "kotlinx.",
-            "org.aspectj.", "org.testcontainers.", "com.github.dockerjava."),
+            "org.aspectj.", "org.testcontainers.", "com.github.dockerjava.", "dev.heddle.scaladsl."),
     /** Heddle's classes that the engine and the code under test exchange. They must be defined only once. */
     SHARED_BY_HEDDLE("dev.heddle.api.", "dev.heddle.system.", "dev.heddle.harness.", "dev.heddle.jvm.",
             "dev.heddle.loading.", "dev.heddle.invariants.", "dev.heddle.junit.", "dev.heddle.lockstep.",
@@ -23,6 +23,16 @@ public enum SpecialCase {
     /** Packages that unrelated projects share, so that the next part of a name identifies the project. */
     SHARED_DOMAIN("org.apache.", "org.eclipse.", "org.springframework.", "org.jboss.", "com.google.", "com.github.",
             "io.github.", "net.sf.", "com.typesafe.", "com.lightbend.", "dev.heddle.", "uk.co.", "au.com.", "br.com."),
+    /** Libraries that are built on the actor library or on Heddle. Other jars that use these count as application. */
+    FRAMEWORK("play.", "controllers.Asset", "controllers.Default", "controllers.ExternalAssets",
+            "views.html.defaultpages.", "views.html.helper.", "org.scalatestplus.", "com.lightbend.lagom.", "kamon.",
+            "sttp.", "de.heikoseeberger.", "com.github.pjfanning.", "com.github.swagger.", "ch.megard.",
+            "com.typesafe.sslconfig.", "dev.heddle.scaladsl."),
+
+    /** The failed assertions that are not errors. */
+    ASSERTION("org.scalatest.exceptions.TestFailed", "org.specs2.execute.FailureException",
+            "org.specs2.matcher.MatchFailureException"),
+
     /** Copies of libraries inside a project's packages. */
     RELOCATED("*.shaded.", "*.shade.", "*.repackaged."),
     /** Libraries that come with the actor library or with tests. Users do not expect them to be searched for races. */

@@ -2,6 +2,8 @@ package dev.heddle.harness.schedule;
 
 import dev.heddle.harness.schedule.Parts.Form;
 import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -115,6 +117,41 @@ public final class ScalaParts {
             StableText.passOn(e.getCause());
             throw new IllegalStateException(e);
         }
+    }
+
+    /**
+     * Converts a map or a case class to a {@link Map}, another collection to a {@link List}, and an option to its value
+     * or null. Returns other objects, and the elements, unchanged.
+     */
+    public static Object toJava(Object object) {
+        Class<?> type = object == null ? Void.class : object.getClass();
+        Class<?> iterable = implementing(type, "scala.collection.Iterable");
+        if (iterable != null) {
+            List<Object> elements = Stream.generate(iterator(iterable, object))
+                    .limit((int) call(iterable, "size", object)).toList();
+            if (implementing(type, "scala.collection.Map") == null) {
+                return elements;
+            }
+            Map<Object, Object> entries = new LinkedHashMap<>();
+            elements.stream().map(ScalaParts::elements).forEach(pair -> entries.put(pair[0], pair[1]));
+            return entries;
+        } else if (!isProduct(type)) {
+            return object;
+        }
+        Object[] values = elements(object);
+        if (implementing(type, "scala.Option") != null) {
+            return values.length == 0 ? null : toJava(values[0]);
+        }
+        List<String> names = fieldNames(type);
+        Map<String, Object> fields = new LinkedHashMap<>();
+        for (int i = 0; i < Math.min(values.length, names.size()); i++) {
+            fields.put(names.get(i), values[i]);
+        }
+        return values.length == 0 ? object : fields.isEmpty() ? Arrays.asList(values) : fields;
+    }
+
+    private static Object[] elements(Object product) {
+        return elements(implementing(product.getClass(), "scala.Product"), product);
     }
 
     /** Returns the supertype with this name, or null. */

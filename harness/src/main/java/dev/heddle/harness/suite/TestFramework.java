@@ -5,7 +5,7 @@ public interface TestFramework {
     /** Returns true if a class contains tests for this framework. Does not initialize the class. */
     boolean hasTests(Class<?> type);
 
-    /** Reports the tests of a class as planned, if {@link #run} would not. Does not run them. */
+    /** {@linkplain TestProgress#listed Lists} the tests of a class, if that is possible without running them. */
     default void list(Class<?> type, TestProgress progress) {}
 
     /**

@@ -28,6 +28,7 @@ public final class TestProgress {
     private final LongSupplier step;
     private final LeftoverWork leftovers = new LeftoverWork();
     private final Set<String> planned = new LinkedHashSet<>();
+    private final Map<String, List<String>> tags = new HashMap<>();
     private final Map<String, TestResult> results = new LinkedHashMap<>();
     private final Map<String, UncontrolledBehavior> denials = new HashMap<>();
     private final Map<String, Clause> deadlocks = new HashMap<>();
@@ -67,6 +68,17 @@ public final class TestProgress {
     /** Reports a test that is going to run. Not every framework knows its tests in advance. */
     public synchronized void planned(String test) {
         planned.add(test);
+    }
+
+    /** Reports a planned test with its tags or categories. */
+    public synchronized void listed(String test, List<String> ownTags) {
+        planned(test);
+        tags.put(test, ownTags);
+    }
+
+    /** Returns the tags of a test that has been {@link #listed}. */
+    public synchronized List<String> tags(String test) {
+        return tags.getOrDefault(test, List.of());
     }
 
     /** Reports the start of a test. Not every framework does so. */

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** The notes about the application's memory accesses, which let an explanation trace a value back to its writer. */
 public final class AccessNotes {
@@ -32,6 +33,8 @@ public final class AccessNotes {
     private static final int MAX_OBJECTS = 100;
     /** The number of different calls that are noted for each collection in a step, besides the last change. */
     private static final int MAX_CALLS = 8;
+    /** Matches the fields in which Scala records that a lazy value is initialized. */
+    private static final Pattern LAZY_FLAG = Pattern.compile("bitmap\\$|\\$lzy");
 
     private final StepNotes notes;
     private final LongSupplier steps;
@@ -116,7 +119,7 @@ public final class AccessNotes {
         String about = variable + "#" + number(variable, access.target());
         if (access instanceof Access.OfCall call) {
             call(call, about, writes, location);
-        } else {
+        } else if (!LAZY_FLAG.matcher(variable).find()) {
             add(about, "", writes, location, () -> clause(access));
         }
     }

@@ -321,6 +321,7 @@ final class Sentences {
             String delay = duration(origin.delayNanos());
             return switch (fire.kind()) {
                 case MAIN, TIME_LIMIT -> "";
+                case SHUTDOWN -> actor + " begins to shut down";
                 case WAKE_UP ->
                     origin.delayNanos() < StepEffects.MOMENT_NANOS && origin.site().callee().matches("getRef|ref")
                             ? "" : actor + " resumes after waiting " + delay

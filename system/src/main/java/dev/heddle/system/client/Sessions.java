@@ -12,6 +12,7 @@ import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.ApplicationCode;
@@ -141,7 +142,8 @@ public final class Sessions {
             port.remark(new Remark(Remark.Topic.SOUGHT,
                     "the remaining steps of sessions that started before any port was open"));
             return null;
-        } else if (!port.faultFree() && !CauseChain.anyMatch(thrown, Error.class::isInstance)) {
+        } else if (!port.faultFree() && !CauseChain.anyMatch(thrown,
+                cause -> cause instanceof Error || SpecialCase.ASSERTION.appliesTo(cause.getClass().getName()))) {
             port.remark(new Remark(Remark.Topic.SOUGHT,
                     "the remaining steps of sessions that threw an exception after a fault"));
             return null;

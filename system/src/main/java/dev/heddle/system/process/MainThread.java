@@ -13,6 +13,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.machine.ExpectedPeers;
@@ -200,6 +201,7 @@ final class MainThread {
     void exits(int status, boolean orderly) {
         FailedExit exit = new FailedExit(status, orderly);
         if (status != 0) {
+            StepNotes.note(Note.Kind.SETBACK, () -> Clause.of("exits with status %s", status));
             host.health.failed(exit.getMessage());
         }
         host.health.ended();

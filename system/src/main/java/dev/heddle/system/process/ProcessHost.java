@@ -2,6 +2,7 @@ package dev.heddle.system.process;
 
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.delivery.EnvironmentTimer;
+import dev.heddle.harness.event.TimerKind;
 import dev.heddle.harness.host.AppVersion;
 import dev.heddle.harness.host.NodeProcess;
 import dev.heddle.harness.world.Readiness;
@@ -115,7 +116,7 @@ public final class ProcessHost implements NodeProcess {
 
     @Override
     public void shutDown() {
-        later("SIGTERM", 0, () -> {
+        later(TimerKind.SHUTDOWN.label(), 0, () -> {
             signaled = true;
             runHooks();
             if (!plugin.shutDown()) {
