@@ -128,6 +128,14 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- The command line compiles the Scala API together with a scenario; see ScenarioFile. -->
+      <resource>
+        <directory>../scala/src/main/scala</directory>
+        <targetPath>META-INF/heddle/scala</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>

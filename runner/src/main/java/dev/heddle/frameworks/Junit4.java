@@ -1,12 +1,15 @@
 package dev.heddle.frameworks;
 
+import dev.heddle.harness.schedule.ScalaParts;
 import dev.heddle.harness.suite.TestFramework;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult.Status;
 import dev.heddle.harness.suite.TestSelection;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.runner.Description;
 import org.junit.runner.JUnitCore;
 import org.junit.runner.Request;
@@ -58,6 +61,32 @@ final class Junit4 implements TestFramework {
 
     private static boolean isTest(Method method) {
         return method.isAnnotationPresent(Test.class);
+    }
+
+    @Override
+    public void list(Class<?> type, TestProgress progress) {
+        tests(runner(type).getDescription()).forEach(test -> progress.listed(
+                name(test, TestSelection.parse(type.getName())),
+                Stream.concat(test.getAnnotations().stream(), Stream.of(type.getAnnotations())).flatMap(Junit4::tags)
+                        .toList()));
+    }
+
+    /** Returns the names of JUnit's categories, or of an MUnit tag. */
+    private static Stream<String> tags(Annotation annotation) {
+        if (annotation instanceof Category category) {
+            return Stream.of(category.value()).flatMap(Junit4::withSupertypes).map(Class::getName);
+        }
+        Class<?> tag = ScalaParts.implementing(annotation.getClass(), "munit.Tag");
+        try {
+            return tag == null ? Stream.empty() : Stream.of((String) tag.getMethod("value").invoke(annotation));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read the tag " + annotation, e);
+        }
+    }
+
+    private static Stream<Class<?>> withSupertypes(Class<?> type) {
+        return Stream.concat(Stream.of(type), Stream.<Class<?>>concat(Stream.ofNullable(type.getSuperclass()),
+                Stream.of(type.getInterfaces())).flatMap(Junit4::withSupertypes));
     }
 
     @Override

@@ -20,6 +20,7 @@ import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestEngine;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -83,6 +84,14 @@ final class PlatformEngine implements TestFramework {
 
     private TestDescriptor discover(Class<?> type) {
         return engine.discover(requests.discovery(type), UniqueId.forEngine(engine.getId()));
+    }
+
+    @Override
+    public void list(Class<?> type, TestProgress progress) {
+        TestDescriptor root = discover(type);
+        Names names = Names.in(root);
+        methods(root).forEach(
+                test -> progress.listed(names.of(test), test.getTags().stream().map(TestTag::getName).toList()));
     }
 
     @Override

@@ -1,11 +1,14 @@
 package dev.heddle.frameworks;
 
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.schedule.ScalaParts;
 import dev.heddle.harness.suite.TestFramework;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult.Status;
 import dev.heddle.harness.suite.TestSelection;
 import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sbt.testing.AnnotatedFingerprint;
@@ -77,13 +80,17 @@ final class SbtFramework implements TestFramework {
     @Override
     public void list(Class<?> type, TestProgress progress) {
         try {
-            Object names = type.getMethod("testNames").invoke(type.getConstructor().newInstance());
-            Class<?> collection = Class.forName("scala.collection.Set", false, loader);
-            ((String) collection.getMethod("mkString", String.class).invoke(names, "\n")).lines()
-                    .forEach(progress::planned);
+            Object suite = type.getConstructor().newInstance();
+            Map<?, ?> tags = (Map<?, ?>) ScalaParts.toJava(type.getMethod("tags").invoke(suite));
+            strings(type.getMethod("testNames").invoke(suite))
+                    .forEach(test -> progress.listed(test, strings(tags.get(test))));
         } catch (ReflectiveOperationException unknown) {
             // The tests remain unknown, and a failure is attributed to the whole class.
         }
+    }
+
+    private static List<String> strings(Object set) {
+        return ScalaParts.toJava(set) instanceof List<?> all ? all.stream().map(String::valueOf).toList() : List.of();
     }
 
     @Override

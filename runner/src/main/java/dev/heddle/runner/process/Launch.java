@@ -17,7 +17,7 @@ public final class Launch {
     /** The prefix of result lines that a build tool shows before this process exits. */
     public static final String RESULT = "result: ";
 
-    /** The property in which a build plugin passes the prefix of its replay command. */
+    /** The property in which a build plugin passes its replay command, with {@code %s} for the schedule. */
     private static final String REPLAY = "heddle.replay";
     /** The property that holds the directory against which the replay command resolves a relative path. */
     private static final String MODULE = "heddle.module";
@@ -37,7 +37,7 @@ public final class Launch {
         boolean inModule = module != null && schedule.startsWith(module + File.separator);
         return ofBuild == null
                 ? commandLine(arguments)
-                : ofBuild + quoted(inModule ? schedule.substring(module.length() + 1) : schedule);
+                : ofBuild.replace("%s", quoted(inModule ? schedule.substring(module.length() + 1) : schedule));
     }
 
     /** Returns true if a build tool started this JVM and shows its messages. */

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The directory that holds the results and summary of a Gradle or sbt build.
+ * The directory that holds the results and summary of a Gradle build.
  *
  * <p>These tools may divide the classes among several JVMs, none of which knows when the build starts or ends. So each
  * JVM replaces only the verdicts of its own classes, and writes the overall summary. The build task deletes the

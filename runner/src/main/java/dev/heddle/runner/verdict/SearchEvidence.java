@@ -94,8 +94,9 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
 
     private Optional<String> onlyErrors() {
         return when(tally.replies() > 0 && statistics().texts(Topic.SERVED).isEmpty(),
-                "no client request succeeded: all " + Quantity.of(tally.replies(), "reply", "replies")
-                        + " were errors or redirects, such as HTTP 404 or 302; send a request that succeeds, or add"
+                "no client request succeeded: " + (tally.replies() == 1 ? "the only reply was an error or a redirect"
+                        : "all " + Quantity.of(tally.replies()) + " replies were errors or redirects")
+                        + ", such as HTTP 404 or 302; send a request that succeeds, or add"
                         + " Property.staysAvailable to see why");
     }
 

@@ -13,16 +13,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Verifies schedules with {@code heddle replay} in a child JVM.
  *
- * @param options additional options, such as the classpath
+ * @param options returns additional options, such as the classpath, for the schedules in a directory
  * @param notes receives a note if the replay ended without a result
  */
-public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl control, Consumer<String> notes)
-        implements Verifier {
+public record FreshJvmVerifier(FreshJvm jvm, Function<Path, List<String>> options, RunControl control,
+        Consumer<String> notes) implements Verifier {
     @Override
     public Verification verify(Path file, Schedule schedule) {
         FreshJvm.Result result;
@@ -58,7 +59,7 @@ public record FreshJvmVerifier(FreshJvm jvm, List<String> options, RunControl co
 
     private List<String> arguments(Path file) {
         List<String> arguments = new ArrayList<>(List.of("replay", file.toString()));
-        arguments.addAll(options);
+        arguments.addAll(options.apply(file.resolveSibling("")));
         return arguments;
     }
 }

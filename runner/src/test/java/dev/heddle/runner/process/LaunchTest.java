@@ -9,7 +9,7 @@ class LaunchTest {
     @Test
     void reportsOfABuildShowTheCommandOfTheBuild() {
         List<String> arguments = List.of("replay", "a b.schedule", "--classpath", "lib.jar");
-        System.setProperty("heddle.replay", "mvn heddle:replay -Dheddle.schedules=");
+        System.setProperty("heddle.replay", "mvn heddle:replay -Dheddle.schedules=%s");
         try {
             assertEquals("mvn heddle:replay -Dheddle.schedules='a b.schedule'",
                     Launch.replayCommand("a b.schedule", arguments));

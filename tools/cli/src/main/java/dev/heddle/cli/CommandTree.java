@@ -4,7 +4,6 @@ import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
-import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,6 +18,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         versionProvider = Versions.class,
+        footer = "%nSee docs/cli.md and docs/settings.md, in Heddle's archive or repository.",
         sortOptions = false,
         usageHelpWidth = 100)
 final class CommandTree implements Runnable {
@@ -30,7 +30,7 @@ final class CommandTree implements Runnable {
         "  heddle test --classpath 'target/test-classes:target/classes:lib/*'",
         "      Run your existing tests in many schedules, and explain the flaky ones.",
         "  heddle init",
-        "      Generate a starter scenario for the application in this directory.",
+        "      Write a starter scenario for the service in this directory, and run it once.",
         ""};
     /** The subcommands by name, in the order that the help lists them. */
     private static final Map<String, Supplier<Object>> COMMANDS = new LinkedHashMap<>();
@@ -47,7 +47,7 @@ final class CommandTree implements Runnable {
         COMMANDS.put("export", () -> Output.withOptions(new RenderCommand.AsJson()));
         COMMANDS.put("audit", () -> Output.withOptions(new AuditCommand()));
         COMMANDS.put("list", () -> Output.withOptions(new ListCommand()));
-        COMMANDS.put(COMPLETION, AutoComplete.GenerateCompletion::new);
+        COMMANDS.put(COMPLETION, CompletionCommand::new);
     }
 
     final Environment environment;

@@ -80,7 +80,7 @@ record Environment(
     /** Returns the context of a run that reports to the terminal, and verifies its schedules in a fresh JVM. */
     RunContext context(ClassPathOption classPath, TerminalListener listener) {
         return new RunContext(listener, control(),
-                new FreshJvmVerifier(freshJvm, classPath.arguments(), control(), listener::note));
+                new FreshJvmVerifier(freshJvm, classPath::shortArguments, control(), listener::note));
     }
 
     /** Returns a handle that stops a run on Ctrl-C or SIGTERM. */

@@ -1,24 +1,32 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.distribution.DistributionOptions;
+import dev.heddle.cli.init.ProjectBuild;
+import dev.heddle.cli.init.ScenarioFile;
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.FuzzReport;
+import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
+import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.CaseResult;
 import dev.heddle.runner.check.SearchJudge;
 import dev.heddle.runner.pipeline.FuzzResult;
 import dev.heddle.runner.pipeline.FuzzRun;
 import dev.heddle.runner.pipeline.ScenarioFailure;
 import dev.heddle.runner.pipeline.ScenarioSummary;
+import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.search.Distribution;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +42,8 @@ import picocli.CommandLine.Parameters;
 final class FuzzCommand extends Subcommand {
     private static final String SUMMARY = "summary.json";
 
-    @Parameters(paramLabel = "TARGET", description = "A bundled target, or a scenario class name (with --classpath).")
+    @Parameters(paramLabel = "TARGET",
+            description = "A bundled target, a scenario class (with --classpath), or a source file in src/heddle.")
     private String target;
 
     @Mixin
@@ -49,6 +58,9 @@ final class FuzzCommand extends Subcommand {
     @Option(names = "--as-test", hidden = true, description = "Report the search as a test case.")
     private boolean asTest;
 
+    @Option(names = "--smoke-test", hidden = true, description = "Pass if a request succeeds and nothing fails.")
+    private boolean smokeTest;
+
     private TerminalListener listener;
 
     FuzzCommand() {
@@ -57,7 +69,26 @@ final class FuzzCommand extends Subcommand {
 
     @Override
     public Integer call() {
+        if (ScenarioFile.isNamedBy(target)) {
+            build(new ScenarioFile(Path.of(target)));
+        }
         return distribution.run(settings(), classPath(), output()::remark, this::run);
+    }
+
+    /** Compiles a scenario and its module, and makes it the target. */
+    private void build(ScenarioFile file) {
+        if (!Files.isRegularFile(file.path())) {
+            throw new UsageException("cannot read " + target + ": no such file");
+        }
+        ProjectBuild build = ProjectBuild.in(Path.of(""));
+        status().begins("building the project");
+        try {
+            configuration.classPath()
+                    .prepend(file.compile(build, build.build(file.module(), output()::note), output()::note));
+        } catch (IOException e) {
+            throw new UsageException("cannot build the project: " + e.getMessage(), e);
+        }
+        target = file.className();
     }
 
     private List<Path> classPath() {
@@ -98,8 +129,19 @@ final class FuzzCommand extends Subcommand {
             if (result.failures().isEmpty()) {
                 needsOfBugs(resolved).forEach(output()::remark);
             }
-            return report.exit();
+            return smokeTest && report.exit() == ExitCode.USAGE && result.failures().isEmpty()
+                    ? exitOfSmokeTest(result.search().tally()) : report.exit();
         }
+    }
+
+    /** Evaluates a run that checked too little for a pass, for example because no request used the database. */
+    private int exitOfSmokeTest(Tally tally) {
+        if (!tally.statistics().texts(Remark.Topic.SERVED).isEmpty()) {
+            return ExitCode.OK;
+        } else if (tally.replies() > 0) {
+            output().remark("the service starts and replies, so the request in clientsSend is probably wrong");
+        }
+        return ExitCode.USAGE;
     }
 
     /** Returns true if failures are minimized now. With {@code --shard}, {@code merge} minimizes them. */

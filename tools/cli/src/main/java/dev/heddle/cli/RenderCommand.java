@@ -104,7 +104,7 @@ abstract sealed class RenderCommand extends Subcommand {
             String page = out == null ? Path.of(file).resolveSibling(execution.name() + ".html").toString() : out;
             List<String> arguments = new ArrayList<>(List.of("replay", file));
             arguments.addAll(settings().arguments(Settings.about(Setting.Topic.CHECKS)));
-            arguments.addAll(classPath.arguments());
+            arguments.addAll(classPath.shortArguments(Path.of(page).resolveSibling("")));
             ReportPage report = new ReportPage(List.of(execution), Launch.replayCommand(file, arguments), null);
             TextFile.write(environment(), OUT, page, report.html());
             output().layout().addPath(Path.of(page));

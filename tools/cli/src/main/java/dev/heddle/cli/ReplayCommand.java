@@ -11,15 +11,18 @@ import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.json.Json;
+import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.check.CaseResult;
 import dev.heddle.runner.check.ScheduleJudge;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.runner.verdict.TestStatus;
 import dev.heddle.runner.verify.SecondHashes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,9 +73,7 @@ final class ReplayCommand extends Subcommand {
     @Override
     public Integer call() {
         if (asTest) {
-            output().result(JsonParts.result(ExitCode.OK, null)
-                    .put("schedules", files.stream().map(this::testCase).toList()));
-            return ExitCode.OK;
+            return replayAsTests();
         }
         if (times < 1) {
             throw new UsageException("--times must be at least 1, was " + times);
@@ -101,21 +102,38 @@ final class ReplayCommand extends Subcommand {
         return deciding.exit();
     }
 
-    /** Returns the {@code case} member for a schedule, or the {@code message} member if it cannot be evaluated. */
-    private Json testCase(String name) {
-        Json json = new Json().put("schedule", name);
-        try {
-            Path file = Path.of(name);
-            Schedule schedule = readSchedule(name).schedule();
-            TerminalListener listener = new TerminalListener(output(), status(), false);
-            String command = environment().context(classPath, listener).verifier().command(file);
-            try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
-                return json.put("case", new ScheduleJudge(file, schedule, resolved, command).judge(listener));
+    /** Reports a {@code case} for each schedule, or a {@code message} if it cannot be evaluated. */
+    private int replayAsTests() {
+        List<Json> results = new ArrayList<>();
+        int exit = ExitCode.OK;
+        for (String file : files) {
+            Json json = new Json().put("schedule", file);
+            try {
+                CaseResult result = testCase(file);
+                output().line(file + ": " + (result.message().isEmpty() ? "passed" : result.message()));
+                TextLayout.wrapResult(result.details()).forEach(output()::verbatim);
+                exit = result.status() == TestStatus.FAILED ? ExitCode.VIOLATION : exit;
+                results.add(json.put("case", result));
+            } catch (UsageException | HookError | UncontrolledException e) {
+                String message = e instanceof UsageException usage ? usage.about(file).getMessage()
+                        : file + ": " + e.getMessage();
+                output().line(message);
+                exit = Math.max(exit, ExitCode.USAGE);
+                results.add(json.put("message", message));
             }
-        } catch (UsageException e) {
-            return json.put("message", e.about(name).getMessage());
-        } catch (HookError | UncontrolledException e) {
-            return json.put("message", name + ": " + e.getMessage());
+        }
+        output().result(JsonParts.result(ExitCode.OK, null).put("schedules", results));
+        // A reader of the JSON evaluates the cases itself.
+        return output().json() ? ExitCode.OK : exit;
+    }
+
+    private CaseResult testCase(String name) {
+        Path file = Path.of(name);
+        Schedule schedule = readSchedule(name).schedule();
+        TerminalListener listener = new TerminalListener(output(), status(), false);
+        String command = environment().context(classPath, listener).verifier().command(file);
+        try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
+            return new ScheduleJudge(file, schedule, resolved, command).judge(listener);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
@@ -21,6 +22,9 @@ abstract class Subcommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec;
+
+    @Option(names = "--from-build", hidden = true, description = "Also read settings from properties and variables.")
+    private boolean fromBuild;
 
     private final SettingOptions options;
     private SettingValues values;
@@ -45,7 +49,8 @@ abstract class Subcommand implements Callable<Integer> {
     final SettingValues settings() {
         if (values == null) {
             options.ignored(System.getenv()).forEach(output()::remark);
-            values = options.read(spec);
+            values = (fromBuild ? options.ofBuild(output()::remark) : SettingValues.NONE)
+                    .overriddenBy(options.read(spec));
         }
         return values;
     }

@@ -34,8 +34,8 @@ final class SuiteConclusion {
                 : suite.verdicts().isEmpty() && isShard ? "there are no tests in this shard" : suite.summary();
         output.line(summary + String.format(Locale.ROOT, " (%.0f s)", Launch.secondsSinceStart()));
         String reason = interrupted ? "" : verdict.reason();
-        // In a build, the plugin prints the message from the JSON instead.
-        if (!reason.isEmpty() && !Launch.isInBuild()) {
+        // Maven's plugin prints the message from the JSON instead.
+        if (!reason.isEmpty() && !(Launch.isInBuild() && output.json())) {
             output.remark(reason);
         }
         Path page = null;

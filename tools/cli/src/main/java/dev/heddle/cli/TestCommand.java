@@ -22,6 +22,7 @@ import dev.heddle.runner.suite.SuiteOptions;
 import dev.heddle.runner.suite.SuiteRun;
 import dev.heddle.runner.suite.TestClasses;
 import dev.heddle.runner.suite.TestDiscovery;
+import dev.heddle.runner.suite.TestFilter;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,6 +48,16 @@ final class TestCommand extends Subcommand {
 
     @Option(names = "--exclude", paramLabel = "CLASS", description = "Exclude these classes; repeatable.")
     private List<String> excluded = new ArrayList<>();
+
+    @Option(names = "--tag", paramLabel = "TAG", split = ",", description = "Run only tests with one of these tags.")
+    private List<String> tags = new ArrayList<>();
+
+    @Option(names = "--exclude-tag", paramLabel = "TAG", split = ",", description = "Exclude tests with these tags.")
+    private List<String> excludedTags = new ArrayList<>();
+
+    @Option(names = "--name", paramLabel = "PATTERN",
+            description = "Run only tests with this name, in which * matches any text; repeatable.")
+    private List<String> patterns = new ArrayList<>();
 
     @Option(
             names = "--scan",
@@ -102,6 +113,9 @@ final class TestCommand extends Subcommand {
         List<String> own = shard.select(names);
         RunFiles.deleteEarlier(reports, TestReport.fileNames(own)::contains);
         List<TestSelection> classes = all.stream().filter(type -> own.contains(type.className())).toList();
+        if (!replays) {
+            classes = new TestFilter(tags, excludedTags, patterns).apply(options.classes(), classes, output()::remark);
+        }
         Reporter reporter = new Reporter();
         TerminalListener listener = new TerminalListener(output(), status(), false);
         List<TestVerdict> verdicts = new ArrayList<>(new SuiteRun(options, listener, environment().control())
@@ -153,6 +167,7 @@ final class TestCommand extends Subcommand {
     }
 
     private List<TestSelection> discover(List<Path> paths) {
+        classPath.missing().forEach(directory -> output().remark("ignoring " + directory + ", which does not exist"));
         status().begins("looking for tests");
         try {
             TargetClassPath.requireUsable(scanned, "--scan");

@@ -1,16 +1,23 @@
 package dev.heddle.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.cli.init.BuiltModule;
 import dev.heddle.cli.init.FirstScenario;
+import dev.heddle.cli.init.MainClass;
+import dev.heddle.cli.init.ProjectBuild;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,69 +36,120 @@ class InitCommandTest {
     @CsvSource({"createDirectories, " + ExitCode.OK, "createDirectory, " + ExitCode.VIOLATION})
     @Tag("long")
     void theScenarioFailsOnlyIfTheApplicationCannotRestart(String method, int exit) throws IOException {
-        Path application = application("java.nio.file.Files." + method + "(java.nio.file.Path.of(\"shop-data\"));");
-        compile(application, write(SCENARIO, scenario()));
-        CliRun run = CliRun.withTestClasses("fuzz", "shop.AppScenario", "--classpath", project + "/classes",
-                "--executions", "30", "--jobs", "1", "--no-minimize", "--out", project + "/runs");
-        assertEquals(exit, run.exit(), run.toString());
+        application("java.nio.file.Files." + method + "(java.nio.file.Path.of(\"shop-data\"));");
+        heddle(ExitCode.OK, "init", "--no-run");
+        heddle(exit, "fuzz", SCENARIO, "--seed", "1", "--executions", "30", "--jobs", "1", "--no-minimize");
     }
 
     @Test
-    void theSuggestionsInTheScenarioCompile() throws IOException {
-        compile(application(""), write(SCENARIO, scenario().replaceAll("// +\\.", ".")));
+    @Tag("long")
+    void theFirstRunShowsTheApplicationsOwnError() throws IOException {
+        application("if (System.getenv(\"SHOP_KEY\") == null) throw new IllegalStateException(\"set SHOP_KEY\");");
+        assertHas(heddle(ExitCode.USAGE, "init"), "IllegalStateException: set SHOP_KEY", "add .env(NAME, VALUE)");
+
+        write(SCENARIO, Files.readString(project.resolve(SCENARIO)).replace("main)", "main).env(\"SHOP_KEY\", \"k\")"));
+        assertHas(heddle(ExitCode.OK, "init"), "the service starts", "--add-opens=java.base/java.io=ALL-UNNAMED");
     }
 
     @Test
-    void anExistingScenarioIsKept() throws IOException, InterruptedException {
+    void anExistingScenarioIsKept() throws IOException {
         application("");
         Path edited = write(SCENARIO, "edited");
-        Process init = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-cp", CLASS_PATH,
-                Main.class.getName(), "init").directory(project.toFile()).redirectErrorStream(true).start();
-        String output = new String(init.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(ExitCode.OK, init.waitFor(), output);
-        assertTrue(output.contains("kept " + SCENARIO) && output.contains("wrote src/heddle/class-path"), output);
+        assertHas(heddle(ExitCode.OK, "init", "--no-run"), "kept " + SCENARIO);
         assertEquals("edited", Files.readString(edited));
     }
 
     @Test
-    void exactlyOneMainClassMustBeMeant() throws IOException {
-        assertRefused(null, "cannot find pom.xml");
-        write("build.sbt", "lazy val web = (project in file(\"shop-web\"))");
-        Files.createDirectories(project.resolve("src/main/resources/directory.java"));
-        assertRefused(null, "no top-level Java or Scala class");
-        write("src/main/scala/A.scala", "package shop\nobject A extends App");
-        write("shop-web/src/main/scala/B.scala", "package shop\nobject B extends App");
-        assertRefused(null, "found several main classes: shop.A, shop.B");
-        assertRefused("C", "unknown main class 'C'");
-        assertEquals("sbt web/compile", FirstScenario.of(project, "B").commands().get(0));
+    void theSuggestionsInTheScenarioCompile() throws IOException {
+        application("");
+        compile(write(SCENARIO, scenario("url = ${JDBC_URL}", "postgresql-42.7.jar").replaceAll("// +\\.", ".")));
     }
 
     @Test
-    void gradleFindsItsScriptFromAModule() throws IOException {
-        write("settings.gradle", "");
-        write("my app/src/main/scala/A.scala", "object A extends App");
-        assertEquals("APP=$(gradle -q -p 'my app' -I ../src/heddle/class-path.gradle printClassPath | tail -n 1)",
-                FirstScenario.of(project, null).commands().get(0));
+    void theConfigurationNamesTheServersButNotTheirPasswords() throws IOException {
+        application("");
+        write("ddl/postgres.sql", "CREATE TABLE a ()");
+        write("ddl/mysql.sql", "CREATE TABLE a ()");
+        String text = scenario("""
+                pekko { actor.provider = cluster, management.http.port = 7626 }
+                db.url = "jdbc:postgresql://db:5433/shop?password=hunter2"
+                db.url = ${?DATABASE_URL}
+                kafka-clients."bootstrap.servers" = ${KAFKA_BROKERS}
+                shop.http.port = 8081
+                """, "postgresql-42.7.jar", "kafka-clients-3.8.0.jar");
+
+        assertHas(text, "nodes(3,", "at(\"jdbc:postgresql://db:5433/shop\")", ".script(\"ddl/postgres.sql\");",
+                "Kafka.at(\"localhost:9092\")", ".env(\"KAFKA_BROKERS\", \"localhost:9092\")", "GET :8081/",
+                ".property(\"mode\", \"live\")");
+        assertFalse(text.matches("(?s).*(mysql|DATABASE_URL).*"), text);
+    }
+
+    @Test
+    void aDatabaseMayBeConfiguredInParts() throws IOException {
+        application("");
+        assertHas(scenario("db { serverName = pg, portNumber = 5432, databaseName = shop }", "postgresql-42.7.jar"),
+                "jdbc:postgresql://pg:5432/shop");
+    }
+
+    @Test
+    void exactlyOneMainClassMustBeMeant() throws IOException {
+        assertHas(assertThrows(UsageException.class, () -> ProjectBuild.in(project)).getMessage(), "cannot find pom");
+        Files.createDirectories(project.resolve("src/main/resources/directory.java"));
+        assertRefused(null, "no top-level Java or Scala class");
+        write("src/main/scala/A.scala", "package shop\nobject A extends App");
+        write("shop-web/conf/routes", "");
+        assertRefused(null, "found several main classes: shop.A, play.core.server.ProdServerStart");
+        assertRefused("C", "unknown main class 'C'");
+        assertEquals("ProdServerStart", MainClass.choose(project, "shop-web").simpleName());
+    }
+
+    @Test
+    void aFailedBuildShowsItsOutput() throws IOException {
+        write("build.sbt", "lazy val web = (project in file(\"shop-web\"))");
+        write("sbt", "#!/bin/sh\necho $*; exit 1").toFile().setExecutable(true);
+        List<String> log = new ArrayList<>();
+
+        assertThrows(UsageException.class, () -> ProjectBuild.in(project).build(Path.of("shop-web"), log::add));
+        assertHas(log.get(0), "export web/Test/dependencyClasspath");
+    }
+
+    private static void assertHas(String text, String... parts) {
+        Stream.of(parts).forEach(part -> assertTrue(text.contains(part), part + " is missing in " + text));
     }
 
     private void assertRefused(String main, String reason) {
-        String message = assertThrows(UsageException.class, () -> FirstScenario.of(project, main)).getMessage();
-        assertTrue(message.startsWith(reason), message);
+        assertHas(assertThrows(UsageException.class, () -> MainClass.choose(project, main)).getMessage(), reason);
     }
 
-    private Path application(String statement) throws IOException {
+    /** Writes and compiles a project. Its wrapper prints what Gradle would; checks/ways-in uses the real one. */
+    private void application(String statement) throws IOException {
         write("settings.gradle", "");
-        return write("src/main/java/shop/App.java", "package shop; class App { public static void main(String[] a)"
-                + " throws Exception { " + statement + " while (true) Thread.sleep(1_000); } }");
+        write("gradlew", "#!/bin/sh\necho '* --add-opens=java.base/java.io=ALL-UNNAMED'; echo $PWD/classes").toFile()
+                .setExecutable(true);
+        compile(write("src/main/java/shop/App.java", "package shop; class App { public static void main(String[] a)"
+                + " throws Exception { " + statement + " while (true) Thread.sleep(1_000); } }"));
     }
 
-    private String scenario() throws IOException {
-        return FirstScenario.of(project, null).files().get(Path.of(SCENARIO));
+    private String scenario(String config, String... jars) throws IOException {
+        write("classes/application.conf", config);
+        List<Path> classPath = Stream.concat(Stream.of("classes"), Stream.of(jars)).map(project::resolve).toList();
+        return new FirstScenario(MainClass.choose(project, null),
+                new BuiltModule(project, Path.of(""), classPath, List.of("-Dmode=live"))).text();
     }
 
-    private void compile(Path application, Path scenario) {
-        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp", CLASS_PATH,
-                "-d", project + "/classes", application.toString(), scenario.toString()));
+    private String heddle(int exit, String... arguments) throws IOException {
+        Stream<String> java = Stream.of(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-cp",
+                CLASS_PATH, Main.class.getName());
+        Process process = new ProcessBuilder(Stream.concat(java, Stream.of(arguments)).toList())
+                .directory(project.toFile()).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(exit, process.onExit().join().exitValue(), output);
+        return output;
+    }
+
+    private void compile(Path source) {
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp",
+                project + "/classes:" + CLASS_PATH, "-d", project + "/classes", source.toString()));
     }
 
     private Path write(String name, String text) throws IOException {

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junitpioneer.jupiter.SetSystemProperty;
 
 public class TestCommandTest {
@@ -62,6 +64,20 @@ public class TestCommandTest {
         Files.copy(Path.of(schedule), Files.createDirectory(out.resolve("kept")).resolve("racy.schedule"));
         CliRun kept = test("OwnFutures", "--executions", "1", "--regressions", out.resolve("kept").toString());
         assertTrue(kept.out().startsWith("flaky: dev.heddle.cases.OwnFutures#racy fails in its saved"), kept.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--tag=quick, 0", "--exclude-tag=docker, 0", "--name=ad*, 0", "--tag=unknown, 2"})
+    void filtersSelectTests(String filter, int exit) {
+        CliRun run = test("dev.heddle.cases.Tagged", "--executions", "1", filter);
+        assertEquals(exit, run.exit(), run.toString());
+    }
+
+    @Test
+    void aMissingDirectoryAmongOthersIsOnlyMentioned() {
+        CliRun run = test("Tagged#adds", "--executions", "1", "--classpath", "target/web:target/test-classes");
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
+        assertTrue(run.err().contains("ignoring target/web"), run.err());
     }
 
     @Test

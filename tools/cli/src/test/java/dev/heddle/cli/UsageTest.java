@@ -177,7 +177,8 @@ class UsageTest {
     void commandsAndOptionsAreCompleted() {
         CliRun run = CliRun.toy("completion");
         assertEquals(ExitCode.OK, run.exit(), run.toString());
-        for (String part : List.of("_picocli_heddle_fuzz()", "_picocli_heddle_export()", "--max-deliveries")) {
+        for (String part : List.of("_picocli_heddle_fuzz()", "_picocli_heddle_export()", "--max-deliveries",
+                "\"toy\"", "\"udp\"", "\"half-open\"")) {
             assertTrue(run.out().contains(part), part);
         }
     }

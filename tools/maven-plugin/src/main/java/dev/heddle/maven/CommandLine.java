@@ -36,7 +36,7 @@ record CommandLine(List<Path> classPath, List<String> flags, Host host, Consumer
             "-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=80", "-XX:InlineSmallCode=600", "-XX:LoopOptsCount=5",
             "-Dsun.stdout.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
             // Makes reports suggest "mvn heddle:replay" instead of this JVM's own command line.
-            "-Dheddle.replay=" + HeddleMojo.REPLAY);
+            "-Dheddle.replay=" + HeddleMojo.REPLAY + "%s");
 
     /** The prefix that distinguishes Heddle's messages from the application's output. */
     private static final String OWN_MESSAGE = "heddle: ";

@@ -135,7 +135,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             ResultJson result = heddle(options(launch, directory).put("--selected", selected)
                     .put("--without-class", launch.unsupported().stream().findFirst().orElse(null))
                     .put("--time", timeLeft(remaining)).putAll("--classpath", classPath(launch, temporary)), launch,
-                    List.of("-Dheddle.replay=" + replayCommand(), "-Dheddle.module=" + base()));
+                    List.of("-Dheddle.replay=" + replayCommand() + "%s", "-Dheddle.module=" + base()));
             int exit = (int) result.number("exit");
             if (!List.of(PASSED, FAILED, UNSUPPORTED).contains(exit) && (exit != USAGE || !result.has("tests"))) {
                 throw new MojoExecutionException(result.text("message"));

@@ -1,104 +1,185 @@
 package dev.heddle.cli.init;
 
-import static dev.heddle.runner.process.Launch.quoted;
-
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.process.Launch;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * A scenario for a project's main method, and the commands that run it.
- *
- * <p>The scenario is stored outside the build's source directories, so the build needs no dependency on Heddle. It does
- * not guess commands or properties, because a wrong guess would cause a false alarm.
- *
- * @param files the contents of the files to write, by their paths in the project
- * @param commands shell commands to run in the project directory
- */
-public record FirstScenario(Map<Path, String> files, List<String> commands) {
-    private static final String TEMPLATE = """
+/** A starter scenario in a project's own language. It has no properties of the domain, which only the user knows. */
+public final class FirstScenario {
+    private static final int CLUSTER_NODES = 3;
+    private static final String PLAY_SECRET = "only-for-simulation-0123456789-abcdefghijklmnopqrstuvwxyz-ABCDEFGHIJ";
+    private static final String SCALA = """
+            import dev.heddle.api.{Fault, HttpReply, Property, Scenario}
+            %simport dev.heddle.scaladsl._
+            import scala.concurrent.duration._
+
+            /** Runs the service under faults. Heddle always checks for uncaught exceptions, deadlocks and races. */
+            object %s {
+              def scenario: Scenario = {
+            %s  }
+            }
+            """;
+    private static final String JAVA = """
             import dev.heddle.api.*;
-            import java.time.Duration;
+            %simport java.time.Duration;
 
-            /**
-             * Starts %1$s, crashes it and starts it again. In each execution, Heddle checks that no exception
-             * escapes a thread or an actor, and that there is no deadlock and no data race.
-             */
-            public class %1$sScenario {
+            /** Runs the service under faults. Heddle always checks for uncaught exceptions, deadlocks and races. */
+            public class %s {
                 public static Scenario scenario() {
-                    String[] arguments = {};
-                    // For a cluster: Scenario.processes(3, () -> %1$s.main(arguments)), and Fault.PARTITION below.
-                    return Scenario.processes(Scenario.process("app", %1$s::main, arguments))
-                            // Next, specify what clients send: an HTTP request, or a message for the guardian actor.
-                            // .clientsSend(rng -> "GET /orders/" + rng.between(1, 3))
-                            // Then specify what must hold.
-                            // .check(Property.repliesToEachCommand(Duration.ofMinutes(1)))
-                            // .never("server-error", s -> s.replies(HttpReply.class).stream()
-                            //         .anyMatch(reply -> reply.status() == 500))
-                            // The last five hit its connections and lookups; remove those that it need not survive.
-                            .tolerates(Fault.CRASH,
-                                    Fault.HANG, Fault.HALF_OPEN, Fault.HTTP_ERROR, Fault.NEW_ADDRESS, Fault.DNS);
-                }
+            %s    }
             }
             """;
 
+    private final MainClass main;
+    private final ServiceSurvey service;
+    private final boolean scala;
+    /** True for a Scala 3 {@code @main} function, whose class is invisible to Scala code. */
+    private final boolean function;
+    private final List<String> findings = new ArrayList<>();
+    private final List<String> servers = new ArrayList<>();
+    private final StringBuilder imports = new StringBuilder();
+    private final StringBuilder body = new StringBuilder();
+
     /**
-     * Reads a project, without writing any files.
+     * Reads a module, without writing any files.
      *
-     * @param wanted the name of the main class or a suffix of that name, or null for the project's only main class
-     * @throws UsageException if the directory has no build file, or does not contain exactly one such class
+     * @throws UsageException if the module lacks the main class, or its configuration is malformed
      */
-    public static FirstScenario of(Path project, String wanted) throws IOException {
-        ProjectBuild build = ProjectBuild.in(project);
-        MainClass main = choose(MainClass.find(project, Path.of("")), wanted);
-        String name = main.name() + "Scenario";
-        Path source = main.module().resolve("src/heddle").resolve(name.replace('.', '/') + ".java");
-        Map<Path, String> files = new TreeMap<>(build.files());
-        files.put(source, (main.packageName().isEmpty() ? "" : "package " + main.packageName() + ";\n\n")
-                + TEMPLATE.formatted(main.simpleName()));
-
-        Path out = build.tool().output().resolve("heddle");
-        Path classes = out.resolve("classes");
-        List<String> commands = new ArrayList<>(build.commands(main.module()));
-        commands.add("javac -proc:none -d " + classes + " -cp \"$APP\":" + quoted(api()) + " "
-                + quoted(source.toString()));
-        commands.add(Launch.commandLine(List.of("fuzz", name, "--out", out.toString()))
-                + " --classpath \"" + classes + ":$APP\"");
-        return new FirstScenario(files, commands);
-    }
-
-    private static MainClass choose(List<MainClass> all, String wanted) {
-        if (all.isEmpty()) {
-            throw new UsageException("no top-level Java or Scala class under src/main has a main method; to check a"
-                    + " library, run its tests (see " + Launch.commandLine(List.of("test", "--help")) + ")");
+    public FirstScenario(MainClass main, BuiltModule module) throws IOException {
+        this.main = main;
+        service = new ServiceSurvey(module);
+        scala = module.scalaVersion().matches("(2\\.13|3)\\..*") && module.files(".*\\.(java|scala)").stream()
+                .anyMatch(file -> file.toString().endsWith(".scala") && !file.getParent().endsWith("project"));
+        try (URLClassLoader loader = module.resources()) {
+            String file = main.name().replace('.', '/');
+            if (loader.getResource(file + ".class") == null) {
+                throw new UsageException("cannot find the class " + main.name() + "; specify the main class");
+            }
+            function = loader.getResource(file + ".tasty") != null && loader.getResource(file + "$.class") == null;
         }
-        List<MainClass> named =
-                all.stream().filter(main -> wanted == null || ("." + main.name()).endsWith("." + wanted)).toList();
-        if (named.isEmpty()) {
-            throw new UsageException("unknown main class '" + wanted + "' (known classes: " + names(all) + ")");
-        } else if (named.size() > 1) {
-            throw new UsageException("found several main classes: " + names(named)
-                    + "; run init in the directory of"
-                    + " one module, or specify a class: " + Launch.commandLine(List.of("init", named.get(0).name())));
+        findings.add(main.isPlay() ? "a Play application" : "the main class " + main.name());
+        addServers();
+        addNodes(module.systemProperties());
+        addScenario();
+    }
+
+    /** Returns a phrase for each fact that the scenario is based on. */
+    public List<String> findings() {
+        return findings;
+    }
+
+    public ScenarioFile file() {
+        return new ScenarioFile(main.module().resolve(ScenarioFile.DIRECTORY).resolve(packageName().replace('.', '/'))
+                .resolve(simpleName() + (scala ? ".scala" : ".java")));
+    }
+
+    public String text() {
+        return (packageName().isEmpty() ? "" : statement("package " + packageName()) + "\n")
+                + (scala ? SCALA : JAVA).formatted(imports, simpleName(), body.toString().indent(scala ? 4 : 8));
+    }
+
+    private String packageName() {
+        return main.isPlay() ? "" : main.packageName();
+    }
+
+    private String simpleName() {
+        return (main.isPlay() || function ? "App" : main.simpleName()) + "Scenario";
+    }
+
+    private void addServers() throws IOException {
+        service.kafka().ifPresent(address -> addServer("kafka", "Kafka", address, List.of()));
+        if (service.postgres().isPresent()) {
+            addServer("database", "Postgres", service.postgres().get(),
+                    service.schema().stream().map(script -> call("script", script)).toList());
         }
-        return named.get(0);
     }
 
-    private static String names(List<MainClass> classes) {
-        return classes.stream().map(MainClass::name).collect(Collectors.joining(", "));
+    private void addServer(String variable, String type, String address, List<String> calls) {
+        findings.add(type + " at " + address);
+        servers.add(variable);
+        imports.append(statement("import dev.heddle.api." + type.toLowerCase(Locale.ROOT) + "." + type));
+        body.append(statement(declare(variable) + chain(type + call("at", address), calls)));
     }
 
-    /** Returns the classpath against which scenarios are compiled. The API jars are next to heddle.jar. */
-    private static String api() {
-        return Launch.classPath().stream()
-                .map(entry -> entry.endsWith("heddle.jar") ? entry.resolveSibling("*") : entry)
-                .map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    private void addNodes(Map<String, String> properties) {
+        if (main.isPlay()) {
+            // As in a container, no file remains after a crash. The other settings only guard a real deployment.
+            properties.putAll(Map.of("play.server.pidfile.path", "/dev/null", "play.http.secret.key", PLAY_SECRET,
+                    "play.filters.hosts.allowed.0", "."));
+        }
+        if (service.hasEvolutions()) {
+            properties.put("play.evolutions.autoApply", "true");
+        }
+        List<String> calls = new ArrayList<>();
+        properties.forEach((key, value) -> calls.add(call("property", key, value)));
+        service.config.variables().forEach((name, value) -> {
+            findings.add("the required variable " + name + " (check its value)");
+            calls.add(call("env", name, value));
+        });
+        if (service.isCluster()) {
+            findings.add("a cluster");
+        }
+        String type = main.isPlay() ? main.name() : main.simpleName();
+        String start = !scala ? type + "::main" : function ? "_ => " + type + "()" : type + ".main(_)";
+        body.append(statement(declare("nodes") + chain("Scenario.nodes(" + (service.isCluster() ? CLUSTER_NODES : 1)
+                + ", " + lambda("i", "Scenario.process(\"n\" + i, " + start + ")"), calls) + ")"));
+    }
+
+    private void addScenario() throws IOException {
+        Optional<String> request = service.httpPath()
+                .map(path -> "GET " + service.httpPort().map(":"::concat).orElse("") + path);
+        request.ifPresent(text -> findings.add("the request " + text));
+        String unless = request.isPresent() ? "" : "// ";
+        List<String> calls = new ArrayList<>();
+        if (!servers.isEmpty()) {
+            calls.add(".uses(" + String.join(", ", servers) + ")");
+        }
+        calls.addAll(List.of(
+                unless + ".clientsSend(" + lambda("rng", literal(request.orElse("GET /health"))) + ")",
+                unless + ".check(Property.staysAvailable(" + (scala ? "2.minutes" : "Duration.ofMinutes(2)") + "))",
+                "// Add the requests that change something, and what must hold for them:",
+                "// .clientsSend(" + lambda("rng", "\"POST /seats/1 customer\" + rng.number()") + ")",
+                "// .never(\"sold-twice\", " + lambda("s", scala ? "s.repliesOf[HttpReply].count(_.status == 201) > 1"
+                        : "s.replies(HttpReply.class).stream().filter(r -> r.status() == 201).count() > 1") + ")"));
+        if (service.postgres().isPresent()) {
+            calls.add("// .always(\"in-stock\", "
+                    + lambda("s", "database.rows(\"SELECT * FROM stock WHERE count < 0\").isEmpty()") + ")");
+        }
+        calls.add(".tolerates(Fault.CRASH" + (servers.isEmpty() ? "" : ", Fault.SERVICE, Fault.SLOW_SERVICE") + ")");
+        body.append(statement(chain((scala ? "" : "return ") + "Scenario.processes(nodes)", calls)));
+    }
+
+    // ---- the syntax of the two languages ----
+
+    private String statement(String text) {
+        return text + (scala ? "\n" : ";\n");
+    }
+
+    private String declare(String variable) {
+        return (scala ? "val " : "var ") + variable + " = ";
+    }
+
+    private String lambda(String parameter, String result) {
+        return parameter + (scala ? " => " : " -> ") + result;
+    }
+
+    private String chain(String receiver, List<String> calls) {
+        return Stream.concat(Stream.of(receiver), calls.stream())
+                .collect(Collectors.joining("\n" + " ".repeat(scala ? 2 : 8)));
+    }
+
+    private static String call(String method, String... strings) {
+        return Stream.of(strings).map(FirstScenario::literal).collect(Collectors.joining(", ", "." + method + "(", ")"));
+    }
+
+    private static String literal(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 }

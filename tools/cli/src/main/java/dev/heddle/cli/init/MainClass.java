@@ -1,5 +1,7 @@
 package dev.heddle.cli.init;
 
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.process.Launch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -17,7 +20,8 @@ import java.util.stream.Stream;
  * @param module the directory that contains its {@code src}, relative to the project
  * @param packageName empty for the unnamed package
  */
-record MainClass(Path module, String packageName, String simpleName) {
+public record MainClass(Path module, String packageName, String simpleName) {
+    private static final String PLAY = "play.core.server.ProdServerStart";
     private static final Pattern NOT_A_MODULE = Pattern.compile("\\..*|src|target|build|buildSrc|node_modules");
     private static final Pattern COMMENT_OR_LITERAL = Pattern.compile(
             "(?s)//[^\n]*|/\\*.*?\\*/|\"\"\".*?\"\"\"|\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'\\\\?.'");
@@ -32,6 +36,46 @@ record MainClass(Path module, String packageName, String simpleName) {
             | \\b(?:extends|with) \\s+ (?<app>App|IOApp|ZIOAppDefault) \\b
             """, Pattern.COMMENTS | Pattern.MULTILINE | Pattern.UNICODE_CHARACTER_CLASS);
 
+    /** Returns the class with a fully qualified name. */
+    public static MainClass named(Path module, String name) {
+        int dot = name.lastIndexOf('.');
+        return new MainClass(module, name.substring(0, Math.max(0, dot)), name.substring(dot + 1));
+    }
+
+    /**
+     * Finds a project's main class.
+     *
+     * @param wanted a suffix of the class name, or the directory of its module; null for the only main class
+     * @throws UsageException unless exactly one class matches
+     */
+    public static MainClass choose(Path project, String wanted) throws IOException {
+        List<MainClass> all = find(project, Path.of(""));
+        List<MainClass> named = all.stream().filter(main -> wanted == null
+                || ("." + main.name()).endsWith("." + wanted) || main.module.equals(Path.of(wanted))).toList();
+        if (named.isEmpty() && wanted != null && wanted.contains(".")) {
+            // The class may inherit its main method, or belong to a library.
+            return named(Path.of(""), wanted);
+        } else if (all.isEmpty()) {
+            throw new UsageException("no top-level Java or Scala class under src/main has a main method; specify the"
+                    + " class with its package or, to check a library, run its tests (see "
+                    + Launch.commandLine(List.of("test", "--help")) + ")");
+        } else if (named.isEmpty()) {
+            throw new UsageException("unknown main class '" + wanted + "' (known classes: " + names(all) + ")");
+        } else if (named.size() > 1) {
+            throw new UsageException("found several main classes: " + names(named) + "; specify a class or a module's"
+                    + " directory: " + Launch.commandLine(List.of("init", named.get(0).name())));
+        }
+        return named.get(0);
+    }
+
+    private static String names(List<MainClass> classes) {
+        return classes.stream().map(MainClass::name).collect(Collectors.joining(", "));
+    }
+
+    boolean isPlay() {
+        return name().equals(PLAY);
+    }
+
     String name() {
         return packageName.isEmpty() ? simpleName : packageName + "." + simpleName;
     }
@@ -39,6 +83,10 @@ record MainClass(Path module, String packageName, String simpleName) {
     /** Returns the main classes in a module and its submodules, sorted by path. */
     static List<MainClass> find(Path project, Path module) throws IOException {
         List<MainClass> found = new ArrayList<>();
+        if (Stream.of("conf/routes", "src/main/resources/routes").map(project.resolve(module)::resolve)
+                .anyMatch(Files::isRegularFile)) {
+            found.add(named(module, PLAY));
+        }
         Path sources = project.resolve(module).resolve("src/main");
         try (Stream<Path> files = Files.isDirectory(sources) ? Files.walk(sources) : Stream.empty()) {
             for (Path file : files.filter(MainClass::isSource).sorted().toList()) {

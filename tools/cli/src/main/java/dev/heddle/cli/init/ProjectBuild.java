@@ -1,74 +1,117 @@
 package dev.heddle.cli.init;
 
-import static dev.heddle.runner.process.Launch.quoted;
-
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.BuildTool;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/**
- * A user's project build, which is queried for the application's classpath. The classpath includes test dependencies,
- * because a scenario may need some, such as H2.
- */
-record ProjectBuild(Path project, BuildTool tool) {
-    private static final Path GRADLE_FILE = Path.of("src/heddle/class-path.gradle");
+/** A user's build, which compiles a module and reports its classpath. Scenarios may need test libraries, such as H2. */
+public record ProjectBuild(Path project, BuildTool tool) {
+    private static final int SHOWN_LINES = 20;
+    /** Matches the JVM options of a POM's plugins that run the application, and any that open a module. */
+    private static final Pattern OPTIONS_IN_POM =
+            Pattern.compile("(?<=<(?:argument|jvmArg|jvmArguments|commandlineArgs)>)[^<]*|--add-\\w+[= ][^\\s<]+");
     private static final String GRADLE_SCRIPT = """
-            // An init script with a task that builds the current project, and prints its classpath.
             allprojects {
                 if (projectDir == gradle.startParameter.currentDir) {
-                    tasks.register('printClassPath') {
+                    tasks.register('describeForHeddle') {
                         def classPath = project.sourceSets.main.output + project.configurations.testRuntimeClasspath
+                        def options = project.extensions.findByName('application')?.applicationDefaultJvmArgs ?: []
                         dependsOn classPath
-                        doLast { println classPath.filter { it.exists() }.asPath }
+                        doLast {
+                            options.each { println "* $it" }
+                            println classPath.asPath
+                        }
                     }
                 }
             }
             """;
 
-    static ProjectBuild in(Path project) {
+    /** @throws UsageException if the directory has no build file */
+    public static ProjectBuild in(Path project) {
         BuildTool tool = BuildTool.in(project);
         if (tool == BuildTool.OTHER) {
             throw new UsageException("cannot find pom.xml, build.gradle or build.sbt in " + project.toAbsolutePath()
-                    + "; run init in the root directory of your project");
+                    + "; run this command in the root directory of your project");
         }
         return new ProjectBuild(project, tool);
     }
 
-    /** Returns the contents of the files that the commands need, by their paths in the project. */
-    Map<Path, String> files() {
-        return tool == BuildTool.GRADLE ? Map.of(GRADLE_FILE, GRADLE_SCRIPT) : Map.of();
+    /** Returns the directory for Heddle's files. */
+    public Path output() {
+        return project.resolve(tool.output()).resolve("heddle");
     }
 
-    /** Returns the shell commands that build a module, and put its classpath into the variable {@code APP}. */
-    List<String> commands(Path module) throws IOException {
-        boolean root = module.toString().isEmpty();
-        String directory = quoted(module.toString());
+    /**
+     * Compiles a module with the project's own build tool.
+     *
+     * @param log receives the last lines of a failed build
+     * @throws UsageException if the build fails
+     */
+    public BuiltModule build(Path module, Consumer<String> log) throws IOException {
+        List<String> printed = run(command(module), log);
+        List<String> options = new ArrayList<>(words(BuiltModule.read(project.resolve(".jvmopts"))));
+        String classPath;
         if (tool == BuildTool.MAVEN) {
-            String target = quoted(module.resolve("target").toString());
-            return List.of(
-                    program("mvnw", "mvn") + " -q" + (root ? "" : " -pl " + directory + " -am") + " compile"
-                            + " dependency:build-classpath -Dmdep.outputFile=target/class-path",
-                    "APP=" + target + "/classes:$(cat " + target + "/class-path)");
-        } else if (tool == BuildTool.GRADLE) {
-            // Gradle resolves the script's path against the module directory.
-            return List.of("APP=$(" + program("gradlew", "gradle") + " -q" + (root ? "" : " -p " + directory) + " -I "
-                    + module.relativize(GRADLE_FILE) + " printClassPath | tail -n 1)");
+            Path target = project.resolve(module).resolve("target");
+            classPath = target.resolve("classes") + File.pathSeparator + Files.readString(target.resolve("class-path"));
+            String poms = BuiltModule.read(project.resolve("pom.xml"))
+                    + BuiltModule.read(target.resolveSibling("pom.xml"));
+            OPTIONS_IN_POM.matcher(poms).results().forEach(found -> options.addAll(words(found.group())));
+        } else {
+            classPath = printed.stream().filter(line -> line.startsWith("/")).reduce("", (earlier, last) -> last);
+            printed.stream().filter(line -> line.startsWith("* ")).forEach(line -> options.add(line.substring(2)));
         }
-        String scope = root ? "" : sbtProject(module) + "/";
-        // The first command shows compiler errors, which sbt prints to standard output.
-        return List.of("sbt " + quoted(scope + "compile"),
-                "APP=$(sbt -batch -no-colors " + quoted("export " + scope + "Test/dependencyClasspath")
-                        + " | tail -n 1)");
+        options.removeIf(option -> option.contains("${"));
+        return new BuiltModule(project, module, Stream.of(classPath.split(File.pathSeparator)).map(Path::of)
+                .filter(Files::exists).toList(), options);
+    }
+
+    private static List<String> words(String text) {
+        return List.of(text.replaceAll("(?m)^\\s*#.*", "").strip().split("\\s+"));
+    }
+
+    private List<String> command(Path module) throws IOException {
+        String directory = module.toString().isEmpty() ? "." : module.toString();
+        if (tool == BuildTool.MAVEN) {
+            return List.of(program("mvnw", "mvn"), "-B", "-q", "-pl", directory, "-am", "test-compile",
+                    "dependency:build-classpath", "-Dmdep.outputFile=target/class-path");
+        } else if (tool == BuildTool.GRADLE) {
+            Path script = Files.writeString(Files.createDirectories(output()).resolve("init.gradle"), GRADLE_SCRIPT);
+            return List.of(program("gradlew", "gradle"), "-q", "-p", directory, "-I",
+                    script.toAbsolutePath().toString(), "describeForHeddle");
+        }
+        String scope = directory.equals(".") ? "" : sbtProject(module) + "/";
+        return List.of(program("sbt", "sbt"), "-batch", "-no-colors", "print " + scope + "Compile/run/javaOptions",
+                "export " + scope + "Test/dependencyClasspath");
+    }
+
+    /** Runs a program in the project's directory, and returns its output. */
+    List<String> run(List<String> command, Consumer<String> log) throws IOException {
+        Path file = Files.createDirectories(output()).resolve("build.log");
+        Process process = new ProcessBuilder(command).directory(project.toAbsolutePath().toFile())
+                .redirectErrorStream(true).redirectOutput(file.toFile()).start();
+        process.getOutputStream().close();
+        int exit = process.onExit().join().exitValue();
+        List<String> lines = BuiltModule.read(file).lines().toList();
+        if (exit != 0) {
+            lines.stream().skip(Math.max(0, lines.size() - SHOWN_LINES)).forEach(log);
+            throw new UsageException("the build failed; fix the errors above (the whole output is in " + file + ")");
+        }
+        return lines;
     }
 
     private String program(String wrapper, String installed) {
-        return Files.isExecutable(project.resolve(wrapper)) ? "./" + wrapper : installed;
+        Path script = project.resolve(wrapper);
+        return Files.isRegularFile(script) && Files.isExecutable(script) ? "./" + wrapper : installed;
     }
 
     /** Returns the name of the value that defines a module, as in {@code val api = project.in(file("shop-api"))}. */

@@ -4,6 +4,8 @@ import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.process.Launch;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -29,7 +31,10 @@ public final class ClassPathOption {
         List<Path> paths = new ArrayList<>();
         for (String part : given) {
             try {
-                List<Path> entries = TargetClassPath.parseClassPath(part);
+                List<Path> named = TargetClassPath.parseClassPath(part);
+                // A build lists its output directories even if it has put nothing into them.
+                List<Path> entries = named.stream().filter(entry -> named.size() == 1 || Files.exists(entry)
+                        || entry.toString().endsWith(".jar")).toList();
                 TargetClassPath.requireUsable(entries, "classpath");
                 if (entries.isEmpty()) {
                     throw new UsageException("--classpath: no jars found in '" + part
@@ -45,6 +50,17 @@ public final class ClassPathOption {
         return paths;
     }
 
+    /** Returns the directories that {@link #paths} leaves out, because they do not exist. */
+    public List<Path> missing() {
+        return given.stream().map(TargetClassPath::parseClassPath).flatMap(List::stream).filter(Files::notExists)
+                .toList();
+    }
+
+    /** Puts entries before the given ones. */
+    public void prepend(List<Path> entries) {
+        given.add(0, entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+    }
+
     /** Returns true if Pekko is on the classpath. */
     boolean hasPekko() {
         return TargetClassPath.hasPekko(paths());
@@ -52,7 +68,8 @@ public final class ClassPathOption {
 
     /** Like {@link #arguments}, but a long option is written to an argument file, which the result refers to. */
     public List<String> shortArguments(Path directory) {
-        if (String.join(" ", given).length() <= SHORT_LENGTH) {
+        // A build has its own replay command.
+        if (String.join(" ", given).length() <= SHORT_LENGTH || Launch.isInBuild()) {
             return arguments();
         }
         // Another run in the same directory may have a different classpath.

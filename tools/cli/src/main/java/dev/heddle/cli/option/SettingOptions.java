@@ -1,6 +1,7 @@
 package dev.heddle.cli.option;
 
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.settings.BuildProperties;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
@@ -9,6 +10,8 @@ import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -38,6 +41,16 @@ public record SettingOptions(List<Setting<?>> settings) {
             }
         }
         return values;
+    }
+
+    /** Returns the values in this JVM's properties and environment, and warns about those without an option. */
+    public SettingValues ofBuild(Consumer<String> warnings) {
+        SettingValues given = BuildProperties.ofThisJvm(System::getProperty);
+        Setting<?>[] others = Settings.all().stream().filter(given::has)
+                .filter(setting -> !settings.contains(setting) && setting.topic() != Setting.Topic.JVM)
+                .toArray(Setting<?>[]::new);
+        Stream.of(others).forEach(setting -> warnings.accept(given.spelling(setting) + " has no effect on this task"));
+        return given.without(others);
     }
 
     /** Returns a warning for each property or variable that only a build would read. */

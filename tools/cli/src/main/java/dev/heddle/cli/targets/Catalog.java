@@ -61,6 +61,12 @@ public final class Catalog {
         return Stream.concat(bundled.keySet().stream(), Stream.of(CLUSTER)).toList();
     }
 
+    /** Returns the seeded bugs of all bundled targets. This loads them, which takes a few seconds. */
+    public List<String> bugs() {
+        return bundled.values().stream().flatMap(target -> target.get().bugs().stream()).map(bug -> bug.id())
+                .distinct().toList();
+    }
+
     /**
      * Finds a target.
      *

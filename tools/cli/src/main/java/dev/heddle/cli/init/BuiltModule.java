@@ -1,0 +1,103 @@
+package dev.heddle.cli.init;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A compiled module of a user's project.
+ *
+ * @param directory the module's directory, relative to the project
+ * @param classPath the module's classes, followed by its libraries and test libraries
+ * @param jvmOptions the options with which the build starts the application
+ */
+public record BuiltModule(Path project, Path directory, List<Path> classPath, List<String> jvmOptions) {
+    private static final Pattern MODULE_OPTION = Pattern.compile("(--add-(?:opens|exports|modules))[= ]([\\w./=,-]+)");
+    private static final Pattern IGNORED_DIRECTORY = Pattern.compile("\\..+|target|build|node_modules|heddle|test|it");
+
+    /** Returns the options that open the JDK's modules. Heddle's own JVM needs them, as it runs the application. */
+    public List<String> moduleOptions() {
+        return MODULE_OPTION.matcher(String.join(" ", jvmOptions)).results()
+                .map(option -> option.group(1) + "=" + option.group(2)).distinct().toList();
+    }
+
+    Map<String, String> systemProperties() {
+        Map<String, String> properties = new TreeMap<>();
+        jvmOptions.stream().filter(option -> option.startsWith("-D")).map(option -> option.substring(2).split("=", 2))
+                .forEach(parts -> properties.put(parts[0], parts.length == 1 ? "" : parts[1]));
+        return properties;
+    }
+
+    /** Returns the version of the first library whose artifact id matches a regular expression. */
+    Optional<String> version(String artifact) {
+        Pattern jar = Pattern.compile("(?:" + artifact + ")(?:_[\\d.]+)?-(?<version>\\d.*)\\.jar");
+        return classPath.stream().map(entry -> jar.matcher(String.valueOf(entry.getFileName())))
+                .filter(Matcher::matches).map(name -> name.group("version")).findFirst();
+    }
+
+    boolean uses(String artifact) {
+        return version(artifact).isPresent();
+    }
+
+    /** Returns the version of Scala, or an empty string. */
+    String scalaVersion() {
+        return version("scala3-library").or(() -> version("scala-library")).orElse("");
+    }
+
+    /** Returns a loader for the module's resources, which the caller must close. */
+    URLClassLoader resources() throws IOException {
+        List<URL> entries = new ArrayList<>();
+        for (Path entry : classPath) {
+            entries.add(entry.toUri().toURL());
+        }
+        return new URLClassLoader(entries.toArray(URL[]::new), null);
+    }
+
+    /** Returns the files whose names match, other than tests and build output: the module's, or else the project's. */
+    List<Path> files(String names) throws IOException {
+        List<Path> own = filesBelow(project.resolve(directory), names);
+        return own.isEmpty() ? filesBelow(project, names) : own;
+    }
+
+    private static List<Path> filesBelow(Path parent, String names) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> children = Files.list(parent)) {
+            for (Path child : children.filter(Files::isReadable).sorted().toList()) {
+                String name = child.getFileName().toString();
+                if (Files.isRegularFile(child) && name.matches(names)) {
+                    found.add(child);
+                } else if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS) && (child.toString().contains("src/main/")
+                        || !IGNORED_DIRECTORY.matcher(name).matches())) {
+                    found.addAll(filesBelow(child, names));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Returns the concatenated contents of the {@link #files}. */
+    String text(String names) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (Path file : files(names)) {
+            text.append(read(file)).append('\n');
+        }
+        return text.toString();
+    }
+
+    /** Returns a file's text, even if parts are not UTF-8, or an empty string if there is no such file. */
+    static String read(Path file) throws IOException {
+        return Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+    }
+}

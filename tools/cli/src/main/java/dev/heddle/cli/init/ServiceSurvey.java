@@ -1,0 +1,100 @@
+package dev.heddle.cli.init;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The servers, cluster and HTTP interface of a service, as its configuration, libraries and sources suggest. */
+final class ServiceSurvey {
+    /** Matches a PostgreSQL URL. The group omits the credentials and the parameters. */
+    private static final Pattern POSTGRES = Pattern.compile(
+            "postgres(?:ql)?://(?:[^\\s@/\"]*@)?([\\w.-]+(?::\\d+)?/[\\w-]*)");
+    private static final Pattern BROKER = Pattern.compile("([\\w.-]+:[12]?909\\d)\\b");
+    private static final Pattern PLAY_ROUTE = Pattern.compile("(?m)^GET\\h+(/[\\w./-]*)\\h+[^\\s(]+(?:\\(\\))?\\h*$");
+    private static final Pattern ROUTE = Pattern.compile(
+            "(?:path|pathPrefix|createContext|@GetMapping|@Path|\\.in)\\(\\s*\"([\\w/-]+)\"\\s*[,)]");
+    private static final Pattern OTHER_DATABASE = Pattern.compile("(?i)mysql|maria|h2|oracle|sqlserver|mssql|yugabyte");
+    private static final Pattern CREATES_TABLE = Pattern.compile("(?i)create\\s+table");
+
+    final ApplicationConfig config;
+    private final BuiltModule module;
+    private final String sources;
+    /** The configured values, followed by the files that may contain an address. */
+    private final String addresses;
+
+    ServiceSurvey(BuiltModule module) throws IOException {
+        this.module = module;
+        config = ApplicationConfig.read(module);
+        sources = module.text(".*\\.(java|scala|kt)");
+        addresses = String.join("\n", config.values().values()) + "\n" + module.text("application\\.ya?ml") + sources;
+    }
+
+    boolean isCluster() {
+        return config.first("(akka|pekko)\\.actor\\.provider").filter(name -> name.contains("cluster")).isPresent();
+    }
+
+    /** Returns the JDBC URL of the service's PostgreSQL database. */
+    Optional<String> postgres() {
+        Stream<String> inParts = config.paths(".*\\.port(Number)?")
+                .filter(path -> config.values().get(path).matches("\\d?543\\d")).map(path -> {
+                    String parent = Pattern.quote(path.substring(0, path.lastIndexOf('.') + 1));
+                    return config.first(parent + "(host|hostname|serverName)").orElse("localhost") + ":"
+                            + config.values().get(path) + "/"
+                            + config.first(parent + "((database|db)-?(name)?|name)").orElse("postgres");
+                });
+        return Stream.concat(matches(POSTGRES, addresses), inParts).findFirst()
+                .filter(any -> module.uses(".*postgres.*|vertx-pg-client|skunk-core"))
+                .map("jdbc:postgresql://"::concat);
+    }
+
+    /** Returns the SQL files and resources that create the tables, unless the service seems to run them itself. */
+    List<String> schema() throws IOException {
+        if (module.uses("flyway-core|liquibase-core") || hasEvolutions()) {
+            return List.of();
+        }
+        List<String> scripts = new ArrayList<>();
+        for (Path file : module.files(".*\\.sql")) {
+            String path = module.project().relativize(file).toString();
+            if (!OTHER_DATABASE.matcher(path).find() && !sources.contains(file.getFileName().toString())
+                    && CREATES_TABLE.matcher(BuiltModule.read(file)).find()) {
+                scripts.add(path);
+            }
+        }
+        boolean needsJournal = scripts.isEmpty() && module.uses("(akka|pekko)-persistence-jdbc")
+                && !CREATES_TABLE.matcher(sources).find();
+        return needsJournal ? List.of("schema/postgres/postgres-create-schema.sql") : scripts;
+    }
+
+    boolean hasEvolutions() {
+        return module.uses("play-(jdbc|slick)-evolutions");
+    }
+
+    /** Returns the address of the service's first Kafka broker. */
+    Optional<String> kafka() {
+        return config.first(".*(bootstrap.?servers?|brokers)\"?").map(list -> list.replaceAll("\\[|[,\\]].*", ""))
+                .or(() -> matches(BROKER, addresses).findFirst()).filter(any -> module.uses("kafka-clients"));
+    }
+
+    /** Returns the port of the service's own HTTP server, if it is configured. */
+    Optional<String> httpPort() {
+        return config.first("(?!akka\\.|pekko\\.|.*(grpc|https|metrics|management|client|db|proxy|mail))"
+                + ".*(http|server|rest)[.-]?port").filter(port -> port.matches("[1-9]\\d*"));
+    }
+
+    /** Returns a path that probably answers a GET request, preferably a health check. */
+    Optional<String> httpPath() throws IOException {
+        return Stream.concat(matches(PLAY_ROUTE, module.text("routes")), matches(ROUTE, sources))
+                .map(path -> path.startsWith("/") ? path : "/" + path)
+                .min(Comparator.comparing(path -> !path.matches(".*(health|ready|ping|status).*")))
+                .or(() -> httpPort().or(() -> module.version("play-server")).map(any -> "/"));
+    }
+
+    private static Stream<String> matches(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(match -> match.group(1));
+    }
+}
