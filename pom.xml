@@ -75,6 +75,8 @@
     <test.tier>!long</test.tier>
     <!-- The profile "coverage" sets it. -->
     <test.agent/>
+    <!-- The profile "release" sets it. -->
+    <scaladoc.phase>none</scaladoc.phase>
     <!-- Most tests run many classes for a short time, so the optimizing compiler costs more than it gains. A module
          that runs the same code for a minute takes the second value. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
@@ -430,6 +432,27 @@
           </executions>
         </plugin>
         <plugin>
+          <groupId>net.alchim31.maven</groupId>
+          <artifactId>scala-maven-plugin</artifactId>
+          <version>4.10.0</version>
+          <configuration>
+            <recompileMode>all</recompileMode>
+            <checkMultipleScalaVersions>false</checkMultipleScalaVersions>
+            <args><arg>-feature</arg><arg>-deprecation</arg><arg>-Xfatal-warnings</arg></args>
+            <jvmArgs><jvmArg>-XX:TieredStopAtLevel=1</jvmArg></jvmArgs>
+          </configuration>
+          <executions>
+            <execution>
+              <goals><goal>compile</goal></goals>
+            </execution>
+            <execution>
+              <id>scaladoc</id>
+              <phase>${scaladoc.phase}</phase>
+              <goals><goal>doc-jar</goal></goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
           <!-- mvn -N spotless:apply formats the Java files of all modules. -->
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
@@ -495,6 +518,15 @@
         <module>tools/gradle-marker</module>
       </modules>
     </profile>
+    <!-- The sbt plugin and the Scala API, which need Scala's compilers. -->
+    <profile>
+      <id>sbt</id>
+      <modules>
+        <module>tools/scala</module>
+        <module>tools/sbt-plugin</module>
+      </modules>
+    </profile>
+
     <!-- Static analysis of the main code: mvn clean package -Plint -Dmaven.test.skip -->
     <profile>
       <id>lint</id>
@@ -568,6 +600,9 @@
     <!-- For tools/release/run: adds licences, sources, Javadoc and the archive. -->
     <profile>
       <id>release</id>
+      <properties>
+        <scaladoc.phase>package</scaladoc.phase>
+      </properties>
       <modules>
         <module>tools/release</module>
       </modules>
@@ -606,7 +641,7 @@
                     <pathconvert property="sortedSources" pathsep=" ">
                       <sort>
                         <fileset dir="${project.build.sourceDirectory}" erroronmissingdir="false"
-                                 includes="**/*.java" excludes="**/internal/**"/>
+                                 includes="**/*.java" excludes="**/internal/**,dev/heddle/akka/**,dev/heddle/pekko/**"/>
                       </sort>
                     </pathconvert>
                   </target>
@@ -635,7 +670,7 @@
               <!-- The index follows the order of the file system even if the sources are sorted. -->
               <noindex>true</noindex>
               <detectOfflineLinks>false</detectOfflineLinks>
-              <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+              <excludePackageNames>*.internal:*.internal.*:dev.heddle.akka:dev.heddle.akka.*:dev.heddle.pekko:dev.heddle.pekko.*</excludePackageNames>
               <additionalOptions>${sortedSources}</additionalOptions>
               <bottom>Heddle ${project.version}</bottom>
               <additionalJOptions>-J-XX:TieredStopAtLevel=1,-J-XX:+UseSerialGC</additionalJOptions>

@@ -16,7 +16,7 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262 # v4.4.0
       - uses: actions/setup-java@cf277c60eb25467037889841efdb72551f06f6c3 # v4.9.1
@@ -27,6 +27,10 @@ jobs:
             25
             17
           cache: maven
+      # checks/ways-in/run installs sbt with micromamba.
+      - run: |
+          "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/mamba" --override-channels -c conda-forge micromamba
+          echo "$RUNNER_TEMP/mamba/bin" >> "$GITHUB_PATH"
       - run: NEWEST_JDK=$JAVA_HOME_25_X64 .ci/run
       # For a tag, the release does this, against the version before its own.
       - if: vars.RELEASE_REPOSITORY != '' && github.ref_type != 'tag'

@@ -2,6 +2,8 @@
 
 printed_replay() { grep -o -m 1 "HEDDLE_SCHEDULE=.*${1:-}.*" "$log"; }
 
+printed_sbt_command() { grep -o -m 1 "sbt '[^']*/$1 [^']*'" "$log"; }
+
 # Prints the jars of a classpath, except Heddle's own and sbt's test interface, which has only one release.
 libraries() { tr : '\n' | grep '\.jar$' | grep -v '/dev/heddle/\|/test-interface-1.0.jar' | sed 's|.*/||' | sort; }
 
@@ -27,7 +29,7 @@ check_sbt_logging() {
     expect 0 "$test" 'Tests: succeeded 1, failed 0'
     tail -n 1 "$log" > without
     add_sbt_plugin
-    snippet scala.md scala 2 >> build.sbt
+    add_sbt_dependency
     expect 0 "$test" 'Tests: succeeded 1, failed 0'
     tail -n 1 "$log" > with
     expect_same_libraries
@@ -90,6 +92,11 @@ check_gradle_guide() {
     expect 1 'gradle :vintage:heddleTest --tests VisitsTest.unknown' 'no test was checked'
     expect 0 "gradle :jupiter:test --tests '*.hasTheSettings'"
 
+    mkdir -p vintage/src/main/java
+    echo 'class App { public static void main(String[] a) throws Exception { Thread.sleep(9_000_000); } }' \
+        > vintage/src/main/java/App.java
+    expect 0 "$root/heddle init" 'wrote vintage/src/heddle/AppScenario.java' 'the service starts'
+
     touch vintage/build/heddle/test/summary.md
     echo 'class Broken {' > vintage/src/test/java/Broken.java
     expect 1 'gradle :vintage:testClasses :vintage:heddleTest' 'Compilation failed'
@@ -99,15 +106,27 @@ check_gradle_guide() {
 check_sbt_guide() {
     cp -R "$here/guides/sbt/." .
     add_sbt_plugin
-    expect 1 'sbt heddleTest' 'flaky: GreetingSuite#races' 'It passes if' 'passed: GreetingSuite#has the settings'
-    expect 1 "$(printed_replay GreetingSuite)" 'fails in its saved schedule'
-    expect 0 "sbt 'heddleTest GreetingSuite -- \"has the settings\"'" '1 test, .*: 1 passed'
-    expect 1 "sbt 'heddleTest GreetingSuite -- unknown'" 'no test was checked'
-    expect 1 "sbt 'heddleTest UnknownSuite'" 'Heddle did not run any tests'
+    expect 1 'sbt heddleTest' 'flaky: GreetingSuite#races' 'It passes if' '2 tests, .*1 passed' '1 test, .*: 1 passed'
+    expect 1 "$(printed_sbt_command heddleTest)" 'fails in its saved schedule'
+    expect 0 "sbt 'heddleTest -Dheddle.executions=1 -- *settings*' tagged/heddleInit" \
+        '1 test, in the default schedule: 1 passed' 'wrote tagged/src/heddle/AppScenario.scala' 'the service starts'
+    expect 1 "sbt 'heddleTest SlowSuite'" 'error. no test was checked'
+    expect 1 "sbt 'heddleFuzz NotesScenario --seed 1 --executions 200'" 'client-assertions violated.*note is gone' \
+        'n1 crashes'
+}
 
-    snippet scala.md scala 2 >> build.sbt
-    snippet scala.md scala 3 > src/test/scala/ShopSuite.scala
-    expect 1 "sbt 'testOnly ShopSuite'" 'nothing-oversold violated by warehouse'
+check_sbt_service() {
+    local example=$root/examples/scala-wallets scenario=src/heddle/wallets/MainScenario.scala
+    cp -R "$example/"{build.sbt,schema.sql,src} .
+    rm $scenario
+    add_sbt_plugin
+    expect 0 'sbt heddleInit' 'found Postgres at jdbc:postgresql://db:5432/wallets' 'the service starts'
+    cp "$example/$scenario" $scenario
+    expect 1 "sbt 'heddleFuzz --seed 1 --executions 20 --keep'" 'no-money-lost violated' 'UPDATE wallets'
+    expect 1 "$(printed_sbt_command heddleReplay)" 'no-money-lost violated'
+    sed -i 's/add(connection, from/connection.setAutoCommit(false); &/; s/"done"/connection.commit(); &/' \
+        src/main/scala/wallets/Main.scala
+    expect 0 'sbt heddleReplay' 'schedule: (passed|shows no violation)'
 }
 
 check_sbt_example() {

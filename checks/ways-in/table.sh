@@ -56,7 +56,7 @@ way_gradle() {
 way_sbt() {
     add_sbt_plugin
     echo 'addSbtPlugin("com.github.sbt.junit" % "sbt-jupiter-interface" % "0.15.1")' > project/plugins.sbt
-    with_release < "$here/table/build.sbt" > build.sbt
+    { grep '^resolvers' project/heddle.sbt; with_release < "$here/table/build.sbt"; } > build.sbt
     tests='sbt heddleTest' scenario='sbt test'
     # Ctrl-C only cancels the task.
     codes[5]=1

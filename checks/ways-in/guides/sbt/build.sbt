@@ -1,4 +1,5 @@
-scalaVersion := "2.13.16"
+ThisBuild / scalaVersion := "2.13.18"
+
 // This replaces whatever a plugin has added.
 libraryDependencies := Seq(
   scalaOrganization.value % "scala-library" % scalaVersion.value,
@@ -6,7 +7,14 @@ libraryDependencies := Seq(
   "org.scalameta" %% "munit" % "1.1.1" % Test)
 Test / fork := true
 Test / javaOptions += "-Dshop=open"
+Test / testOptions += Tests.Argument(TestFrameworks.MUnit, "--exclude-tags=Slow")
+
+// This project has Scala 3 and ScalaTest, does not fork, and has scenarios.
+lazy val tagged = project.settings(
+  scalaVersion := "3.3.7",
+  libraryDependencies += "org.scalatest" %% "scalatest-funsuite" % "3.2.19" % Test,
+  Test / testOptions ++= Seq(Tests.Argument("-l", "Docker"), Tests.Filter(!_.startsWith("Manual"))))
 
 // A project without tests does not fail a build in which other tests run.
 lazy val empty = project
-lazy val root = project.in(file(".")).aggregate(empty)
+lazy val root = project.in(file(".")).aggregate(empty, tagged)

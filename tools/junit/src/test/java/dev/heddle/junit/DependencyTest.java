@@ -15,7 +15,7 @@ class DependencyTest {
         classes().should().onlyDependOnClassesThat(resideInAnyPackage(
                 "dev.heddle.junit..", "dev.heddle.harness..", "dev.heddle.minimizer..",
                 "dev.heddle.runner..", "dev.heddle.loading..", "dev.heddle.api..", "org.junit..",
-                "org.opentest4j..", "sbt.testing..", "org.slf4j..", "java.."))
+                "org.opentest4j..", "org.slf4j..", "java.."))
                 .check(new ClassFileImporter().importPath(Path.of("target/classes")));
     }
 

@@ -1,5 +1,8 @@
 package dev.heddle.trial;
 
+import static dev.heddle.runner.verdict.TestStatus.FAILED;
+import static dev.heddle.runner.verdict.TestStatus.PASSED;
+import static dev.heddle.runner.verdict.TestStatus.SKIPPED;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,12 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.api.Scenario;
 import dev.heddle.junit.HeddleTest;
-import dev.heddle.junit.SbtTests;
 import dev.heddle.junit.Simulated;
 import dev.heddle.junit.SimulatedRunner;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.save.MergedResults;
+import dev.heddle.runner.suite.EmbeddedSuite;
+import dev.heddle.runner.verdict.TestStatus;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,15 +28,13 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.Assume;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -53,16 +55,9 @@ import org.junitpioneer.jupiter.ClearSystemProperty;
 import org.junitpioneer.jupiter.SetSystemProperty;
 import org.junitpioneer.jupiter.StdErr;
 import org.junitpioneer.jupiter.StdIo;
-import sbt.testing.AnnotatedFingerprint;
-import sbt.testing.Logger;
-import sbt.testing.Runner;
-import sbt.testing.Selector;
 import sbt.testing.Status;
-import sbt.testing.SubclassFingerprint;
-import sbt.testing.TaskDef;
-import sbt.testing.TestSelector;
 
-/** Runs ordinary tests through the entries for Gradle, sbt, JUnit 4 and {@code @Simulated}. */
+/** Runs ordinary tests through the entries for Gradle, JUnit 4 and {@code @Simulated}. */
 @SetSystemProperty(key = "heddle.executions", value = "30")
 @ClearSystemProperty(key = EntriesTest.TRACES)
 class EntriesTest {
@@ -118,10 +113,10 @@ class EntriesTest {
 
     static class InGradle extends Ordinary {}
 
-    static class InSbt extends Ordinary {}
+    static class InTask extends Ordinary {}
 
     /** A class whose flaky test is listed in this module's {@code src/test/heddle/accepted-failures.txt}. */
-    static class KnownInSbt extends Ordinary {}
+    static class KnownInTask extends Ordinary {}
 
     @Simulated
     static class Annotated extends Ordinary {}
@@ -300,63 +295,58 @@ class EntriesTest {
                 result.getFailures().stream().map(failure -> failure.getDescription().getMethodName()).toList());
     }
 
-    private static Map<String, Status> inSbt(String... arguments) {
-        return inSbt(InSbt.class, arguments);
+    private static Map<String, TestStatus> inTask(String... arguments) {
+        return inTask(InTask.class, arguments);
     }
 
-    /** Runs a class as sbt does, and returns its results. An argument is a setting or the name of a test. */
-    private static Map<String, Status> inSbt(Class<?> tests, String... arguments) {
-        Map<String, Status> results = new TreeMap<>();
-        SbtTests framework = new SbtTests();
-        Runner runner = framework.runner(arguments, new String[0], EntriesTest.class.getClassLoader());
-        TaskDef type = new TaskDef(tests.getName(), framework.fingerprints()[3], false, new Selector[0]);
-        runner.tasks(new TaskDef[] {type})[0].execute(
-                event -> results.put(((TestSelector) event.selector()).testName(), event.status()), new Logger[0]);
-        runner.done();
-        return results;
+    /** Runs a class as a build's task does, and returns its results. An argument is a setting or a test's name. */
+    private static Map<String, TestStatus> inTask(Class<?> type, String... arguments) {
+        Map<String, String> settings = Stream.of(arguments).filter(argument -> argument.startsWith("-D"))
+                .map(argument -> argument.substring(2).split("="))
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
+        List<String> tests = Stream.of(arguments).filter(argument -> !argument.startsWith("-D")).toList();
+        List<TestVerdict> verdicts = EmbeddedSuite.judgeAll(Map.of(type, tests), settings::get).get(type).join();
+        EmbeddedSuite.failureOfRun(verdicts, List.of(), settings::get).ifPresent(failure -> {
+            throw new IllegalStateException(failure);
+        });
+        return verdicts.stream().collect(Collectors.toMap(TestVerdict::test, verdict -> verdict.outcome().status()));
     }
 
     @Test
-    void theFrameworkReportsToSbt() {
-        assertEquals(Map.of("passes", Status.Success, "races", Status.Failure, "isRejected", Status.Failure),
-                inSbt("passes", "races", "isRejected"));
-        assertEquals(Map.of("passes", Status.Success, "isRejected", Status.Skipped),
-                inSbt("passes", "isRejected", "-Dheddle.acceptUnsupported=true"));
+    void aTaskGetsEachStatus() {
+        assertEquals(Map.of("passes", PASSED, "races", FAILED, "isRejected", FAILED),
+                inTask("passes", "races", "isRejected"));
+        assertEquals(Map.of("passes", PASSED, "isRejected", SKIPPED),
+                inTask("passes", "isRejected", "-Dheddle.acceptUnsupported=true"));
         assertNothingRanForReal();
     }
 
     @Test
     @StdIo
-    void sbtWarnsAboutASettingOfScenarios(StdErr errors) {
-        inSbt("passes", "-Dheddle.nodes=3");
+    void aTaskWarnsAboutASettingOfScenarios(StdErr errors) {
+        inTask("passes", "-Dheddle.nodes=3");
         assertTrue(errors.capturedString().contains("heddle.nodes has no effect"), errors::capturedString);
     }
 
     @Test
-    void sbtRefusesAFilterByTag() {
-        assertThrows(UsageException.class, () -> inSbt("passes", "--exclude-tags=docker"));
-        assertThrows(UsageException.class, () -> inSbt("passes", "-l", "docker"));
-    }
-
-    @Test
-    void sbtFailsIfNoTestWasChecked() {
-        assertThrows(IllegalStateException.class, () -> inSbt("unknown"));
+    void aTaskFailsIfNoTestWasChecked() {
+        assertThrows(IllegalStateException.class, () -> inTask("unknown"));
     }
 
     /** The main class of a JVM that has its own environment variables. */
-    static class SbtInChildJvm {
+    static class TaskInChildJvm {
         public static void main(String[] arguments) {
-            assertEquals(Map.of(), inSbt("passes"));
+            assertEquals(Map.of(), inTask("passes"));
         }
     }
 
     @Test
-    void anEmptyPartPassesInSbt(@TempDir Path project) throws IOException, InterruptedException {
-        String emptyPart = new Shard(1, 2).select(List.of(InSbt.class.getName())).isEmpty() ? "1/2" : "2/2";
-        assertEquals(Map.of(), inSbt("passes", "-Dheddle.shard=" + emptyPart));
+    void anEmptyPartPassesInTask(@TempDir Path project) throws IOException, InterruptedException {
+        String emptyPart = new Shard(1, 2).select(List.of(InTask.class.getName())).isEmpty() ? "1/2" : "2/2";
+        assertEquals(Map.of(), inTask("passes", "-Dheddle.shard=" + emptyPart));
 
         ProcessBuilder builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), SbtInChildJvm.class.getName());
+                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), TaskInChildJvm.class.getName());
         builder.environment().put("HEDDLE_SHARD", emptyPart);
         Process child = builder.directory(project.toFile()).redirectErrorStream(true).start();
         String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -365,8 +355,8 @@ class EntriesTest {
 
     @Test
     void theShardOfAnotherModuleDoesNotStandInForAMissingOne() {
-        inSbt("passes", "-Dheddle.shard=1/2", "-Dheddle.testCommand=gradle :a:heddleTest");
-        inSbt("passes", "-Dheddle.shard=2/2", "-Dheddle.testCommand=gradle :b:heddleTest");
+        inTask("passes", "-Dheddle.shard=1/2", "-Dheddle.testCommand=gradle :a:heddleTest");
+        inTask("passes", "-Dheddle.shard=2/2", "-Dheddle.testCommand=gradle :b:heddleTest");
 
         List<Path> parts = Stream.of(1, 2)
                 .map(part -> Path.of("target/heddle/test").resolve(new Shard(part, 2).fileName())).toList();
@@ -374,32 +364,19 @@ class EntriesTest {
     }
 
     @Test
-    void sbtSpendsATimeBudgetOnlyOnConcurrentTests() {
+    void aTaskSpendsATimeBudgetOnlyOnConcurrentTests() {
         // The number of orders ends this run, and not the time.
-        assertEquals(Map.of("passes", Status.Success, "races", Status.Failure),
-                inSbt("passes", "races", "-Dheddle.time=1h"));
+        assertEquals(Map.of("passes", PASSED, "races", FAILED),
+                inTask("passes", "races", "-Dheddle.time=1h"));
 
         assertEquals(List.of(1), merged(List.of(Path.of("target/heddle/test/result-1-of-1.json")))
-                .stream().filter(verdict -> verdict.name().equals(InSbt.class.getName() + "#passes"))
+                .stream().filter(verdict -> verdict.name().equals(InTask.class.getName() + "#passes"))
                 .map(verdict -> verdict.executions().count()).toList());
     }
 
     @Test
-    void aKnownFlakyTestDoesNotFailInSbt() {
-        assertEquals(Map.of("races", Status.Skipped), inSbt(KnownInSbt.class, "races"));
-    }
-
-    @Test
-    void sbtLooksForObjectsOfSpecs2AndForAllKindsOfJupiterTests() {
-        List<String> sought = Stream.of(new SbtTests().fingerprints())
-                .map(fingerprint -> fingerprint instanceof SubclassFingerprint subclass
-                        ? (subclass.isModule() ? "object " : "class ") + subclass.superclassName()
-                        : ((AnnotatedFingerprint) fingerprint).annotationName())
-                .toList();
-
-        assertTrue(sought.contains("object org.specs2.specification.core.SpecificationStructure"), sought::toString);
-        Stream.of(Test.class, RepeatedTest.class, TestFactory.class, ParameterizedTest.class)
-                .forEach(annotation -> assertTrue(sought.contains(annotation.getName()), annotation.getName()));
+    void aKnownFlakyTestDoesNotFailInTask() {
+        assertEquals(Map.of("races", SKIPPED), inTask(KnownInTask.class, "races"));
     }
 
     private static List<TestVerdict> merged(List<Path> files) {

@@ -1,0 +1,35 @@
+package dev.heddle.sbtplugin
+
+import sbt._
+
+/** A project that may be a service. `options` are those of the JVM that normally runs it. */
+private final case class ServiceModule(jvm: HeddleJvm, classpath: Seq[File], mains: Seq[String], options: Seq[String]) {
+  def writeScenario(): Unit = init(classpath, Seq("--no-run"))
+
+  def runScenario(withScenario: Seq[File]): Unit = {
+    init(withScenario, Nil)
+    jvm.log.info("search for failures with: " + jvm.command("heddleFuzz"))
+  }
+
+  // A single execution ends before the optimizing compiler pays off.
+  private def init(entries: Seq[File], more: Seq[String]): Unit =
+    HeddleJvm.requirePass(Seq(jvm.withOptions(Seq("-XX:TieredStopAtLevel=1")).run(
+      Seq("init", mains.head, "--module", jvm.path("")) ++ options.map("--jvm-option=" + _) ++ more,
+      entries, "heddleReplay")))
+}
+
+private object ServiceModule {
+
+  /** Returns the project with the wanted main class, or with the only one. */
+  def choose(all: Seq[ServiceModule], wanted: Seq[String]): ServiceModule = {
+    val services = all.flatMap(module => module.mains.map(main => module.copy(mains = Seq(main))))
+    services.filter(service => wanted.forall(name => ("." + service.mains.head).endsWith("." + name))) match {
+      case Seq(only) => only
+      case Seq() if all.size == 1 && wanted.nonEmpty => all.head.copy(mains = wanted)
+      case Seq() => HeddleJvm.fail("cannot find the main class; specify it with its project and package, as in" +
+        " sbt 'server/heddleInit shop.Main', or check a library with heddleTest")
+      case several => HeddleJvm.fail(several.map(one => one.jvm.command("heddleInit " + one.mains.head))
+        .mkString("found several main classes; run one of these:\n  ", "\n  ", ""))
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package dev.heddle.sbtplugin
+
+import sbt._
+
+/** The arguments of `heddleTest`: class patterns, Heddle's options and, after `--`, the test framework's arguments. */
+private final case class TestArguments(words: Seq[String]) {
+  private val patterns = words.takeWhile(!_.matches("--.*|-D.*=.*"))
+
+  val options: Seq[String] = words.drop(patterns.size).takeWhile(_ != "--")
+  val ofFramework: Seq[String] = words.dropWhile(_ != "--").drop(1)
+
+  def replays: Boolean = words.exists(_.matches("(--|-Dheddle\\.)schedule.*")) || sys.env.contains("HEDDLE_SCHEDULE")
+
+  /** Returns true if `testOnly` would select the class. */
+  def includes(test: String): Boolean = Defaults.selectedFilter(patterns).exists(_(test))
+}
+
+private object TestArguments {
+  private val Included = "--include-(?:tags|categories)=(.*)".r
+  private val Excluded = "--exclude-(?:tags|categories)=(.*)".r
+  private val Named = "(?:--tests=)?([^-].*)".r
+  /** The arguments that affect only reporting or parallelism. Play's plugin adds several. */
+  private val Harmless = "[-+][a-zA-Z]|-[oeP]\\w*|sequential|true|junitxml|console|showtimes|--ignore-runners=.*".r
+
+  /** Translates the filters of ScalaTest, MUnit and JUnit into Heddle's options. */
+  def translate(words: List[String], ignore: String => Unit): List[String] = {
+    val (options, rest) = words match {
+      case Nil => return Nil
+      case "-n" :: tags :: more => (tags.split(' ').toList.map("--tag=" + _), more)
+      case "-l" :: tags :: more => (tags.split(' ').toList.map("--exclude-tag=" + _), more)
+      case "-z" :: part :: more => (List(s"--name=*$part*"), more)
+      case "-t" :: name :: more => (List(s"--name=$name"), more)
+      case ("-u" | "-h" | "-f" | "-C") :: _ :: more => (Nil, more)
+      case Included(tags) :: more => (List(s"--tag=$tags"), more)
+      case Excluded(tags) :: more => (List(s"--exclude-tag=$tags"), more)
+      case setting :: more if setting.startsWith("-Dheddle.") => (List(setting), more)
+      case Harmless() :: more => (Nil, more)
+      case Named(glob) :: more if glob.contains('*') =>
+        (List("--name=" + glob.replace(".*", "*").replace("*.", "*")), more)
+      case other :: more => ignore(other); (Nil, more)
+    }
+    options ++ translate(rest, ignore)
+  }
+}
