@@ -35,8 +35,7 @@ jobs:
       - id: pages
         uses: actions/configure-pages@983d7736d9b0ae728b81ab479565c72886d7745b # v5.0.0
       - run: |
-          snapshot=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
-          find README.md docs -name '*.md' -exec sed -i "s/$snapshot/${GITHUB_REF_NAME#v}/g" {} +
+          tools/release/rewrite-docs "${GITHUB_REF_NAME#v}" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
           docs/site/build.js "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME" "$BASE_PATH/"
         env:
           BASE_PATH: ${{ steps.pages.outputs.base_path }}

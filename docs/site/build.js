@@ -26,7 +26,8 @@ if (!/^https?:\/\//.test(sources) || !/^\/(.*\/)?$/.test(base)) {
 }
 
 function run(command, args, cwd = root) {
-  const { status, error } = spawnSync(command, args, { cwd, stdio: 'inherit', env: { ...process.env, BASE: base } })
+  const env = { ...process.env, BASE: base, SOURCES: sources }
+  const { status, error } = spawnSync(command, args, { cwd, stdio: 'inherit', env })
   if (status !== 0) stop(1, `${command} failed: ${error?.message ?? `exit code ${status}`}`)
 }
 

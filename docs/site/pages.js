@@ -8,7 +8,9 @@ export const root = path.resolve(fileURLToPath(import.meta.url), '../../..')
 const FENCE = /^( *)(`{3,}|~{3,}) *(\S*)(.*)\n([^]*?)^ *\2 *$/gm
 const ATTRIBUTE = /([^\s=]+)(?:="([^"]*)"|=(\S+))?/g
 
+/** Returns a file's text. A page's comments, which hold the text for releases, are replaced by blank lines. */
 export const read = file => fs.readFileSync(path.resolve(root, file), 'utf8')
+  .replace(/^<!--[^]*?-->$/gm, comment => file.endsWith('.md') ? comment.replace(/.+/g, '') : comment)
 
 /** Returns the files below a directory whose names end with the suffix, without hidden and built ones. */
 export function filesBelow(directory, suffix) {

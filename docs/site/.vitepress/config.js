@@ -26,7 +26,12 @@ export default {
     },
   },
   themeConfig: {
-    nav: [{ text: 'Contents', link: '/docs/' }, { text: 'Javadoc', link: '/api/index.html', target: '_self' }],
+    nav: [
+      { text: 'Contents', link: '/docs/' },
+      { text: 'Javadoc', link: '/api/index.html', target: '_self' },
+      { text: read('README.md').match(/heddle-maven-plugin:(.*):/)[1], link: `${process.env.SOURCES}/CHANGELOG.md` },
+      { text: 'Repository', link: process.env.SOURCES.replace(/\/blob\/.*/, '') },
+    ],
     sidebar,
     outline: [2, 3],
     search: { provider: 'local', options: { detailedView: true } },

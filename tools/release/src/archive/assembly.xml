@@ -24,6 +24,12 @@
     <fileSet>
       <directory>${generated}</directory>
       <outputDirectory/>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>../../docs</directory>
+      <outputDirectory>docs</outputDirectory>
+      <excludes><exclude>site/**</exclude></excludes>
     </fileSet>
   </fileSets>
 </assembly>
