@@ -108,6 +108,7 @@ check_sbt_guide() {
     add_sbt_plugin
     expect 1 'sbt heddleTest' 'flaky: GreetingSuite#races' 'It passes if' '2 tests, .*1 passed' '1 test, .*: 1 passed'
     expect 1 "$(printed_sbt_command heddleTest)" 'fails in its saved schedule'
+    ! grep -q 'cannot find' "$log" || complain 'the replay has run in another project too'
     expect 0 "sbt 'heddleTest -Dheddle.executions=1 -- *settings*' tagged/heddleInit" \
         '1 test, in the default schedule: 1 passed' 'wrote tagged/src/heddle/AppScenario.scala' 'the service starts'
     expect 1 "sbt 'heddleTest SlowSuite'" 'error. no test was checked'

@@ -7,7 +7,7 @@ libraryDependencies := Seq(
   "org.scalameta" %% "munit" % "1.1.1" % Test)
 Test / fork := true
 Test / javaOptions += "-Dshop=open"
-Test / testOptions += Tests.Argument(TestFrameworks.MUnit, "--exclude-tags=Slow")
+Test / testOptions += Tests.Argument(TestFrameworks.MUnit, "-n", "--exclude-tags=Slow")
 
 // This project has Scala 3 and ScalaTest, does not fork, and has scenarios.
 lazy val tagged = project.settings(

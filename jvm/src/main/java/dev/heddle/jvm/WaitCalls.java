@@ -67,7 +67,8 @@ public final class WaitCalls {
         // A server that waits for its next connection is merely idle.
         if (thread.waitsForever() && !site.location().isEmpty() && !site.callee().equals("accept")) {
             notes.expect(thread, null,
-                    locked ? Clause.of("never gets the lock") : Clause.of("calls %s, which never returns", site.callee()),
+                    locked ? Clause.of("never gets the lock")
+                            : Clause.of("calls %s, which never returns", site.callee()),
                     site);
         }
     }

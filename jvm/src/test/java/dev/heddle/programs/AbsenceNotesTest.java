@@ -79,9 +79,11 @@ class AbsenceNotesTest {
             assertThrows(IOException.class, () -> Files.createFile(Path.of("index")));
             try (ServerSocket server = new ServerSocket(7000); Socket client = new Socket("localhost", 7000)) {
                 write(client, "ann");
+                write(client, "AUTH hunter2");
                 server.accept().getInputStream().read(new byte[3]);
             }
-        }), "writes \"1;eggs;…\\n\" to notes", "writes 9 bytes to index", "writes \"ann\" to localhost",
+        }), "writes \"1;eggs;…\\n\" to notes", "writes 9 bytes to index", "\"AUTH …\" to localhost",
+                "writes \"ann\" to localhost",
                 "reads \"ann\" from localhost", "cannot create index, which already exists");
     }
 

@@ -2,7 +2,7 @@ package dev.heddle.minimizer;
 
 import java.util.List;
 
-/** All numeric constants of the minimizer. Keep the table in docs/search.md in sync. */
+/** All numeric constants of the minimizer. */
 public final class Tuning {
     /** The cost of starting a system in simulated time, in steps. */
     static final long START_STEPS = 1_500;

@@ -40,6 +40,7 @@ public record Clause(Type type, String template, List<Object> arguments) {
         SQL_STATEMENT,
         REPLY,
         DEAD_LETTER,
+        FILE_WRITE,
         STOP,
         CALL,
         /** Something never happens after the step. */

@@ -20,8 +20,8 @@ public final class Excerpt {
     private static final int MAX_BYTES = 512;
     private static final int MAX_BINARY_BYTES = 4;
     private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}\\uFFFD&&[^\\s]]");
-    /** Matches a long word. It may be a token, which masking would miss without its key. */
-    private static final Pattern LONG_WORD = Pattern.compile("[\\w+/-]{16,}");
+    /** Matches a long word, which may be a token, and the rest of a login command. Masking needs a key for both. */
+    private static final Pattern CREDENTIAL = Pattern.compile("(?is)[\\w+/-]{16,}|(?<=\\b(auth|pass|login)\\s).*");
 
     private Excerpt() {}
 
@@ -33,7 +33,7 @@ public final class Excerpt {
         if (binary > MAX_BINARY_BYTES || 2 * binary > text.length()) {
             return bytes.remaining() + (bytes.remaining() == 1 ? " byte" : " bytes");
         }
-        String readable = LONG_WORD.matcher(Secrets.mask(BINARY.matcher(text).replaceAll("·"))).replaceAll("…");
+        String readable = CREDENTIAL.matcher(Secrets.mask(BINARY.matcher(text).replaceAll("·"))).replaceAll("…");
         return '"' + of(Escapes.escape(readable), 2 * CONTEXT) + '"';
     }
 

@@ -4,6 +4,7 @@ import dev.heddle.harness.disk.DiskError;
 import dev.heddle.harness.disk.DiskPoint;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.secret.Secrets;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
@@ -69,7 +70,8 @@ public final class OpenFile {
         int count = from.remaining();
         long at = options.contains(StandardOpenOption.APPEND) ? size() : wanted;
         ByteBuffer written = from.duplicate();
-        change(path -> Clause.of("writes %s to %s", Excerpt.ofBytes(written), path), at + count > size(),
+        change(path -> Clause.of(Clause.Type.FILE_WRITE, "writes %s to %s",
+                Secrets.mask(path, Excerpt.ofBytes(written)), path), at + count > size(),
                 content -> content.write(at, from));
         return count;
     }
@@ -77,7 +79,8 @@ public final class OpenFile {
     /** Truncates the file, or extends it with zeros. */
     public void resize(long size) throws ErrnoException {
         Errno.EINVAL.raiseIf(size < 0 || !options.contains(StandardOpenOption.WRITE));
-        change(path -> Clause.of(size == 0 ? "empties %s" : "resizes %s", path), false, content -> content.resize(size));
+        change(path -> Clause.of(size == 0 ? "empties %s" : "resizes %s", path), false,
+                content -> content.resize(size));
     }
 
     private void change(Function<String, Clause> words, boolean needsSpace, Consumer<FileContent> change)

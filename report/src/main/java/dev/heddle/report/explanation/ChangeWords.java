@@ -31,7 +31,8 @@ final class ChangeWords {
     static Note afterRestart(FieldChange change) {
         return new Note(Kind.CHANGE, !change.replaced() ? Clause.NONE : Clause.of(Clause.Type.CHANGE, "now has %s",
                 Clause.of("%s = %s (was %s)", change.field(), Excerpt.ofValue(change.after()),
-                        Excerpt.ofValue(change.before()))), change.field(), Note.Site.NONE);
+                        Excerpt.ofValue(change.before()))),
+                change.field(), Note.Site.NONE);
     }
 
     /** Describes a change to a value that a property reads. */

@@ -55,7 +55,7 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
                 execution.step(step).nanos() - execution.step(execution.cause(step)).nanos()) + " earlier]";
     }
 
-    /** Returns the counts of the untold steps that resemble a told one. Each belongs to the told one before it. */
+    /** Returns the counts of the omitted steps that resemble a shown step, up to the next such step. */
     private String repeats(int step) {
         List<Integer> alike = sentences.alike(step);
         List<Integer> before = alike.stream().filter(other -> other < step).toList();

@@ -232,6 +232,8 @@ final class StepEffects {
             case DEAD_LETTER -> execution.event(step) instanceof Crash;
             case REPLY -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
                     .anyMatch(sent -> sent.owner().endsWith("/ask"));
+            case FILE_WRITE -> execution.notes(step).stream()
+                    .anyMatch(line -> line.kind() == Kind.LOG && line.site().equals(note.site()));
             default -> note.kind() == Kind.LOG && execution.owner(step).matches(".*/log\\d+-[\\w$]+")
                     && execution.event(step).delivery() instanceof Deliver deliver
                     && (deliver.message().text().contains("InitializeLogger")

@@ -69,7 +69,7 @@ final class TestCounterexample implements Counterexample {
         if (tally.kept && tally.passing != null && tally.isListed()) {
             return false;
         } else if (isOverLimit()) {
-            // A loop within one step has no steps to tell. Its stack is reported instead.
+            // A loop within one step has no steps to explain. Its stack is reported instead.
             return tally.passing != null && tally.failing.steps() > livelockSteps();
         }
         // If a stop request interrupted the replay, its result is inconclusive.

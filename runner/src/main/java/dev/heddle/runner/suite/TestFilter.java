@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 /**
  * A filter by tags and names. It is applied before a search, so a saved schedule lists its tests and needs no filter.
  *
- * @param tags the tags of which a test needs one; empty for any test
- * @param names the patterns of which a test's name must match one, with {@code *} for any text; empty for any test
+ * @param tags a test must have one of these tags; empty for any test
+ * @param names a test's name must match one of these patterns, with {@code *} for any text; empty for any test
  */
 public record TestFilter(List<String> tags, List<String> excludedTags, List<String> names) {
     /**
@@ -27,8 +27,7 @@ public record TestFilter(List<String> tags, List<String> excludedTags, List<Stri
         List<TestSelection> kept = new ArrayList<>();
         try (TestExecutor executor = new TestExecutor(classes, () -> false)) {
             for (TestSelection selection : all) {
-                Interleaving listing = Interleaving.fixed(selection.with(List.of(TestSelection.LIST)), null);
-                TestProgress listed = executor.replay(listing, "").progress();
+                TestProgress listed = list(selection, executor);
                 List<String> selected = listed.planned().stream().filter(selection::includes).toList();
                 List<String> tests = selected.stream().filter(test -> accepts(test, listed.tags(test))).toList();
                 if (listed.planned().isEmpty()) {
@@ -42,6 +41,17 @@ public record TestFilter(List<String> tags, List<String> excludedTags, List<Stri
             }
         }
         return kept;
+    }
+
+    private static TestProgress list(TestSelection selection, TestExecutor executor) {
+        try {
+            return executor.replay(Interleaving.fixed(selection.with(List.of(TestSelection.LIST)), null), "")
+                    .progress();
+        } catch (RuntimeException | LinkageError broken) {
+            // The search reports this as a failure of the class, and goes on with the others.
+            executor.reload();
+            return new TestProgress(() -> 0);
+        }
     }
 
     private boolean accepts(String test, List<String> own) {

@@ -81,7 +81,7 @@ public final class PostgresServer {
         if (host.process().node().isService()) {
             String name = host.owner().name();
             host.port().remark(new Remark(Remark.Topic.REQUIRED, name, "no client ever logged in to the database "
-                    + name + "; configure the scenario with the application's URL, user and password"));
+                    + name + "; send a request that uses it, or correct its URL, user and password"));
         }
         host.port().dependsOn(PRODUCT, majorVersion());
         host.port().remark(new Remark(Remark.Topic.SOUGHT,

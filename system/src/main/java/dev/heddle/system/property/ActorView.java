@@ -77,8 +77,9 @@ public record ActorView(Object actor, Object state, int starts) implements NodeV
     /** Returns true for a library's client, pool or connection, whose fields mean nothing to the reader. */
     private static boolean isLibraryResource(Object value) {
         return value instanceof AutoCloseable && Stream.<Class<?>>iterate(value.getClass(), Objects::nonNull,
-                Class::getSuperclass).anyMatch(type -> type.getClassLoader() instanceof RewriterOwner loader
-                        && SimulatedJvm.outside(() -> loader.scope(type.getName())) == Scope.LIBRARY);
+                Class::getSuperclass).anyMatch(
+                        type -> type.getClassLoader() instanceof RewriterOwner loader
+                                && SimulatedJvm.outside(() -> loader.scope(type.getName())) == Scope.LIBRARY);
     }
 
     /** Returns a node's state as the end of a sentence about the node. */

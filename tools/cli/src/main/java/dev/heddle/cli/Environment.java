@@ -66,6 +66,7 @@ record Environment(
     ResolvedTarget open(Header header, ClassPathOption classPath) {
         status.begins("loading " + header.target());
         List<Path> paths = classPath.paths();
+        classPath.warnings().forEach(warning -> err.println("heddle: " + warning));
         List<String> list = new ArrayList<>(List.of("list", header.target()));
         list.addAll(classPath.arguments());
         String help = "; " + Launch.commandLine(list) + " shows them";

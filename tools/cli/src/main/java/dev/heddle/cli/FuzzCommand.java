@@ -136,7 +136,9 @@ final class FuzzCommand extends Subcommand {
 
     /** Evaluates a run that checked too little for a pass, for example because no request used the database. */
     private int exitOfSmokeTest(Tally tally) {
-        if (!tally.statistics().texts(Remark.Topic.SERVED).isEmpty()) {
+        if (!tally.statistics().texts(Remark.Topic.NOT_UP).isEmpty()) {
+            return ExitCode.USAGE;
+        } else if (!tally.statistics().texts(Remark.Topic.SERVED).isEmpty()) {
             return ExitCode.OK;
         } else if (tally.replies() > 0) {
             output().remark("the service starts and replies, so the request in clientsSend is probably wrong");

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 final class InitCommand extends Subcommand {
     /** The options of a run that only shows whether the service starts and replies. */
     private static final List<String> FIRST_RUN = List.of("--seed=1", "--executions=1", "--rounds=1", "--jobs=1",
-            "--faults=none", "--no-minimize", "--smoke-test",  "--invariant=no-uncaught-exception");
+            "--faults=none", "--no-minimize", "--smoke-test", "--invariant=no-uncaught-exception");
 
     @Parameters(paramLabel = "MAIN", arity = "0..1", description = "The main class, if the project has several.")
     private String wanted;
@@ -92,6 +92,7 @@ final class InitCommand extends Subcommand {
         entries.forEach(entry -> arguments.add("--classpath=" + entry));
         FreshJvm.Result result = environment().freshJvm().run(flags, arguments);
         if (result.exit() == ExitCode.OK) {
+            result.err().lines().forEach(output()::note);
             output().line("the service starts; now add your requests and properties to " + file.path());
         } else {
             result.text().lines().forEach(output()::note);

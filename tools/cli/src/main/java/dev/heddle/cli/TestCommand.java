@@ -167,7 +167,7 @@ final class TestCommand extends Subcommand {
     }
 
     private List<TestSelection> discover(List<Path> paths) {
-        classPath.missing().forEach(directory -> output().remark("ignoring " + directory + ", which does not exist"));
+        classPath.warnings().forEach(output()::remark);
         status().begins("looking for tests");
         try {
             TargetClassPath.requireUsable(scanned, "--scan");

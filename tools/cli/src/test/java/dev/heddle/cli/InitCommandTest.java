@@ -81,13 +81,13 @@ class InitCommandTest {
         assertHas(text, "nodes(3,", "at(\"jdbc:postgresql://db:5433/shop\")", ".script(\"ddl/postgres.sql\");",
                 "Kafka.at(\"localhost:9092\")", ".env(\"KAFKA_BROKERS\", \"localhost:9092\")", "GET :8081/",
                 ".property(\"mode\", \"live\")");
-        assertFalse(text.matches("(?s).*(mysql|DATABASE_URL).*"), text);
+        assertFalse(text.matches("(?s).*(mysql|DATABASE_URL|hunter2).*"), text);
     }
 
     @Test
     void aDatabaseMayBeConfiguredInParts() throws IOException {
         application("");
-        assertHas(scenario("db { serverName = pg, portNumber = 5432, databaseName = shop }", "postgresql-42.7.jar"),
+        assertHas(scenario("db { serverName = pg,  databaseName = shop }", "postgresql-42.7.jar"),
                 "jdbc:postgresql://pg:5432/shop");
     }
 
@@ -134,7 +134,8 @@ class InitCommandTest {
         write("classes/application.conf", config);
         List<Path> classPath = Stream.concat(Stream.of("classes"), Stream.of(jars)).map(project::resolve).toList();
         return new FirstScenario(MainClass.choose(project, null),
-                new BuiltModule(project, Path.of(""), classPath, List.of("-Dmode=live"))).text();
+                new BuiltModule(project, Path.of(""), classPath, List.of("-Dmode=live", "-Ddb.password=hunter2")))
+                .text();
     }
 
     private String heddle(int exit, String... arguments) throws IOException {

@@ -346,7 +346,8 @@ class EntriesTest {
         assertEquals(Map.of(), inTask("passes", "-Dheddle.shard=" + emptyPart));
 
         ProcessBuilder builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), TaskInChildJvm.class.getName());
+                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
+                TaskInChildJvm.class.getName());
         builder.environment().put("HEDDLE_SHARD", emptyPart);
         Process child = builder.directory(project.toFile()).redirectErrorStream(true).start();
         String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -1,6 +1,7 @@
 package dev.heddle.sbtplugin
 
 import java.lang.management.ManagementFactory
+import java.util.Locale
 import java.util.jar.{Attributes, Manifest}
 import sbt._
 import scala.collection.JavaConverters._
@@ -21,11 +22,22 @@ private final case class HeddleJvm(project: ProjectRef, base: File, jars: Seq[Fi
   /** Returns the shell command that runs a task in this project. */
   def command(task: String): String = s"sbt '${project.project}/$task'"
 
-  /** Returns the options that keep a run's files in the project, unless the user's arguments name other places. */
-  def places(out: String, arguments: Seq[String]): Seq[String] =
-    Seq("out" -> out, "regressions" -> HeddleJvm.Regressions).collect {
-      case (name, place) if !arguments.exists(_.matches(s"(--|-Dheddle\\.)$name\\b.*")) => s"--$name=${path(place)}"
-    }
+  /** Returns a setting's value in the arguments, the properties or the environment. */
+  def setting(name: String, arguments: Seq[String]): Option[String] = {
+    val option = "--" + name.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT)
+    val words = (arguments ++ HeddleJvm.settingsOfSbt ++ fork.runJVMOptions).flatMap(_.split("=", 2)) :+ ""
+    words.sliding(2).collectFirst { case Seq(key, value) if key == option || key == s"-Dheddle.$name" => value }
+      .orElse((sys.env ++ fork.envVars).get("HEDDLE_" + name.toUpperCase(Locale.ROOT)).filter(_.nonEmpty))
+  }
+
+  def regressions(arguments: Seq[String]): String = setting("regressions", arguments).getOrElse(path("src/test/heddle"))
+
+  /** Returns the options that keep a run's files in the project. */
+  def places(out: String, arguments: Seq[String]): Seq[String] = {
+    if (setting("out", arguments).nonEmpty) HeddleJvm.fail("results are always in target/heddle; remove 'out'")
+    val default = if (setting("regressions", arguments).isEmpty) Seq("--regressions=" + regressions(Nil)) else Nil
+    default :+ ("--out=" + path(out))
+  }
 
   /**
    * Runs a command, and returns its exit code.
@@ -51,7 +63,9 @@ private final case class HeddleJvm(project: ProjectRef, base: File, jars: Seq[Fi
 }
 
 private object HeddleJvm {
-  val Regressions = "src/test/heddle"
+  val NothingChecked = 2
+  val Violation = 10
+  val Unsupported = 13
   val Interrupted = 130
 
   /** The options of Heddle's launcher script that matter most. */
@@ -79,11 +93,17 @@ private object HeddleJvm {
     directory / "agent.jar"
   }
 
+  /** Returns a schedule's scenario class, or its test class with the prefix `test:`. */
+  def targetOf(schedule: File): String = {
+    if (!schedule.isFile) fail(s"cannot read $schedule: no such file")
+    IO.readLines(schedule).find(_.startsWith("target:")).fold("")(_.stripPrefix("target:").trim.takeWhile(_ != '#'))
+  }
+
   def fail(message: String): Nothing = throw new MessageOnlyException(message)
 
   /** Fails the task unless all exit codes are 0. */
   def requirePass(exits: Seq[Int]): Unit = exits.find(_ != 0).foreach {
-    case 10 => fail("Heddle found a failure; see above")
+    case Violation => fail("Heddle found a failure; see above")
     case Interrupted => fail("Heddle was interrupted")
     case exit => fail(s"Heddle exited with code $exit; see above")
   }

@@ -57,6 +57,7 @@ object HeddlePlugin extends AutoPlugin {
     // The project's lint rules would reject the starter scenario.
     scalacOptions := Nil,
     javaOptions := Nil,
+    bspEnabled := (baseDirectory.value / "src" / "heddle").exists,
     javacOptions := Seq("-proc:none"),
     dependencyClasspath := (Test / dependencyClasspath).value ++
       Attributed.blankSeq(heddleJars.value.filter(_.getName.startsWith("heddle-")))
@@ -77,7 +78,7 @@ object HeddlePlugin extends AutoPlugin {
       Some((Test / forkOptions).value).filter(_ => (Test / fork).value).foldLeft(jvm.value)(_.withFork(_))
         .withOptions((Heddle / javaOptions).value),
       (Test / fullClasspath).value.files,
-      (Test / definedTests).value.map(_.name).distinct.sorted,
+      TestModule.frameworks((Test / definedTests).value, (Test / loadedTestFrameworks).value),
       (Test / test / testOptions).value)
   )
 
@@ -94,7 +95,7 @@ object HeddlePlugin extends AutoPlugin {
       .withOptions((Heddle / javaOptions).value)
   }
 
-  /** Resolves Heddle apart from the project's libraries, also from the repository that this plugin came from. */
+  /** Resolves Heddle separately from the project's libraries. It may be in the repository of this plugin. */
   private def resolveHeddle = Def.task {
     val own = csrConfiguration.value
     val ofPlugins = loadedBuild.value.units(thisProjectRef.value.build).unit.plugins.pluginData.resolvers

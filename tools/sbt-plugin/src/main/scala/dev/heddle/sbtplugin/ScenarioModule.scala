@@ -1,33 +1,41 @@
 package dev.heddle.sbtplugin
 
+import java.lang.reflect.{Method, Modifier}
+import java.net.URLClassLoader
 import sbt._
 
 /** The scenarios of a project, which are compiled into the directories `products`. */
 private final case class ScenarioModule(jvm: HeddleJvm, products: Seq[File], application: Seq[File]) {
   def classpath: Seq[File] = products ++ application ++ jvm.jars.filter(HeddleJvm.linksToApplication)
 
-  /** Returns the names of the top-level classes and objects. */
-  def classes: Seq[String] = products.flatMap(Path.selectSubpaths(_, "*.class" -- "*$*"))
-    .map { case (_, path) => path.stripSuffix(".class").replace('/', '.') }.sorted
+  /** The top-level classes and objects with their scenario methods, as `CLASS#METHOD`. No class is initialized. */
+  lazy val scenarios: Seq[String] = {
+    val loader = new URLClassLoader(Path.toURLs(classpath ++ jvm.jars), ClassLoader.getPlatformClassLoader)
+    try for {
+      (_, path) <- products.flatMap(Path.selectSubpaths(_, "*.class" -- "*$*")).sortBy(_._2)
+      owner = loader.loadClass(path.stripSuffix(".class").replace('/', '.')) if !Modifier.isAbstract(owner.getModifiers)
+      method <- owner.getMethods.toSeq.sortBy(_.getName) if ScenarioModule.isScenario(method)
+    } yield s"${owner.getName}#${method.getName}"
+    finally loader.close()
+  }
 
-  /** Returns true if a schedule belongs to one of the scenarios. */
-  def owns(schedule: File): Boolean =
-    IO.readLines(schedule).find(_.startsWith("target:"))
-      .exists(line => classes.contains(line.stripPrefix("target:").trim.takeWhile(_ != '#')))
+  def owns(schedule: File): Boolean = scenarios.exists(_.startsWith(HeddleJvm.targetOf(schedule) + "#"))
 
   def run(arguments: Seq[String]): Int = jvm.run(arguments, classpath, "heddleReplay")
 }
 
 private object ScenarioModule {
+  private def isScenario(method: Method): Boolean =
+    method.getReturnType.getName.matches("dev.heddle.api.\\w*Scenario") && !method.isSynthetic &&
+      method.getParameterTypes.forall(_.getName == "dev.heddle.api.Setup")
 
   /** Searches each scenario that the leading arguments name as `CLASS` or `CLASS#METHOD`. */
   def fuzz(modules: Seq[ScenarioModule], arguments: Seq[String]): Unit = {
     val (names, options) = arguments.span(!_.startsWith("-"))
-    val searches = (if (names.isEmpty) Seq("*Scenario") else names).flatMap { name =>
-      val (pattern, method) = name.span(_ != '#')
-      val found = for (module <- modules; one <- module.classes if GlobFilter("*." + pattern).accept("." + one))
-        yield (module, one + method)
-      if (found.isEmpty) HeddleJvm.fail(s"no class in src/heddle matches '$pattern'; heddleInit writes a scenario")
+    val searches = (if (names.isEmpty) Seq("*") else names).flatMap { name =>
+      val wanted = GlobFilter(s"*.$name") | GlobFilter(s"*.$name#*")
+      val found = for (module <- modules; one <- module.scenarios if wanted.accept("." + one)) yield (module, one)
+      if (found.isEmpty) HeddleJvm.fail(s"no public scenario in src/heddle matches '$name'; heddleInit writes one")
       found
     }
     HeddleJvm.requirePass(searches.map { case (module, scenario) =>
@@ -38,17 +46,13 @@ private object ScenarioModule {
   /** Replays the schedules that the leading arguments name, or else the scenarios' regression schedules. */
   def replay(modules: Seq[ScenarioModule], arguments: Seq[String]): Unit = {
     val (names, options) = arguments.span(!_.startsWith("-"))
-    val named = names.map(file)
-    named.find(!_.isFile).foreach(missing => HeddleJvm.fail(s"cannot read $missing: no such file"))
-    named.find(schedule => !modules.exists(_.owns(schedule))).foreach { foreign =>
-      HeddleJvm.fail(s"$foreign belongs to no scenario in src/heddle; for a test, use heddleTest --schedule FILE")
-    }
-    val exits = for {
-      module <- modules
-      kept = (file(module.jvm.path(HeddleJvm.Regressions)) ** "*.schedule").get.sorted
-      own = (if (named.isEmpty) kept else named).filter(module.owns) if own.nonEmpty
-    } yield module.run(Seq("replay", "--as-test") ++ own.map(_.getPath) ++ options)
-    if (exits.isEmpty) HeddleJvm.fail(s"${HeddleJvm.Regressions} has no schedule of a scenario; specify a file")
-    HeddleJvm.requirePass(exits)
+    val schedules = if (names.nonEmpty) names.map(file) else modules
+      .flatMap(module => (file(module.jvm.regressions(options)) ** "*.schedule").get).distinct.sorted
+      .filterNot(HeddleJvm.targetOf(_).startsWith("test:"))
+    if (schedules.isEmpty) HeddleJvm.fail("src/test/heddle contains no scenario schedules; specify a file")
+    val owners = schedules.groupBy(schedule => modules.find(_.owns(schedule)).getOrElse(HeddleJvm.fail(
+      s"$schedule belongs to no scenario in src/heddle; correct its target or, for a test, use heddleTest --schedule")))
+    HeddleJvm.requirePass(modules.filter(owners.contains)
+      .map(module => module.run(Seq("replay", "--as-test") ++ owners(module).map(_.getPath) ++ options)))
   }
 }

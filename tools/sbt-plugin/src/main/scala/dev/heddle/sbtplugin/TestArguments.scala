@@ -23,14 +23,14 @@ private object TestArguments {
   private val Harmless = "[-+][a-zA-Z]|-[oeP]\\w*|sequential|true|junitxml|console|showtimes|--ignore-runners=.*".r
 
   /** Translates the filters of ScalaTest, MUnit and JUnit into Heddle's options. */
-  def translate(words: List[String], ignore: String => Unit): List[String] = {
+  def translate(words: List[String], isScalaTest: Boolean, ignore: String => Unit): List[String] = {
     val (options, rest) = words match {
       case Nil => return Nil
-      case "-n" :: tags :: more => (tags.split(' ').toList.map("--tag=" + _), more)
-      case "-l" :: tags :: more => (tags.split(' ').toList.map("--exclude-tag=" + _), more)
-      case "-z" :: part :: more => (List(s"--name=*$part*"), more)
-      case "-t" :: name :: more => (List(s"--name=$name"), more)
-      case ("-u" | "-h" | "-f" | "-C") :: _ :: more => (Nil, more)
+      case "-n" :: tags :: more if isScalaTest => (tags.split(' ').toList.map("--tag=" + _), more)
+      case "-l" :: tags :: more if isScalaTest => (tags.split(' ').toList.map("--exclude-tag=" + _), more)
+      case "-z" :: part :: more if isScalaTest => (List(s"--name=*$part*"), more)
+      case "-t" :: name :: more if isScalaTest => (List(s"--name=$name"), more)
+      case ("-u" | "-h" | "-f" | "-C") :: _ :: more if isScalaTest => (Nil, more)
       case Included(tags) :: more => (List(s"--tag=$tags"), more)
       case Excluded(tags) :: more => (List(s"--exclude-tag=$tags"), more)
       case setting :: more if setting.startsWith("-Dheddle.") => (List(setting), more)
@@ -39,6 +39,6 @@ private object TestArguments {
         (List("--name=" + glob.replace(".*", "*").replace("*.", "*")), more)
       case other :: more => ignore(other); (Nil, more)
     }
-    options ++ translate(rest, ignore)
+    options ++ translate(rest, isScalaTest, ignore)
   }
 }

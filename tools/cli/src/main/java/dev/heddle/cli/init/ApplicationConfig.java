@@ -32,7 +32,7 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
             Map.entry("JDBC|(DB|DATABASE|POSTGRES|PG).*UR[LI]", "jdbc:postgresql://localhost:5432/app"),
             Map.entry("BOOTSTRAP|BROKERS|KAFKA.*(SERVER|URL)", "localhost:9092"),
             Map.entry("(DB|DATABASE|POSTGRES|PG).*PORT", "5432"), Map.entry("KAFKA.*PORT", "9092"),
-            Map.entry("PORT", "8080"), Map.entry("HOST|INTERFACE", "localhost"), Map.entry("", "app"));
+            Map.entry("(^|_)PORT$", "8080"), Map.entry("HOST|INTERFACE", "localhost"), Map.entry("", "app"));
 
     /** @throws UsageException if the configuration is malformed */
     static ApplicationConfig read(BuiltModule module) throws IOException {

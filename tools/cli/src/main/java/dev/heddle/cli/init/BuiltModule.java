@@ -78,8 +78,9 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
                 String name = child.getFileName().toString();
                 if (Files.isRegularFile(child) && name.matches(names)) {
                     found.add(child);
-                } else if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS) && (child.toString().contains("src/main/")
-                        || !IGNORED_DIRECTORY.matcher(name).matches())) {
+                } else if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)
+                        && (child.toString().contains("src/main/")
+                                || !IGNORED_DIRECTORY.matcher(name).matches())) {
                     found.addAll(filesBelow(child, names));
                 }
             }

@@ -1,5 +1,6 @@
 package dev.heddle.cli.init;
 
+import dev.heddle.harness.secret.Secrets;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -109,6 +110,8 @@ public final class FirstScenario {
     }
 
     private void addNodes(Map<String, String> properties) {
+        // The build may take a value from the environment, and this file will be committed.
+        properties.replaceAll((key, value) -> Secrets.mask(key, value));
         if (main.isPlay()) {
             // As in a container, no file remains after a crash. The other settings only guard a real deployment.
             properties.putAll(Map.of("play.server.pidfile.path", "/dev/null", "play.http.secret.key", PLAY_SECRET,
@@ -176,7 +179,8 @@ public final class FirstScenario {
     }
 
     private static String call(String method, String... strings) {
-        return Stream.of(strings).map(FirstScenario::literal).collect(Collectors.joining(", ", "." + method + "(", ")"));
+        return Stream.of(strings).map(FirstScenario::literal)
+                .collect(Collectors.joining(", ", "." + method + "(", ")"));
     }
 
     private static String literal(String text) {

@@ -43,14 +43,19 @@ public record ScenarioFile(Path path) {
     }
 
     /**
-     * Compiles the file, with the others of its language in its directory, and returns the classpath that runs it.
+     * Compiles the file, with the module's other scenarios in its language, and returns the classpath that runs it.
      *
      * @param log receives the compiler's errors
      * @throws UsageException if the compilation fails
      */
     public List<Path> compile(ProjectBuild build, BuiltModule module, Consumer<String> log) throws IOException {
         boolean scala = path.toString().endsWith(".scala");
-        Path classes = Files.createDirectories(build.output().resolve("classes"));
+        Path classes = Files.createDirectories(build.output().resolve("classes").resolve(className()));
+        try (Stream<Path> stale = Files.walk(classes)) {
+            for (Path file : stale.filter(Files::isRegularFile).toList()) {
+                Files.delete(file);
+            }
+        }
         List<Path> classPath = new ArrayList<>(List.of(classes));
         classPath.addAll(module.classPath());
         Stream.of("heddle-kafka.jar", "../../../services/kafka/target/heddle-kafka.jar")
@@ -60,7 +65,7 @@ public record ScenarioFile(Path path) {
         List<String> command = new ArrayList<>(scala ? scalac(module, build) : List.of(jdk("javac"), "-proc:none"));
         command.addAll(List.of("-d", classes.toString(), "-classpath",
                 join(classPath) + File.pathSeparator + join(Launch.classPath())));
-        try (Stream<Path> siblings = Files.list(build.project().resolve(path).getParent())) {
+        try (Stream<Path> siblings = Files.walk(build.project().resolve(module()).resolve(DIRECTORY))) {
             siblings.map(Path::toString).filter(name -> name.endsWith(scala ? ".scala" : ".java")).sorted()
                     .forEach(command::add);
         }

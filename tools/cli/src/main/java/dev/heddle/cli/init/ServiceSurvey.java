@@ -19,7 +19,7 @@ final class ServiceSurvey {
     private static final Pattern ROUTE = Pattern.compile(
             "(?:path|pathPrefix|createContext|@GetMapping|@Path|\\.in)\\(\\s*\"([\\w/-]+)\"\\s*[,)]");
     private static final Pattern OTHER_DATABASE = Pattern.compile("(?i)mysql|maria|h2|oracle|sqlserver|mssql|yugabyte");
-    private static final Pattern CREATES_TABLE = Pattern.compile("(?i)create\\s+table");
+    private static final Pattern CREATES_TABLE = Pattern.compile("(?i)(create|alter)\\s+table");
 
     final ApplicationConfig config;
     private final BuiltModule module;
@@ -40,13 +40,14 @@ final class ServiceSurvey {
 
     /** Returns the JDBC URL of the service's PostgreSQL database. */
     Optional<String> postgres() {
-        Stream<String> inParts = config.paths(".*\\.port(Number)?")
-                .filter(path -> config.values().get(path).matches("\\d?543\\d")).map(path -> {
-                    String parent = Pattern.quote(path.substring(0, path.lastIndexOf('.') + 1));
-                    return config.first(parent + "(host|hostname|serverName)").orElse("localhost") + ":"
-                            + config.values().get(path) + "/"
-                            + config.first(parent + "((database|db)-?(name)?|name)").orElse("postgres");
-                });
+        Stream<String> parents = Stream.concat(
+                config.paths(".*\\.port(Number)?").filter(path -> config.values().get(path).matches("\\d?543\\d")),
+                config.paths(".*\\.(databaseName|dbname|connection-factory\\.(host|database))"))
+                .map(path -> Pattern.quote(path.substring(0, path.lastIndexOf('.') + 1)));
+        Stream<String> inParts = parents.map(parent -> "%s:%s/%s".formatted(
+                config.first(parent + "(host|hostname|serverName)").orElse("localhost"),
+                config.first(parent + "port(Number)?").orElse("5432"),
+                config.first(parent + "((database|db)-?(name)?|name)").orElse("postgres")));
         return Stream.concat(matches(POSTGRES, addresses), inParts).findFirst()
                 .filter(any -> module.uses(".*postgres.*|vertx-pg-client|skunk-core"))
                 .map("jdbc:postgresql://"::concat);
@@ -65,6 +66,8 @@ final class ServiceSurvey {
                 scripts.add(path);
             }
         }
+        // V2 comes before V10.
+        scripts.sort(Comparator.comparing(path -> path.replaceAll("\\d+", "0000$0").replaceAll("0*(\\d{5,})", "$1")));
         boolean needsJournal = scripts.isEmpty() && module.uses("(akka|pekko)-persistence-jdbc")
                 && !CREATES_TABLE.matcher(sources).find();
         return needsJournal ? List.of("schema/postgres/postgres-create-schema.sql") : scripts;

@@ -50,10 +50,10 @@ public final class ClassPathOption {
         return paths;
     }
 
-    /** Returns the directories that {@link #paths} leaves out, because they do not exist. */
-    public List<Path> missing() {
+    /** Returns a warning for each directory that {@link #paths} leaves out. */
+    public List<String> warnings() {
         return given.stream().map(TargetClassPath::parseClassPath).flatMap(List::stream).filter(Files::notExists)
-                .toList();
+                .map(directory -> "ignoring " + directory + ", which does not exist").toList();
     }
 
     /** Puts entries before the given ones. */
