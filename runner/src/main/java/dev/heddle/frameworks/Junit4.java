@@ -5,7 +5,6 @@ import dev.heddle.harness.suite.TestFramework;
 import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.harness.suite.TestResult.Status;
 import dev.heddle.harness.suite.TestSelection;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
 import org.junit.Test;
@@ -72,7 +71,7 @@ final class Junit4 implements TestFramework {
     }
 
     /** Returns the names of JUnit's categories, or of an MUnit tag. */
-    private static Stream<String> tags(Annotation annotation) {
+    private static Stream<String> tags(Object annotation) {
         if (annotation instanceof Category category) {
             return Stream.of(category.value()).flatMap(Junit4::withSupertypes).map(Class::getName);
         }
