@@ -59,7 +59,7 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
     }
 
     private String subject(Event event, int step) {
-        return event instanceof Command command
+        return event instanceof Command command && !command.startsSession()
                 ? command.client() + " sends " + (isRepeated(event) ? "the last " : "") + command.text() + " to "
                         + command.node()
                 : "step " + (step + 1) + " happens";

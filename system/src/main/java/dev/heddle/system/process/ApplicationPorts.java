@@ -7,12 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * The ports of the application's running processes.
- *
- * @param knownReady true if the scenario itself says when the application is ready
- */
-record ApplicationPorts(Supplier<Stream<ProcessHost>> hosts, boolean knownReady) implements EntryPoints {
+/** The ports of the application's running processes. */
+record ApplicationPorts(Supplier<Stream<ProcessHost>> hosts) implements EntryPoints {
     /** The time limits for a process to open a port, before and after the application has opened its first port. */
     private static final long FIRST_PORT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long OWN_PORT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -20,13 +16,13 @@ record ApplicationPorts(Supplier<Stream<ProcessHost>> hosts, boolean knownReady)
     @Override
     public boolean areStarting() {
         long patienceNanos = open().isEmpty() ? FIRST_PORT_NANOS : OWN_PORT_NANOS;
-        return !knownReady && hosts.get().anyMatch(host -> host.process().node().incarnation() == 1
+        return hosts.get().anyMatch(host -> host.process().node().incarnation() == 1
                 && host.serverPorts().isEmpty() && host.process().uptimeNanos() < patienceNanos);
     }
 
     @Override
     public boolean mayOpenMorePorts() {
-        return !knownReady && hosts.get().anyMatch(host -> host.process().uptimeNanos() < FIRST_PORT_NANOS);
+        return hosts.get().anyMatch(host -> host.process().uptimeNanos() < FIRST_PORT_NANOS);
     }
 
     @Override

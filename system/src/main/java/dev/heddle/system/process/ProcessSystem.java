@@ -72,9 +72,7 @@ public final class ProcessSystem extends ScenarioSystem {
     private Sessions newSessions() {
         Supplier<Stream<ProcessHost>> application =
                 () -> Stream.of(hosts).filter(host -> host != null && !host.process().node().isServer());
-        return new Sessions(
-                definition.clientCommands(), new ApplicationPorts(application, definition.spec.ready != null),
-                world.port());
+        return new Sessions(definition.clientCommands(), new ApplicationPorts(application), world.port());
     }
 
     @Override

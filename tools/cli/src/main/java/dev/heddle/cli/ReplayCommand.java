@@ -133,6 +133,7 @@ final class ReplayCommand extends Subcommand {
         TerminalListener listener = new TerminalListener(output(), status(), false);
         String command = environment().context(classPath, listener).verifier().command(file);
         try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
+            status().begins("replaying " + file.getFileName());
             return new ScheduleJudge(file, schedule, resolved, command).judge(listener);
         }
     }

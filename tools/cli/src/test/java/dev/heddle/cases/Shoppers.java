@@ -144,4 +144,8 @@ final class Shoppers {
         return with(session -> session.call("status", () -> "" + fetch(200).statusCode())).check(
                 linearizable("200", (state, call, answer) -> answer == null || answer.equals(state) ? state : null));
     }
+
+    Scenario isReadyBeforeItsPort() {
+        return waitsForTheSecondPort().readyWhen(states -> true);
+    }
 }

@@ -92,6 +92,14 @@ class InitCommandTest {
     }
 
     @Test
+    void faultsWaitForPlaysEvolutions() throws IOException {
+        application("");
+        write("conf/evolutions/default/1.sql", "CREATE TABLE a ()");
+        assertHas(scenario("url = ${JDBC_URL}", "postgresql-42.7.jar", "play-jdbc-evolutions_3-3.0.9.jar"),
+                "autoApply", ".readyWhen(", "size() >= 1");
+    }
+
+    @Test
     void exactlyOneMainClassMustBeMeant() throws IOException {
         assertHas(assertThrows(UsageException.class, () -> ProjectBuild.in(project)).getMessage(), "cannot find pom");
         Files.createDirectories(project.resolve("src/main/resources/directory.java"));

@@ -39,7 +39,9 @@ private object ScenarioModule {
       found
     }
     HeddleJvm.requirePass(searches.map { case (module, scenario) =>
-      module.run(Seq("fuzz", scenario) ++ module.jvm.places("target/heddle", options) ++ options)
+      // A service with servers can take many minutes to minimize, and the explanation comes only afterwards.
+      val limit = if (module.jvm.setting("minimizeTime", options).isEmpty) Seq("--minimize-time=1m") else Nil
+      module.run(Seq("fuzz", scenario) ++ module.jvm.places("target/heddle", options) ++ limit ++ options)
     })
   }
 

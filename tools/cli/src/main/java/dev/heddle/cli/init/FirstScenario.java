@@ -144,6 +144,11 @@ public final class FirstScenario {
         if (!servers.isEmpty()) {
             calls.add(".uses(" + String.join(", ", servers) + ")");
         }
+        if (service.postgres().isPresent() && service.evolutions() > 0) {
+            calls.add("// By default, Play cannot restart after an interrupted evolution. Remove this to see that.");
+            calls.add(".readyWhen(" + lambda("s", "database.rows(\"SELECT 1 FROM play_evolutions WHERE state ="
+                    + " 'applied'\").size() >= " + service.evolutions()) + ")");
+        }
         calls.addAll(List.of(
                 unless + ".clientsSend(" + lambda("rng", literal(request.orElse("GET /health"))) + ")",
                 unless + ".check(Property.staysAvailable(" + (scala ? "2.minutes" : "Duration.ofMinutes(2)") + "))",

@@ -77,6 +77,12 @@ final class ServiceSurvey {
         return module.uses("play-(jdbc|slick)-evolutions");
     }
 
+    /** Returns the number of Play's migration scripts for the default database. */
+    long evolutions() throws IOException {
+        return !hasEvolutions() ? 0 : module.files("\\d+\\.sql").stream()
+                .filter(script -> script.resolveSibling("").endsWith("evolutions/default")).count();
+    }
+
     /** Returns the address of the service's first Kafka broker. */
     Optional<String> kafka() {
         return config.first(".*(bootstrap.?servers?|brokers)\"?").map(list -> list.replaceAll("\\[|[,\\]].*", ""))

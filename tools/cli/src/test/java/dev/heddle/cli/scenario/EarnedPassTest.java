@@ -129,6 +129,7 @@ class EarnedPassTest {
             expectsARedirect      |  0 | no violation
             thinksForLong         |  0 | no violation
             waitsForTheSecondPort |  0 | no violation
+            isReadyBeforeItsPort  |  0 | no violation
             hasAModelOfStrings    |  0 | no violation
             """)
     void clientsThatAreCodeMustReachTheApplicationAndEnd(String scenario, int exit, String words) {
