@@ -15,8 +15,6 @@ import java.util.Set;
 /** The wording of a step's effects as one sentence. */
 final class EffectWords {
     private static final Set<Type> SENDS = EnumSet.of(Type.SEND, Type.SERVICE_REQUEST, Type.SQL_REQUEST);
-    /** The end of an opening whose effects precede it. */
-    static final String EARLIER = "; before that";
     static final int MAX_EFFECTS = 4;
     private static final int MAX_MERGED_LENGTH = 116;
     private static final int WORDING_PER_VALUE = 4;
@@ -99,8 +97,7 @@ final class EffectWords {
             Note effect = kept.get(i);
             boolean consequence = effect.clause().is(Type.CONSEQUENCE);
             boolean first = text.isEmpty();
-            text.append(first ? "" : i < kept.size() - 1 || consequence || i == 0 && opening.endsWith(EARLIER)
-                    ? ", " : ", and ")
+            text.append(first ? "" : i < kept.size() - 1 || consequence ? ", " : ", and ")
                     .append(consequence || actorIsNamed ? "" : actor + " ")
                     .append(first ? effect.clause().words() : words(effect)).append(location(effect, location));
             actorIsNamed = !consequence;

@@ -184,15 +184,15 @@ final class Sentences {
                 && execution.has(step, Kind.SETBACK)) {
             // A journal's failure has the same text as its confirmation.
             opening = "";
-        } else if (event instanceof CrashPoint && done.stream().anyMatch(effect -> effect.kind() != Kind.LOSS)) {
-            opening += EffectWords.EARLIER;
         }
         namesOccasion.set(step, !opening.isEmpty());
         List<Note> kept = EffectWords.kept(done);
         String location = kept.stream().min(Comparator.comparing(Note::kind)).map(Note::location)
                 .filter(known -> !known.isEmpty()).orElse(rarest.isEmpty() && handover instanceof Fire
                         ? execution.origin(handover).site().location() : rarest);
-        String text = plain(EffectWords.join(actor, opening, kept, location)) + EffectWords.omission(done);
+        boolean cutShort = event instanceof CrashPoint && done.stream().anyMatch(effect -> effect.kind() != Kind.LOSS);
+        String text = plain(cutShort ? opening + "; in that step, " + EffectWords.join(actor, "", kept, location)
+                : EffectWords.join(actor, opening, kept, location)) + EffectWords.omission(done);
         texts.put(step, kept.size() < 2 ? text : plain(EffectWords.join(actor, opening,
                 kept.stream().filter(effect -> effect.kind() != Kind.WAIT).toList(), location)));
         boolean saysNothing =
