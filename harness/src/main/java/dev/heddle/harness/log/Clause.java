@@ -41,6 +41,8 @@ public record Clause(Type type, String template, List<Object> arguments) {
         REPLY,
         DEAD_LETTER,
         FILE_WRITE,
+        LOAD_SNAPSHOT,
+        RESET_TIMEOUT,
         STOP,
         CALL,
         /** Something never happens after the step. */

@@ -136,7 +136,8 @@ final class StepEffects {
         if (effects.stream().anyMatch(effect -> effect.clause().is(Type.HTTP_RESPONSE))) {
             effects.removeIf(effect -> effect.clause().is(Type.SEND) && effect.value().startsWith("HTTP"));
         }
-        effects.sort(Comparator.comparing(effect -> effect.clause().is(Type.UNMET)));
+        effects.sort(Comparator.comparing(
+                effect -> effect.clause().is(Type.LOAD_SNAPSHOT) ? -1 : effect.clause().is(Type.UNMET) ? 1 : 0));
         replies.forEach(reply -> effects.add(plain(Kind.CHANGE, reply)));
         Stream.ofNullable(record.output().uncaught()).forEach(thrown -> effects.add(new Note(Kind.LOSS,
                 Clause.of("throws %s", step != end ? thrown.exception()
@@ -229,6 +230,8 @@ final class StepEffects {
             case CANCEL_TIMER -> (execution.step(step).nanos() == Event.UNTIMED
                     || cancellations.get(note.value()) >= Relevance.ROUTINE)
                     && execution.step(step).output().sent().stream().anyMatch(Fire.class::isInstance);
+            // Only a message that keeps coming can keep a receive timeout from firing.
+            case RESET_TIMEOUT -> !execution.runsApplication(step) || !execution.isRoutine(execution.event(step));
             case DEAD_LETTER -> execution.event(step) instanceof Crash;
             case REPLY -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
                     .anyMatch(sent -> sent.owner().endsWith("/ask"));

@@ -164,7 +164,7 @@ public final class ExplanationAdvice {
     /** Called when a snapshot store has loaded the running actor's state. */
     public static void loadsSnapshot(Object state) {
         if (isInApplication()) {
-            note(Note.Kind.CHANGE, texts -> Clause.of("loads a snapshot with the state %s",
+            note(Note.Kind.CHANGE, texts -> Clause.of(Clause.Type.LOAD_SNAPSHOT, "loads a snapshot with the state %s",
                     Excerpt.ofValue(texts.text(texts.state(state)))));
         }
     }

@@ -89,7 +89,7 @@ final class AkkaTimer extends Timer implements Cancellable {
         } else if (done && StepNotes.current() != null && !isInternal()
                 && SimulatedJvm.withoutEffect(this::toEvent) instanceof Fire fire
                 && fire.kind() == TimerKind.RECEIVE_TIMEOUT) {
-            StepNotes.note(Note.Kind.ACTION, () -> Clause.of("resets its receive timeout"));
+            StepNotes.note(Note.Kind.ACTION, () -> Clause.of(Clause.Type.RESET_TIMEOUT, "resets its receive timeout"));
         }
         return done;
     }
