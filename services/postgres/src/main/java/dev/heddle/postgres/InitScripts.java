@@ -12,15 +12,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** A runner that creates a database and its owner, and runs the user's scripts, with the real {@code psql}. */
 final class InitScripts {
     /** The owner's password is stored with MD5, because SCRAM would cost thousands of hashes for each connection. */
-    private static final String CREATION = """
+    private static final String ROLE = """
             SET password_encryption = md5;
             SET client_min_messages = error;
-            SELECT format('CREATE ROLE %I', :'user') WHERE :'user' <> current_user \\gexec
+            SELECT format('CREATE ROLE %I', :'user')
+                WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = :'user') \\gexec
             ALTER ROLE :"user" SUPERUSER LOGIN PASSWORD :'password';
+            """;
+    private static final String DATABASE = """
             SELECT format('CREATE DATABASE %I OWNER %I STRATEGY file_copy', :'database', :'user')
                 WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'database') \\gexec
             """;
@@ -44,16 +49,33 @@ final class InitScripts {
     /** @throws HookError if a script fails */
     void runAndShutDown(DatabaseSetup setup) throws IOException, InterruptedException {
         String user = setup.owner().user().isEmpty() ? Postmaster.ADMIN : setup.owner().user();
-        run("creating the database " + setup.database(),
-                variable("user", user) + variable("database", setup.database())
-                        + variable("password", setup.owner().password()) + CREATION,
-                Postmaster.ADMIN, Postmaster.ADMIN);
-        for (int i = 0; i < setup.scripts().size(); i++) {
-            run("script " + (i + 1) + " of the database " + setup.database(), setup.scripts().get(i), user,
-                    setup.database());
+        // As in Docker's entrypoint directory, a script may create the database or its owner itself.
+        int withRole = scriptThatCreates("(role|user)", user, setup);
+        int withDatabase = scriptThatCreates("database", setup.database(), setup);
+        for (int i = -1; i < setup.scripts().size(); i++) {
+            if (i >= 0) {
+                run("script " + (i + 1) + " of the database " + setup.database(), setup.scripts().get(i),
+                        i > withRole ? user : Postmaster.ADMIN, i > withDatabase ? setup.database() : Postmaster.ADMIN);
+            }
+            String creation = (i == withRole ? ROLE : "") + (i == withDatabase ? DATABASE : "");
+            if (!creation.isEmpty()) {
+                run("creating the database " + setup.database(),
+                        variable("user", i >= withRole ? user : Postmaster.ADMIN)
+                                + variable("database", setup.database())
+                                + variable("password", setup.owner().password()) + creation,
+                        Postmaster.ADMIN, Postmaster.ADMIN);
+            }
         }
         server.interrupt();
         server.runBackground(nowMicros);
+    }
+
+    /** Returns the index of the first script that creates an object, or -1. */
+    private static int scriptThatCreates(String type, String name, DatabaseSetup setup) {
+        Pattern creation = Pattern.compile(
+                "(?im)(^|;)\\s*create\\s+" + type + "\\s+\"?" + Pattern.quote(name) + "(?![\\w-])");
+        return IntStream.range(0, setup.scripts().size()).filter(i -> creation.matcher(setup.scripts().get(i)).find())
+                .findFirst().orElse(-1);
     }
 
     private static String variable(String name, String value) {

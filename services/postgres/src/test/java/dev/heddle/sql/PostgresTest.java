@@ -99,6 +99,17 @@ class PostgresTest {
     }
 
     @Test
+    void aScriptMayCreateTheDatabaseAndItsOwner() {
+        passes(() -> running(Postgres.at(URL).user("ann", "it's secret").sql("""
+                CREATE USER "ann";
+                CREATE DATABASE shop OWNER ann;
+                \\connect shop
+                CREATE TABLE names (name text);
+                """).sql("INSERT INTO names VALUES (current_user)"),
+                connection -> assertEquals("[[ann]]", run(connection, "TABLE names"))));
+    }
+
+    @Test
     void scriptsAreThoseOfPsql() {
         passes(() -> {
             var database = Postgres.at(URL).sql("""
