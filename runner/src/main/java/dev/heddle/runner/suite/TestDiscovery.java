@@ -10,6 +10,7 @@ import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.annotation.Annotation;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -78,19 +79,34 @@ public final class TestDiscovery {
     }
 
     /**
-     * Returns the tests listed in a file with one {@code CLASS} or {@code CLASS#TEST} per line, sorted by class.
+     * Returns the tests listed in a file with one {@code CLASS} or {@code CLASS#TEST} per line, sorted by class. A
+     * JUnit 4 suite stands for its members.
      *
      * @throws UsageException if the file is unreadable
      */
-    public static List<TestSelection> read(Path file) {
+    public List<TestSelection> read(Path file) {
         SortedMap<String, TestSelection> found = new TreeMap<>();
-        try {
-            Files.readAllLines(file).stream().map(TestSelection::parse)
+        try (PlainClassLoader loader = new PlainClassLoader(classPath)) {
+            Files.readAllLines(file).stream().flatMap(name -> members(name, loader)).map(TestSelection::parse)
                     .forEach(one -> found.merge(one.className(), one, TestDiscovery::union));
         } catch (IOException e) {
             throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
         }
         return List.copyOf(found.values());
+    }
+
+    /** Returns the test classes of a JUnit 4 suite. Returns any other name as it is. */
+    private static Stream<String> members(String name, ClassLoader loader) {
+        try {
+            Class<?> type = loader.loadClass(name);
+            Class<?> list = loader.loadClass("org.junit.runners.Suite$SuiteClasses");
+            Annotation suite = type.getAnnotation(list.asSubclass(Annotation.class));
+            return suite == null || TestLoader.frameworks(loader).hasTests(type) ? Stream.of(name)
+                    : Stream.of((Class<?>[]) list.getMethod("value").invoke(suite))
+                            .flatMap(member -> members(member.getName(), loader));
+        } catch (ReflectiveOperationException | LinkageError notASuite) {
+            return Stream.of(name);
+        }
     }
 
     private Stream<String> candidates() {
@@ -105,7 +121,8 @@ public final class TestDiscovery {
     private List<String> classes(String name, List<String> candidates, ClassLoader loader, TestFramework frameworks) {
         boolean exact = exists(name, loader);
         List<String> matching =
-                exact ? List.of(name) : candidates.stream().filter(pattern(name).asMatchPredicate()).toList();
+                exact ? members(name, loader).toList()
+                        : candidates.stream().filter(pattern(name).asMatchPredicate()).toList();
         List<String> withTests = matching.stream()
                 .filter(type -> hasTests(type, loader, frameworks, !name.contains("*"))).toList();
         if (withTests.isEmpty() && !name.contains("*")) {

@@ -108,7 +108,7 @@ final class TestCommand extends Subcommand {
         }
         SuiteOptions options = options(paths);
         List<TestSelection> all = replays ? List.of(SuiteOptions.subject(options.kept().get(0)))
-                : selected != null ? TestDiscovery.read(selected) : discover(paths);
+                : selected != null ? new TestDiscovery(paths, paths).read(selected) : discover(paths);
         List<String> names = all.stream().map(TestSelection::className).toList();
         List<String> own = shard.select(names);
         RunFiles.deleteEarlier(reports, TestReport.fileNames(own)::contains);

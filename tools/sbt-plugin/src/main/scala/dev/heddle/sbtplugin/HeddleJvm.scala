@@ -82,7 +82,7 @@ private object HeddleJvm {
     sys.props.toSeq.collect { case (name, value) if name.startsWith("heddle.") => s"-D$name=$value" }
 
   /** Returns true for a part of Heddle that belongs on the scenario's classpath. */
-  def linksToApplication(jar: File): Boolean = jar.getName.matches("heddle-(kafka|scala)-.*")
+  def linksToApplication(jar: File): Boolean = jar.getName.matches("heddle-(junit|kafka|scala)-.*")
 
   private def agent(directory: File): File = {
     val manifest = new Manifest
