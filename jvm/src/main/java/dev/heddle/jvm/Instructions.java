@@ -158,10 +158,26 @@ public final class Instructions {
         }
     }
 
+    /** Called before an application's {@code catch} block for a specific type of exception. */
+    public static void handled(Throwable thrown) {
+        StepNotes notes = StepNotes.current();
+        SimulatedThread thread = notes == null ? null : SimulatedThread.current();
+        if (thread != null) {
+            Clause origin = Frames.siteOf(thrown, thread.process::isApplication)
+                    .map(site -> Clause.of(" (thrown at %s)", site.location())).orElse(Clause.NONE);
+            Note note = new Note(Note.Kind.SETBACK, Clause.of("catches %s%s", describe(thrown), origin), "",
+                    Frames.site(thread.process::isApplication));
+            notes.addException(thrown, true, () -> note);
+        }
+    }
+
+    private static String describe(Throwable thrown) {
+        return SimulatedJvm.withoutEffect(() -> StableText.of(thrown) + CauseChain.causes(thrown, StableText::of));
+    }
+
     /** Records an exception at the line where it arose, unless the step goes on to report it as uncaught. */
     private static void noteCaught(Throwable thrown, SimulatedProcess process, StepNotes notes) {
-        Clause clause = Clause.of("encounters %s",
-                SimulatedJvm.withoutEffect(() -> StableText.of(thrown) + CauseChain.causes(thrown, StableText::of)));
+        Clause clause = Clause.of("encounters %s", describe(thrown));
         Note.Site site = Frames.siteOf(thrown, process::isApplication).orElseGet(notes::site);
         notes.addException(thrown, false, () -> {
             Failure uncaught = process.jvm.world.cluster().failure();

@@ -52,8 +52,8 @@ final class IntrinsicLocks {
         }
     }
 
-    /** Wakes all threads waiting on an object, or an arbitrary one of them. */
-    void notifyWaiters(SimulatedJvm jvm, Object lock, boolean all) {
+    /** Wakes all threads waiting on an object, or an arbitrary one of them, and returns them. */
+    List<SimulatedThread> notifyWaiters(SimulatedJvm jvm, Object lock, boolean all) {
         List<SimulatedThread> waiters = new ArrayList<>();
         for (SimulatedThread thread : jvm.suspended) {
             if (thread.state == SimulatedThread.State.WAITING && thread.lock == lock) {
@@ -68,6 +68,7 @@ final class IntrinsicLocks {
             waiter.notified = true;
             waiter.wake();
         }
+        return waiters;
     }
 
     /** Returns the suspended thread that holds a lock, or null. */

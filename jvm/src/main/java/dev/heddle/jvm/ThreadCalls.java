@@ -148,6 +148,7 @@ public final class ThreadCalls {
         SimulatedThread thread = SimulatedThread.on(target);
         if (thread != null && thread.process.jvm == SimulatedThread.current().process.jvm) {
             thread.interrupted = true;
+            WaitCalls.noteInterrupt(thread);
             switch (thread.state) {
                 case PARKED, SLEEPING, WAITING -> thread.wake();
                 default -> {}

@@ -4,11 +4,13 @@ import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.jvm.race.LockedStateException;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -68,8 +70,16 @@ public final class WaitCalls {
         if (thread.waitsForever() && !site.location().isEmpty() && !site.callee().equals("accept")) {
             notes.expect(thread, null,
                     locked ? Clause.of("never gets the lock")
-                            : Clause.of("calls %s, which never returns", site.callee()),
+                            : Clause.of("never returns from %s", site.callee()),
                     site);
+        }
+    }
+
+    /** Records for explanations that the application interrupts another thread. */
+    static void noteInterrupt(SimulatedThread target) {
+        if (StepNotes.current() != null && target.owner() != null) {
+            StepNotes.current().add(Note.Kind.ACTION,
+                    Clause.of(Clause.Type.CALL, "interrupts %s", nameOf(target, SimulatedThread.current())), "");
         }
     }
 
@@ -236,12 +246,14 @@ public final class WaitCalls {
     private static void notifyWaiters(Object lock, boolean all) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
+            List<SimulatedThread> woken = thread.process.jvm.locks.notifyWaiters(thread.process.jvm, lock, all);
             if (StepNotes.current() != null
                     && Frames.site(thread.process::isApplication).callee().startsWith("Object.")) {
+                Clause whom = woken.size() == 1 && woken.get(0).owner() != null ? nameOf(woken.get(0), thread)
+                        : Clause.of(woken.isEmpty() ? "no thread" : Quantity.of(woken.size(), "thread"));
                 StepNotes.current().add(Note.Kind.ACTION,
-                        Clause.of(Clause.Type.CALL, "calls %s", all ? "notifyAll" : "notify"), "");
+                        Clause.of(Clause.Type.CALL, "wakes %s with %s", whom, all ? "notifyAll" : "notify"), "");
             }
-            thread.process.jvm.locks.notifyWaiters(thread.process.jvm, lock, all);
         }
     }
 

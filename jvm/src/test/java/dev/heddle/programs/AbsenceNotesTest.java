@@ -67,7 +67,7 @@ class AbsenceNotesTest {
             Thread.sleep(1_000);
             lock.lock();
             new Semaphore(0).acquire();
-        }), "waits for a lock held by n1/keeper", "EXPECTATION calls acquire, which never returns");
+        }), "waits for a lock held by n1/keeper", "EXPECTATION never returns from acquire");
         assertFalse(notes.contains("never gets the lock"), notes);
     }
 
@@ -85,6 +85,54 @@ class AbsenceNotesTest {
         }), "writes \"1;eggs;…\\n\" to notes", "writes 9 bytes to index", "\"AUTH …\" to localhost",
                 "writes \"ann\" to localhost",
                 "reads \"ann\" from localhost", "cannot create index, which already exists");
+    }
+
+    @Test
+    void signalsNameTheirThreadsAndASwallowedInterruptIsASetback() {
+        String notes = assertNotes(new Simulation(() -> {
+            Object lock = new Object();
+            Thread main = Thread.currentThread();
+            start("keeper", () -> {
+                synchronized (lock) {
+                    lock.notifyAll();
+                    lock.wait();
+                }
+                main.interrupt();
+            });
+            Thread.sleep(1_000);
+            synchronized (lock) {
+                lock.notify();
+            }
+            try {
+                Thread.sleep(1_000);
+            } catch (InterruptedException e) {
+                Simulation.note("swallowed");
+            }
+        }), "wakes no thread with notifyAll", "wakes n1/keeper with notify", "interrupts n1");
+        assertTrue(notes.lines().anyMatch(note -> note.matches("SETBACK catches .*InterruptedException.*")), notes);
+    }
+
+    @Test
+    void existenceTestsShowTheirOutcome() {
+        assertNotes(new Simulation(() -> {
+            assertFalse(Files.exists(Path.of("pages")));
+            assertTrue(Files.isDirectory(Files.createDirectory(Path.of("pages"))));
+        }), "finds that pages does not exist", "creates the directory pages", "finds that pages exists");
+    }
+
+    @Test
+    void aConnectionMayNeverBeAccepted() {
+        String notes = assertNotes(new Simulation(2, () -> {
+            if (SimulatedProcess.current().node().index() == 0) {
+                new ServerSocket(80).accept();
+            } else {
+                Thread.sleep(2_000);
+                write(new Socket("n1", 80), "first");
+                write(new Socket("n1", 80), "second");
+            }
+            Thread.sleep(10_000);
+        }));
+        assertEquals(1, notes.lines().filter(note -> note.contains("never accepts")).count(), notes);
     }
 
     @Test
@@ -161,8 +209,8 @@ class AbsenceNotesTest {
                 Simulation.note("done");
             }
         }));
-        assertEquals(1, notes.lines().filter(note -> note.contains("encounters")).count(), notes);
-        assertTrue(notes.contains("handled -1 at AbsenceNotesTest.java:" + line), notes);
+        assertEquals(1, notes.lines().filter(note -> note.matches(".*(encounters|catches).*")).count(), notes);
+        assertTrue(notes.contains("handled -1 (thrown at AbsenceNotesTest.java:" + line), notes);
     }
 
     @Test

@@ -30,6 +30,8 @@ class NotingTest {
             dismiss    | Order.number=7.*dead letter
             unknown    | no handler for unknown
             ask        | clerk .*replies Order.number=8
+            watch      | watches clerk
+            become     | switches its behavior
             flood      | drops an element.*DropHead
             """)
     void followsACommandToItsEnd(String command, String fact) throws IOException {

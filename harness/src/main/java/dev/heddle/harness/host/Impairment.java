@@ -26,7 +26,7 @@ public enum Impairment {
 
     LOSE_CONNECT(Unit.NONE, "the next connection attempt from %s to %s gets no response"),
     LOSE_CLOSE(Unit.NONE, "the next close or reset from %s to %s is lost, so the connection stays half open"),
-    BLACK_HOLE(Unit.NONE, "the connection carrying the next write from %s to %s starts dropping all packets"),
+    BLACK_HOLE(Unit.NONE, "the next write from %s to %s is lost, as are all later packets on its connection"),
     FORGET_IDLE(Unit.NONE, "a middlebox forgets the idle connections from %s to %s, and drops their packets"),
 
     ERROR_BEFORE(Unit.STATUS, "the next request from %s to %s has no effect and fails with status %s"),

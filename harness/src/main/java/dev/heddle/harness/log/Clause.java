@@ -41,7 +41,8 @@ public record Clause(Type type, String template, List<Object> arguments) {
         REPLY,
         DEAD_LETTER,
         FILE_WRITE,
-        LOAD_SNAPSHOT,
+        /** A persistent actor loads its snapshot or its events. */
+        RECOVERY,
         RESET_TIMEOUT,
         STOP,
         CALL,

@@ -109,10 +109,12 @@ public final class SimulatedFileSystem {
      */
     public Location locate(Directory base, String path, boolean follow) throws ErrnoException {
         Errno.ENOENT.raiseIf(path.isEmpty());
-        return path.startsWith("/")
+        Location at = path.startsWith("/")
                 ? Location.of(root, root, path, follow)
                 : Location.of(root, base == null ? root : base,
                         base == null ? WORKING_DIRECTORY + "/" + path : path, follow);
+        at.noteIfTested();
+        return at;
     }
 
     /**
@@ -204,7 +206,7 @@ public final class SimulatedFileSystem {
         Errno.EEXIST.raiseIf(at.inode() != null);
         at.requireChangeable();
         beforeWrite(true);
-        at.note("creates %s");
+        at.note(inode instanceof Directory ? "creates the directory %s" : "creates %s");
         changeNames(null, at, inode);
     }
 

@@ -53,6 +53,16 @@ final class ConnectionNotes {
         }
     }
 
+    void entersBacklog() {
+        if (areWanted() && !isImmediate()) {
+            notes.expect(this, null, Clause.of("never accepts a new connection from %s", peer()), Note.Site.NONE);
+        }
+    }
+
+    void leavesBacklog() {
+        notes.complete(this, null);
+    }
+
     void sends(byte[] data) {
         if (!areWanted()) {
             return;

@@ -206,9 +206,8 @@ final class Segment extends Packet {
 
     private void noteEnd() {
         if (isEnd() && !sender.transmitter.isRoutineEnd(kind) && !sender.peerNode.isService()) {
-            String end = !sender.isEstablished() ? "has failed" : kind == Kind.RESET ? "is reset" : "is closed";
-            note(Note.Kind.ACTION,
-                    Clause.of("learns that its connection with %s %s", sender.node().name(), Clause.of(end)));
+            note(Note.Kind.ACTION, Clause.of(kind == Kind.RESET ? "receives a TCP reset from %s"
+                    : "receives the close of a connection with %s", sender.node().name()));
         }
     }
 

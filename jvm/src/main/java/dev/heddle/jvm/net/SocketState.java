@@ -111,6 +111,7 @@ class SocketState {
         listener = new TcpNetwork.Listener(host.node(), bound, accepted -> {
             host.network().track(accepted);
             backlog.add(accepted);
+            accepted.notes.entersBacklog();
             changed();
         });
         host.network().add(listener);
@@ -123,6 +124,7 @@ class SocketState {
     /** Hands the oldest waiting connection to a new socket. */
     void accept(SocketState into) {
         into.options.inherit(options);
+        backlog.element().notes.leavesBacklog();
         into.attach(backlog.remove());
     }
 

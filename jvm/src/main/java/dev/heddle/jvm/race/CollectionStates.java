@@ -2,6 +2,7 @@ package dev.heddle.jvm.race;
 
 import dev.heddle.jvm.rewriting.Memory;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,6 +46,9 @@ final class CollectionStates {
             boolean present = receiver instanceof Map<?, ?> map ? map.containsKey(key)
                     : ((Set<?>) receiver).contains(key);
             return present ? "%s, which contains the key" : "%s, which lacks the key";
+        } else if (call.method().equals("size") && receiver instanceof Collection<?> elements
+                && (QUEUES.contains(receiver.getClass()) || receiver.getClass() == ArrayList.class)) {
+            return "%s, which holds " + elements.size();
         }
         return TAKING.contains(call.method()) && isEmptyQueue(receiver) ? "%s, which is empty" : "%s";
     }

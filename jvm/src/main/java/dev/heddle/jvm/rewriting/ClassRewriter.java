@@ -1,6 +1,7 @@
 package dev.heddle.jvm.rewriting;
 
 import dev.heddle.harness.library.SpecialCase;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -171,6 +172,10 @@ public final class ClassRewriter implements Opcodes {
             effects.mark(handlers);
             loops.mark(handlers);
         }
+        if (scope == Scope.APPLICATION && detail == Detail.FULL) {
+            callAtStart(method, Handlers.Fixed.HANDLED, method.tryCatchBlocks.stream()
+                    .filter(block -> !catchesErrors(block)).map(block -> block.handler).distinct().toList());
+        }
         statics.divertAccesses(type, method);
         callSites.rewrite(type, method);
     }
@@ -248,9 +253,14 @@ public final class ClassRewriter implements Opcodes {
             }
             catching.add(block.handler);
         }
+        callAtStart(method, Handlers.Fixed.CAUGHT, catching);
+    }
+
+    /** Makes each exception handler pass its exception to a hook first. */
+    private void callAtStart(MethodNode method, Handlers.Fixed hook, Collection<LabelNode> catching) {
         for (LabelNode handler : catching) {
             method.instructions.insertBefore(Code.instructionAt(handler),
-                    Code.of(new InsnNode(DUP), Code.call(handlers.get(Handlers.Fixed.CAUGHT))));
+                    Code.of(new InsnNode(DUP), Code.call(handlers.get(hook))));
         }
     }
 

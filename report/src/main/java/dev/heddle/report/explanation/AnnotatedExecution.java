@@ -326,10 +326,13 @@ final class AnnotatedExecution implements StepListener {
 
     /** Returns the prefix for the name of a step's actor: the task's label, if the step is a task. */
     String prefix(int step) {
-        if (task(step) < 0 && has(step, Kind.TASK)) {
-            return "a task of ";
+        if (task(step) < 0) {
+            return has(step, Kind.TASK) ? "a task of " : "";
         }
-        return task(step) < 0 ? "" : nameOfTask((Run) event(task(step))) + " of ";
+        // A reply completes an ask, whose callbacks are the asking actor's code.
+        Run task = (Run) event(task(step));
+        return nameOfTask(task)
+                + (StepEffects.SENDING.matcher(origin(task).site.callee()).matches() ? " triggered by " : " of ");
     }
 
     /** Returns true for a server step. Only its effects on clients and on the property are shown. */

@@ -24,7 +24,7 @@ final class ChangeWords {
         Difference difference = Difference.of(change);
         Clause own = view.describeChange(change.field(), difference.removed, difference.added);
         return new Note(Kind.CHANGE, own == null ? clause(Clause.value(change.field()), change) : own, change.field(),
-                site(change.field(), others));
+                site(change.field(), change.after(), others));
     }
 
     /** Describes a field that differs after a crash. No code has changed it. */
@@ -38,7 +38,7 @@ final class ChangeWords {
     /** Describes a change to a value that a property reads. */
     static Note note(ReadValue read, String before, String after, List<Note> others) {
         return new Note(Kind.CHANGE, clause(read.label(), new FieldChange(read.key(), before, after)),
-                read.name().words(), site(read.key(), others));
+                read.name().words(), site(read.key(), after, others));
     }
 
     /** The elements removed from and added to a list, or the old and new values. */
@@ -51,9 +51,13 @@ final class ChangeWords {
         }
     }
 
-    private static Note.Site site(String field, List<Note> others) {
-        return others.stream().filter(note -> note.kind() == Kind.WRITE && note.about().contains("." + field + "#"))
-                .map(Note::site).findFirst().orElse(Note.Site.NONE);
+    /** Returns the line that writes a field or, for a collection, the only line that changes any collection. */
+    private static Note.Site site(String field, String value, List<Note> others) {
+        List<Note> writes = others.stream().filter(note -> note.kind() == Kind.WRITE).toList();
+        List<Note.Site> calls = writes.stream().filter(note -> note.clause().is(Clause.Type.CALL)).map(Note::site)
+                .distinct().toList();
+        return writes.stream().filter(note -> note.about().contains("." + field + "#")).map(Note::site).findFirst()
+                .orElse(calls.size() == 1 && isCollection(String.valueOf(value)) ? calls.get(0) : Note.Site.NONE);
     }
 
     private static Clause clause(Clause name, FieldChange change) {

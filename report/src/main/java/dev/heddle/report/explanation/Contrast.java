@@ -89,9 +89,8 @@ final class Contrast {
         String parting = unique(told).stream().findFirst()
                 .map(step -> "The nearest passing execution differs at step " + (step + 1) + ", and has:")
                 .orElse("The nearest passing execution also has:");
-        return Stream.concat(Stream.of(parting), missing.stream().map(passing::of)
-                .map(step -> "- " + step.text() + (step.location().isEmpty() ? "" : " (" + step.location() + ")")))
-                .toList();
+        return Stream.concat(Stream.of(parting), missing.stream().map(new Lines(passing, new TreeSet<>(), missing)::line)
+                .map(line -> "- " + (line.location().isEmpty() ? "" : line.location() + ": ") + line.text())).toList();
     }
 
     /** Returns the missing steps, and the steps of the passing execution that correspond to told ones. */

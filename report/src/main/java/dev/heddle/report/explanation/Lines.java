@@ -21,7 +21,7 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
         return sentences.steps().mapToObj(this::line).toList();
     }
 
-    private Explanation.Line line(int step) {
+    Explanation.Line line(int step) {
         long nanos = sentences.execution().step(step).nanos();
         String time = nanos == Event.UNTIMED ? "" : String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
         Sentences.Sentence sentence = sentences.of(step);
@@ -30,8 +30,10 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
         boolean indirect = !sentence.location().isEmpty() && !sentence.isLocated() && (sentence.effects().isEmpty()
                 ? !sentences.execution().runsApplication(step)
                 : sentence.effects().stream().noneMatch(effect -> effect.kind() == Note.Kind.CHANGE));
-        return new Explanation.Line(step + 1, time, sentence.actor(), sentence.text()
-                + (indirect ? " (via " + sentence.location() + ")" : "") + (shown ? delay(step) + repeats(step) : ""),
+        String aside = !indirect ? "" : (sentences.execution().runsApplication(step) ? " (near " : " (set at ")
+                + sentence.location() + ")";
+        return new Explanation.Line(step + 1, time, sentence.actor(),
+                sentence.text() + aside + (shown ? delay(step) + repeats(step) : ""),
                 indirect ? "" : sentence.location(), shown, shown ? link(step) : Explanation.Link.NONE);
     }
 

@@ -2,6 +2,7 @@ package dev.heddle.report.explanation;
 
 import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.event.At;
+import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.event.Postpone;
 import dev.heddle.harness.event.Preempt;
 import dev.heddle.harness.event.Run;
@@ -95,7 +96,8 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
                         && preempt.location().equals(run.resumesAt())))
                 .max().orElse(-1);
         Found plain = step < 0 ? null : at(step, execution.prefix(step) + failing.execution().name(preempt.owner())
-                + " is not preempted at " + preempt.location());
+                + " is not preempted " + (Depth.of(preempt.location()) == Depth.APPLICATION
+                        ? "at " + preempt.location() : "in step " + (step + 1)));
         // A preemption during which no other application code runs matters only as a delay.
         return step < 0 || execution.ids().get(step) != null && !isOvertaken(step) ? swapped(failing, plain) : plain;
     }

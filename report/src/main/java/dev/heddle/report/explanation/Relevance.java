@@ -120,6 +120,9 @@ final class Relevance {
             raise(step, step >= preempted && !sentences.of(step).location().isEmpty() ? OF_PREDECESSOR : 0);
             raise(step, execution.isOverdue(step) || isDuplicated(step) ? IMPORTANT : 0);
             raise(step, isFirstAbsence(step) ? ofAbsence : 0);
+            // A thread of a test may take what another one waits for, in a step on which nothing depends.
+            raise(step, execution.ids().get(step) != null && sentences.of(step).effects().stream()
+                    .anyMatch(effect -> effect.kind() == Kind.WRITE) ? THRESHOLD : 0);
         }
     }
 

@@ -177,12 +177,10 @@ final class Sentences {
             opening = '"' + (run.kind() == TaskKind.CALLBACK ? run.kind().subject(run.task()) : run.task())
                     + "\" fails in transit";
         } else if (handover instanceof Deliver lost && execution.has(step, Kind.FAILED_CALL)) {
-            String what = lost.message().text();
-            opening = (what.equals("data") ? "a write" : '"' + what + '"') + " is never read by "
-                    + execution.name(lost.owner());
+            opening = '"' + lost.message().text() + "\" is never read by " + execution.name(lost.owner());
         } else if (handover instanceof Deliver reply && reply.message().from().endsWith(JOURNAL)
-                && execution.has(step, Kind.SETBACK)) {
-            // A journal's failure has the same text as its confirmation.
+                && (execution.has(step, Kind.SETBACK) || done.isEmpty() && rarest.isEmpty())) {
+            // A journal's failure has the same text as its confirmation, and its other replies say nothing.
             opening = "";
         }
         namesOccasion.set(step, !opening.isEmpty());

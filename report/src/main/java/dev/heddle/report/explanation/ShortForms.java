@@ -22,7 +22,9 @@ public final class ShortForms {
     private static final Pattern DISPATCHER = Pattern.compile("(?<![^/])[^/]*\\.([\\w-]*dispatcher-\\d+)$");
     private static final Pattern UNIQUE_ADDRESS = Pattern.compile("UniqueAddress\\(([^,]+),-?\\d+\\)");
     private static final Pattern NUMBER = Pattern.compile("\\b[-\\da-f]{32,}|(?=\\d)(?<!status=|HTTP |\\d)\\d+");
-    private static final Pattern ASK_FIELD = Pattern.compile(", replyTo=[\\w/-]*ask\\b|\\[replyTo=[\\w/-]*ask]");
+    /** Matches the temporary actor of an ask, and the advice in its timeout's message. */
+    private static final Pattern ASK_DETAIL = Pattern.compile(", replyTo=[\\w/-]*ask\\b|\\[replyTo=[\\w/-]*ask]"
+            + "|\\. A typical reason for `AskTimeoutException`[^.]*\\.");
     /** Matches an HTML page, such as a framework's error page. The group is its title. */
     private static final Pattern PAGE = Pattern.compile("(?is)<!doctype html.*?<title>([^<]*)</title>.*?</html>");
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
@@ -74,7 +76,7 @@ public final class ShortForms {
 
     /** Returns a string on one line, with packages removed and addresses replaced by node names. */
     static String plain(String text) {
-        String plain = QUALIFIER.matcher(ASK_FIELD.matcher(text).replaceAll("")).replaceAll("");
+        String plain = QUALIFIER.matcher(ASK_DETAIL.matcher(text).replaceAll("")).replaceAll("");
         plain = plain.contains("<!") ? PAGE.matcher(plain).replaceAll("<page: $1>") : plain;
         plain = plain.contains("://") ? ADDRESS.matcher(plain).replaceAll("$1") : plain;
         return WHITESPACE.matcher(UNIQUE_ADDRESS.matcher(plain).replaceAll("$1")).replaceAll(" ");

@@ -46,7 +46,7 @@ final class StepEffects {
 
     private static final int MOMENT_STEPS = 1_000;
     private static final String SETTING_TIMER = "(start|schedule|set).*";
-    private static final Pattern SENDING = Pattern.compile("tell|\\$bang|forward|ask.*|\\$qmark.*");
+    static final Pattern SENDING = Pattern.compile("tell|\\$bang|forward|ask.*|\\$qmark.*");
 
     private final AnnotatedExecution execution;
     private final Violation violation;
@@ -137,7 +137,7 @@ final class StepEffects {
             effects.removeIf(effect -> effect.clause().is(Type.SEND) && effect.value().startsWith("HTTP"));
         }
         effects.sort(Comparator.comparing(
-                effect -> effect.clause().is(Type.LOAD_SNAPSHOT) ? -1 : effect.clause().is(Type.UNMET) ? 1 : 0));
+                effect -> effect.clause().is(Type.RECOVERY) ? -1 : effect.clause().is(Type.UNMET) ? 1 : 0));
         replies.forEach(reply -> effects.add(plain(Kind.CHANGE, reply)));
         Stream.ofNullable(record.output().uncaught()).forEach(thrown -> effects.add(new Note(Kind.LOSS,
                 Clause.of("throws %s", step != end ? thrown.exception()
@@ -203,11 +203,8 @@ final class StepEffects {
             case LOG -> LibraryLog.isNoise(note) ? null
                     : with(note, LibraryLog.isWarning(note) ? Kind.EVENT : Kind.LOG,
                             Clause.of(Type.LOG, "logs \"%s\"", LibraryLog.excerpt(note)));
-            case WAIT -> !placed || note.clause().isEmpty()
-                    && (endsSoon(step) || execution.notes(step).stream().anyMatch(other -> isUnmet(other, step))) ? null
-                            : note.clause().isEmpty()
-                                    ? with(note, Kind.WAIT, Clause.of("waits in %s", note.site().callee()))
-                                    : note;
+            case WAIT -> !placed || isImplied(note, step) ? null : !note.clause().isEmpty() ? note
+                    : with(note, Kind.WAIT, Clause.of("waits in %s", note.site().callee()));
             default -> null;
         };
     }
@@ -242,6 +239,12 @@ final class StepEffects {
                     && (deliver.message().text().contains("InitializeLogger")
                             || deliver.message().from().endsWith("deadLetterListener"));
         };
+    }
+
+    /** Returns true for a plain wait that is told as endless, or that is brief and needs no signal. */
+    private boolean isImplied(Note wait, int step) {
+        return wait.clause().isEmpty() && (execution.notes(step).stream().anyMatch(other -> isUnmet(other, step))
+                || endsSoon(step) && !wait.site().callee().matches("Object.wait|await"));
     }
 
     /** Returns true if the code that waits in a step resumes a moment later. */
@@ -295,10 +298,11 @@ final class StepEffects {
             return null;
         } else if (created instanceof Fire fire) {
             boolean matters = message.ended() > 0 && (fire.equals(execution.event(message.ended() - 1))
+                    || execution.event(message.ended() - 1) instanceof Crash && isForgotten(fire, message.ended() - 1)
                     || execution.notes(message.ended() - 1).stream().anyMatch(later -> later.clause()
                             .is(Type.CANCEL_TIMER) && !isRedundant(later, message.ended() - 1)));
             return matters && note.site().callee().matches(SETTING_TIMER) ? with(note, Kind.WAIT,
-                    Clause.of(Type.SET_TIMER, "sets the timer %s to %s", fire.timer(),
+                    Clause.of(Type.SET_TIMER, "sets the timer %s to fire in %s", fire.timer(),
                             ShortForms.duration(note.nanos())))
                     : null;
         }
@@ -306,7 +310,7 @@ final class StepEffects {
         return !isOwn(created) || !runsApplication ? null : switch (((Run) created).kind()) {
             case FUTURE -> with(note, Kind.CREATION, Clause.of("starts %s", execution.nameOfTask((Run) created)));
             case START -> with(note, Kind.CREATION, Clause.of("starts %s", execution.name(created.owner())));
-            case RESUME -> note.site().callee().matches(SENDING + "|shutdown")
+            case RESUME -> note.site().callee().matches(SENDING + "|shutdown|close|interrupt|Object.notify.*")
                     || ShortForms.isMachinery(created)
                     || !Event.nodeOf(created.owner()).equals(execution.step(message.sent() - 1).nodeName()) ? null
                             : with(note, Kind.CREATION, Clause.of("wakes %s", execution.name(created.owner())));
@@ -349,7 +353,7 @@ final class StepEffects {
         if (lost instanceof Deliver deliver) {
             return Clause.of(Type.CONSEQUENCE, "%s is lost", deliver.message().words(ShortForms::brief));
         } else if (lost instanceof Fire fire && isForgotten(fire, step)) {
-            return Clause.of(Type.CONSEQUENCE, "the timer %s is lost", fire.timer());
+            return Clause.of(Type.CONSEQUENCE, "the timer %s is lost and never set again", fire.timer());
         }
         return execution.isExternal(lost) ? Clause.of(Type.CONSEQUENCE, "\"%s\" is lost", ((Run) lost).task())
                 : null;

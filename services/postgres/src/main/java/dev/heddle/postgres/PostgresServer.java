@@ -146,7 +146,7 @@ public final class PostgresServer {
 
         private String clientName() {
             Node client = connection.peerNode();
-            return "session " + sessions.merge(client.name(), 1, Integer::sum)
+            return "connection " + sessions.merge(client.name(), 1, Integer::sum)
                     + (client == host.process().node() ? "" : " of " + client.name());
         }
 

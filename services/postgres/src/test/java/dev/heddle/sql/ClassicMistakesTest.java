@@ -27,7 +27,7 @@ class ClassicMistakesTest {
             writeSkew       | could not serialize access
             blindRetry      | "result of commit" is never read
             skippedSequence | commits "INSERT INTO outbox (event) VALUES ('e7')"
-            orphanedLock    | on a lock held by session 1 of n2
+            orphanedLock    | on a lock held by connection 1 of n2
             """)
     void aMistakeIsExplainedAndItsFixPasses(String name, String fact) throws Exception {
         SCHEDULES.tells(name, fact);

@@ -11,6 +11,7 @@ import akka.dispatch.Mailbox;
 import akka.dispatch.MessageDispatcher;
 import akka.dispatch.TaskInvocation;
 import akka.dispatch.sysmsg.Terminate;
+import akka.dispatch.sysmsg.Watch;
 import dev.heddle.harness.delivery.Deviations;
 import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.failure.HookError;
@@ -51,6 +52,8 @@ public final class ActorAdvice {
             host.sends(receiver, message);
             if (message instanceof Terminate && !host.runsTests()) {
                 ExplanationAdvice.does(Clause.Type.CALL, "calls stop on %s", receiver.self().path().name());
+            } else if (message instanceof Watch) {
+                ExplanationAdvice.watches(receiver.self().path().name());
             }
         }
     }

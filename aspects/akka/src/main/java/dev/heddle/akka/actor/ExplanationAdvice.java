@@ -119,6 +119,10 @@ public final class ExplanationAdvice {
     static void receives(ActorCell cell) {
         if (StepNotes.current() != null && cell.currentMessage() != null) {
             StepNotes.current().complete(cell, cell.currentMessage().message());
+            long last = PersistenceMessages.lastRecovered(cell.currentMessage().message());
+            if (last > 0) {
+                does(Clause.Type.RECOVERY, "recovers up to event %s of its journal", last);
+            }
         }
     }
 
@@ -143,6 +147,7 @@ public final class ExplanationAdvice {
     public static void unstashes(Object buffer) {
         if (StepNotes.current() != null) {
             StepNotes.current().complete(buffer, SimulatedJvm.withoutEffect(((StashBuffer<?>) buffer)::head));
+            does(Clause.Type.CALL, "takes messages from its stash");
         }
     }
 
@@ -161,10 +166,17 @@ public final class ExplanationAdvice {
         }
     }
 
+    /** Called when the running actor begins to watch another. */
+    static void watches(String name) {
+        if (isInApplication() && StepNotes.current().site().callee().startsWith("watch")) {
+            does(Clause.Type.CALL, "watches %s", name);
+        }
+    }
+
     /** Called when a snapshot store has loaded the running actor's state. */
     public static void loadsSnapshot(Object state) {
         if (isInApplication()) {
-            note(Note.Kind.CHANGE, texts -> Clause.of(Clause.Type.LOAD_SNAPSHOT, "loads a snapshot with the state %s",
+            note(Note.Kind.CHANGE, texts -> Clause.of(Clause.Type.RECOVERY, "loads a snapshot with the state %s",
                     Excerpt.ofValue(texts.text(texts.state(state)))));
         }
     }

@@ -38,6 +38,12 @@ public final class PersistenceMessages {
         return KINDS.get(message.getClass()) == Kind.RECOVERY;
     }
 
+    /** Returns the highest sequence number if a message ends a recovery, or else 0. */
+    public static long lastRecovered(Object message) {
+        return message.getClass().getName().equals(PACKAGE + "JournalProtocol$RecoverySuccess")
+                ? (Long) ((Product) message).productElement(0) : 0;
+    }
+
     /** Returns the event contained in a write reply, or the message itself. */
     public static Object withoutEnvelope(Object message) {
         return message == null || KINDS.get(message.getClass()) != Kind.WRITE_RESULT

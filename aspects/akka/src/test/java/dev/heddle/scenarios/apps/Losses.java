@@ -45,6 +45,8 @@ public final class Losses {
                         clerk.tell(PoisonPill.getInstance(), getSelf());
                         clerk.tell(new Order(7), getSelf());
                     })
+                    .matchEquals("watch", command -> getContext().watch(clerk()))
+                    .matchEquals("become", command -> getContext().become(receiveBuilder().build()))
                     .matchEquals("ask", command -> Patterns.ask(clerk(), new Order(7), Duration.ofSeconds(1)))
                     .matchEquals("flood", command -> Source.range(1, 3).buffer(1, OverflowStrategy.dropHead())
                             .runWith(Sink.never(), getContext().getSystem()))
@@ -84,7 +86,7 @@ public final class Losses {
 
     public static Scenario desk() {
         var desk = node("desk", n -> new Desk());
-        List<String> commands = List.of("keep", "keep-typed", "dismiss", "ask", "flood", "unknown");
+        List<String> commands = List.of("keep", "keep-typed", "dismiss", "ask", "flood", "unknown", "watch", "become");
         return Scenario.of(desk).clientsSend(desk, rng -> commands.get(rng.between(0, commands.size() - 1)))
                 .check(Property.repliesToEachCommand(Duration.ofSeconds(5)));
     }
