@@ -164,7 +164,7 @@ public final class Instructions {
         SimulatedThread thread = notes == null ? null : SimulatedThread.current();
         if (thread != null) {
             Clause origin = Frames.siteOf(thrown, thread.process::isApplication)
-                    .map(site -> Clause.of(" (thrown at %s)", site.location())).orElse(Clause.NONE);
+                    .map(site -> Clause.of(", thrown at %s", site.location())).orElse(Clause.NONE);
             Note note = new Note(Note.Kind.SETBACK, Clause.of("catches %s%s", describe(thrown), origin), "",
                     Frames.site(thread.process::isApplication));
             notes.addException(thrown, true, () -> note);

@@ -5,7 +5,6 @@ import dev.heddle.harness.delivery.NamedTask;
 import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.delivery.Task;
 import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -131,9 +130,13 @@ public final class Pool implements Executor {
                 if (!internal) {
                     process.jvm.port.enters();
                 }
-                task.run();
-                if (!internal) {
-                    process.jvm.port.log().notes().add(Note.Kind.TASK, Clause.NONE, "", Note.Site.NONE);
+                SimulatedThread thread = SimulatedThread.current();
+                thread.inTask = true;
+                try {
+                    task.run();
+                    thread.noteTask();
+                } finally {
+                    thread.inTask = false;
                 }
             }
         }, false);

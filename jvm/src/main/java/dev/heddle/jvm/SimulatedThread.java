@@ -10,6 +10,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.suite.LeftoverWork;
 import dev.heddle.harness.world.Port;
@@ -46,6 +47,8 @@ public final class SimulatedThread {
     Carrier carrier;
     /** The pool of a worker, or null. */
     Pool pool;
+    /** True while a worker runs a submitted task. */
+    boolean inTask;
     /** The JDK pool that an application thread belongs to, or null. */
     ThreadPoolExecutor executor;
     /** True if the thread's current task has submitted another task to {@link #executor}. */
@@ -246,7 +249,15 @@ public final class SimulatedThread {
             armTimeout(spinning.isPausing() ? nanos : Math.max(SHORTEST_WAIT_NANOS, nanos));
         }
         WaitCalls.noteWait(this);
+        noteTask();
         suspend();
+    }
+
+    /** Records for explanations that the step belongs to a task, and not to the actor that owns the task. */
+    void noteTask() {
+        if (inTask) {
+            process.jvm.port.log().notes().add(Note.Kind.TASK, Clause.NONE, "", Note.Site.NONE);
+        }
     }
 
     /** Records a clock read, which may be part of a busy-wait loop. */

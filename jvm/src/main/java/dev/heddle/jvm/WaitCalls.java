@@ -77,7 +77,8 @@ public final class WaitCalls {
 
     /** Records for explanations that the application interrupts another thread. */
     static void noteInterrupt(SimulatedThread target) {
-        if (StepNotes.current() != null && target.owner() != null) {
+        if (StepNotes.current() != null && target.owner() != null
+                && StepNotes.current().site().callee().matches("interrupt|cancel")) {
             StepNotes.current().add(Note.Kind.ACTION,
                     Clause.of(Clause.Type.CALL, "interrupts %s", nameOf(target, SimulatedThread.current())), "");
         }

@@ -76,6 +76,7 @@ class AbsenceNotesTest {
         assertNotes(new Simulation(() -> {
             Files.writeString(Path.of("notes"), "1;eggs;0123456789abcdef01\n");
             Files.write(Path.of("index"), new byte[9]);
+            Files.write(Path.of("offset"), new byte[] {0, 0, 0, 8});
             assertThrows(IOException.class, () -> Files.createFile(Path.of("index")));
             try (ServerSocket server = new ServerSocket(7000); Socket client = new Socket("localhost", 7000)) {
                 write(client, "ann");
@@ -83,7 +84,7 @@ class AbsenceNotesTest {
                 server.accept().getInputStream().read(new byte[3]);
             }
         }), "writes \"1;eggs;…\\n\" to notes", "writes 9 bytes to index", "\"AUTH …\" to localhost",
-                "writes \"ann\" to localhost",
+                "writes \"ann\" to localhost", "writes 4 bytes (8) to offset",
                 "reads \"ann\" from localhost", "cannot create index, which already exists");
     }
 
@@ -210,7 +211,7 @@ class AbsenceNotesTest {
             }
         }));
         assertEquals(1, notes.lines().filter(note -> note.matches(".*(encounters|catches).*")).count(), notes);
-        assertTrue(notes.contains("handled -1 (thrown at AbsenceNotesTest.java:" + line), notes);
+        assertTrue(notes.contains("handled -1, thrown at AbsenceNotesTest.java:" + line), notes);
     }
 
     @Test
@@ -219,7 +220,7 @@ class AbsenceNotesTest {
             ServerSocket server = new ServerSocket(80);
             Socket client = new Socket("localhost", 80);
             Socket accepted = server.accept();
-            write(client, "PUT /lease HTTP/1.1\r\n\r\n");
+            write(client, "PUT /lease HTTP/1.1\r\n\r\nann, bob");
             write(accepted, "HTTP/1.1 409 Conflict\r\nContent-Length: 5\r\n\r\n");
             write(accepted, "taken");
             write(client, "GET /owner HTTP/1.1\r\n\r\n");
@@ -227,8 +228,8 @@ class AbsenceNotesTest {
             assertThrows(IOException.class, () -> client.getInputStream().readAllBytes());
             server.close();
             new Socket("localhost", 80).close();
-        })), "SETBACK responds to PUT /lease with HTTP 409 (taken)", "never gets a response to GET /owner",
-                "times out reading from localhost", "cannot connect to localhost (connection refused)");
+        })), "writes the body ann, bob", "SETBACK responds to PUT /lease with HTTP 409 (taken)", "never gets a response to GET /owner",
+                "times out after 1000ms reading from localhost", "cannot connect to localhost (connection refused)");
         assertFalse(notes.contains("response to PUT") || notes.contains("refuses"), notes);
     }
 

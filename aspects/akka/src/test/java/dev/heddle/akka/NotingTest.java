@@ -32,6 +32,7 @@ class NotingTest {
             ask        | clerk .*replies Order.number=8
             watch      | watches clerk
             become     | switches its behavior
+            plan       | desk gets plan(?!.*AkkaTimer)
             flood      | drops an element.*DropHead
             """)
     void followsACommandToItsEnd(String command, String fact) throws IOException {

@@ -56,10 +56,11 @@ public record SearchStatistics(
         int commands = (int) coordinator.world().clients().stream()
                 .filter(event -> !(event instanceof ClientEvent.Replied)).count();
         Optional<Leaks> leaks = coordinator.leftovers().map(left -> Leaks.of(left, commands));
-        if (coordinator.world().clients().stream()
-                .anyMatch(event -> event instanceof ClientEvent.Replied response && !response.error()
-                        && !response.reply().rejection())) {
-            remarks.put(new Remark(Remark.Topic.SERVED, ""), 1L);
+        for (ClientEvent event : coordinator.world().clients()) {
+            if (event instanceof ClientEvent.Replied response && !response.error()) {
+                remarks.put(new Remark(response.reply().rejection() ? Remark.Topic.REJECTED : Remark.Topic.SERVED, ""),
+                        1L);
+            }
         }
         if (commands > 0) {
             remarks.put(new Remark(leaks.isPresent() ? Remark.Topic.SEEN : Remark.Topic.SOUGHT,

@@ -33,6 +33,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         HANDLED,
         /** A client received a reply other than an error or a {@linkplain Reply#rejection rejection}. */
         SERVED,
+        /** A client received a {@linkplain Reply#rejection rejection}. */
+        REJECTED,
         /** The name of a fault that took effect. */
         FAULT,
         /** A blocked call, with its caller. */

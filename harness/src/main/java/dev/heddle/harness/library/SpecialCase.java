@@ -20,6 +20,9 @@ public enum SpecialCase {
     LINKED_BY_HEDDLE("dev.heddle.api.akka.", "dev.heddle.akka.", "dev.heddle.api.pekko.", "dev.heddle.pekko.",
             "dev.heddle.aspects.", "dev.heddle.libraries.", "dev.heddle.frameworks."),
 
+    /** Heddle's objects that an application keeps in its fields. They are no part of its state. */
+    HANDLE("dev.heddle.harness.disk.", "dev.heddle.akka.timer.", "dev.heddle.pekko.timer."),
+
     /** Packages that unrelated projects share, so that the next part of a name identifies the project. */
     SHARED_DOMAIN("org.apache.", "org.eclipse.", "org.springframework.", "org.jboss.", "com.google.", "com.github.",
             "io.github.", "net.sf.", "com.typesafe.", "com.lightbend.", "dev.heddle.", "uk.co.", "au.com.", "br.com."),

@@ -43,7 +43,10 @@ public record Clause(Type type, String template, List<Object> arguments) {
         FILE_WRITE,
         /** A persistent actor loads its snapshot or its events. */
         RECOVERY,
+        /** A socket's timeout expires. */
+        TIMEOUT,
         RESET_TIMEOUT,
+        RESTART,
         STOP,
         CALL,
         /** Something never happens after the step. */

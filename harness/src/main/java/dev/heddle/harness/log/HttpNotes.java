@@ -17,7 +17,8 @@ public final class HttpNotes {
     private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}\\uFFFD]");
     private static final int MAX_BYTES = 4_096;
     private static final int MAX_BODY_LENGTH = 80;
-    private static final int MAX_WORD_LENGTH = 7;
+    /** Matches text that may be a token, which masking would miss if it has no key. */
+    private static final Pattern TOKEN = Pattern.compile("[\\w+/=.-]{8}");
     private static final int FIRST_ERROR = 400;
 
     private final StepNotes notes;
@@ -27,6 +28,8 @@ public final class HttpNotes {
     /** The beginning of the last response, or null. Many servers write the head and the body separately. */
     private StringBuilder response;
     private boolean isHttp;
+    /** True if the client has written only the head of a request. */
+    private boolean awaitsBody;
 
     public HttpNotes(StepNotes notes) {
         this.notes = notes;
@@ -34,13 +37,18 @@ public final class HttpNotes {
 
     /** Returns the note about a server's response to a request such as {@code GET /orders}. */
     public static Note response(String request, int status, String body, Note.Site site) {
-        // A long body without keys may be a token, which masking would miss.
-        boolean safe = status >= FIRST_ERROR || body.startsWith("{") || body.length() <= MAX_WORD_LENGTH;
-        String excerpt = !safe ? "" : Excerpt.of(Secrets.mask(body).strip().replaceAll("\\s+", " "), MAX_BODY_LENGTH);
+        String excerpt = excerpt(body, status >= FIRST_ERROR);
         return new Note(status < FIRST_ERROR ? Note.Kind.EVENT : Note.Kind.SETBACK,
                 Clause.of(Clause.Type.HTTP_RESPONSE, "responds to %s with HTTP %s%s", request, status,
-                        excerpt.isEmpty() || BINARY.matcher(excerpt).find() ? "" : Clause.of(" (%s)", excerpt)),
+                        excerpt.isEmpty() ? "" : Clause.of(" (%s)", excerpt)),
                 "", site);
+    }
+
+    /** Returns the beginning of a body, or an empty string if it is binary or may be a secret. */
+    private static String excerpt(String body, boolean ofError) {
+        String text = Excerpt.of(Secrets.mask(body).strip().replaceAll("\\s+", " "), MAX_BODY_LENGTH);
+        boolean safe = ofError || body.startsWith("{") || !TOKEN.matcher(body).find();
+        return safe && !BINARY.matcher(text).find() ? text : "";
     }
 
     /** @param immediate true if no segment shows the request */
@@ -55,6 +63,11 @@ public final class HttpNotes {
                 notes.add(Note.Kind.EVENT, Clause.send(request, server), "");
             }
             notes.expect(this, request, Clause.of("never gets a response to %s", request), notes.site());
+        }
+        String body = line.lookingAt() ? body(new StringBuilder(beginning(data))) : awaitsBody ? beginning(data) : "";
+        awaitsBody = line.lookingAt() && body.isEmpty() && beginning(data).endsWith("\r\n\r\n");
+        if (!excerpt(body, false).isBlank()) {
+            notes.add(Note.Kind.ACTION, Clause.of("writes the body %s", excerpt(body, false)), "");
         }
     }
 

@@ -50,7 +50,7 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
         COMPLETION,
         /** The start or the end of a handler. The note's subject is the actor that runs from then on. */
         ACTOR,
-        /** The end of a task, which may have waited since it started. */
+        /** A wait or the end of a task, which may have started in an earlier step. */
         TASK,
         /** An executed line of application code. */
         LINE,

@@ -31,7 +31,11 @@ public final class Excerpt {
                 .decode(bytes.slice(bytes.position(), Math.min(bytes.remaining(), MAX_BYTES))).toString();
         long binary = BINARY.matcher(text).results().count();
         if (binary > MAX_BINARY_BYTES || 2 * binary > text.length()) {
-            return bytes.remaining() + (bytes.remaining() == 1 ? " byte" : " bytes");
+            // Four or eight bytes that begin with zeros are probably a length or an offset.
+            ByteBuffer data = bytes.slice();
+            long number = data.limit() == Integer.BYTES ? data.getInt() : data.limit() == Long.BYTES ? data.getLong() : -1;
+            return bytes.remaining() + (bytes.remaining() == 1 ? " byte" : " bytes")
+                    + (number >>> 24 == 0 ? " (" + number + ")" : "");
         }
         String readable = CREDENTIAL.matcher(Secrets.mask(BINARY.matcher(text).replaceAll("·"))).replaceAll("…");
         return '"' + of(Escapes.escape(readable), 2 * CONTEXT) + '"';

@@ -151,7 +151,7 @@ final class ObjectType {
     }
 
     static boolean isInLibrary(Class<?> type) {
-        return ApplicationCode.isLibrary(type.getName()) || type.getName().startsWith("dev.heddle.harness.disk.");
+        return ApplicationCode.isLibrary(type.getName()) || SpecialCase.HANDLE.appliesTo(type.getName());
     }
 
     /** Returns true for the JDK's mutable value classes, such as {@code Date} and {@code AtomicLong}. */

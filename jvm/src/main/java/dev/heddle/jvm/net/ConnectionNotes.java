@@ -134,8 +134,11 @@ final class ConnectionNotes {
     }
 
     void timesOut(int millis) {
-        if (millis > POLL_MILLIS) {
-            setback(end.isEstablished() ? "times out reading from %s" : "times out connecting to %s");
+        if (millis > POLL_MILLIS && areWanted()) {
+            notes.add(Note.Kind.SETBACK, Clause.of(Clause.Type.TIMEOUT,
+                    end.isEstablished() ? "times out after %sms reading from %s"
+                            : "times out after %sms connecting to %s",
+                    millis, peer()), "");
         }
     }
 

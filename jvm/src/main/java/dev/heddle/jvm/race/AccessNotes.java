@@ -6,6 +6,7 @@ import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.secret.Secrets;
+import dev.heddle.jvm.SimulatedJvm;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -35,6 +36,10 @@ public final class AccessNotes {
     private static final int MAX_CALLS = 8;
     /** Matches the fields in which Scala records that a lazy value is initialized. */
     private static final Pattern LAZY_FLAG = Pattern.compile("bitmap\\$|\\$lzy");
+
+    /** Matches Scala's options and strict immutable collections, which change by assignment. */
+    private static final Pattern SCALA_VALUE = Pattern.compile(
+            "scala\\.(Some|None\\$|collection\\.immutable\\.(\\w*(Set|Map|Vector|Queue)|Nil|\\$colon).*)");
 
     private final StepNotes notes;
     private final LongSupplier steps;
@@ -127,12 +132,12 @@ public final class AccessNotes {
     private void call(Access.OfCall call, String about, boolean writes, String location) {
         Set<String> distinct = distinctCalls.computeIfAbsent(about, any -> new HashSet<>());
         boolean plain = call.key() instanceof String || call.key() instanceof Integer || call.key() instanceof Long;
-        String variant = " " + location + " " + (plain ? call.key() : text(call.key()).orElse(""));
+        String state = CollectionStates.before(call);
+        String variant = " " + location + state + (plain ? call.key() : text(call.key()).orElse(""));
         if (distinct.size() < MAX_CALLS && !(call.target() instanceof CharSequence)) {
             distinct.add(variant);
         }
         String field = names.find(location, call.method());
-        String state = CollectionStates.before(call);
         add(about, distinct.contains(variant) ? variant : "", writes, location, () -> {
             Clause key = call.key() instanceof String string
                     ? Clause.of("(\"%s\")", Clause.subject(Excerpt.ofValue(Secrets.mask(field, string))))
@@ -222,6 +227,14 @@ public final class AccessNotes {
         Access.OfField field = (Access.OfField) access;
         String name = field.name().replaceAll(".*(\\.|\\$\\$)", "");
         Object value = valueOf(field);
+        String type = value == null ? "" : value.getClass().getName();
+        if (type.startsWith("scala.concurrent.impl.Promise") && value instanceof AtomicReference<?> state
+                && state.get().getClass().getName().equals("scala.util.Failure")) {
+            value = Clause.of("a failed future");
+        } else if (field.writes() && SCALA_VALUE.matcher(type).matches()) {
+            value = Clause.value(Excerpt.ofValue(
+                    Secrets.mask(name, SimulatedJvm.withoutEffect(() -> ObjectText.of(valueOf(field))))));
+        }
         return clause(field.writes(), name, value instanceof String string ? Secrets.mask(name, string) : value);
     }
 
@@ -250,6 +263,8 @@ public final class AccessNotes {
     private static Optional<String> text(Object value) {
         if (value instanceof String string) {
             return Optional.of('"' + Excerpt.ofValue(string) + '"');
+        } else if (value instanceof Clause words) {
+            return Optional.of(words.words());
         } else if (value instanceof Enum<?> constant) {
             return Optional.of(constant.name());
         }

@@ -327,7 +327,7 @@ final class AnnotatedExecution implements StepListener {
     /** Returns the prefix for the name of a step's actor: the task's label, if the step is a task. */
     String prefix(int step) {
         if (task(step) < 0) {
-            return has(step, Kind.TASK) ? "a task of " : "";
+            return has(step, Kind.TASK) && runsApplication(step) ? "a task of " : "";
         }
         // A reply completes an ask, whose callbacks are the asking actor's code.
         Run task = (Run) event(task(step));
@@ -358,10 +358,11 @@ final class AnnotatedExecution implements StepListener {
         return step(causes(step).dropWhile(ofServices::get).findFirst().orElse(step)).nodeName();
     }
 
-    /** Returns true for a command or a fault. */
+    /** Returns true for a command, a fault, or a recovery phase that heals the network. */
     boolean isIntervention(int step) {
         Event event = event(step);
-        return event instanceof Event.External && !event.last() && !(event instanceof SpuriousWakeup)
+        boolean heals = event instanceof Settle && step > 0 && !step(step - 1).cuts().isEmpty();
+        return event instanceof Event.External && (!event.last() || heals) && !(event instanceof SpuriousWakeup)
                 && !(event instanceof Settle.NextRound || event instanceof Boot)
                 && !(event instanceof Preempt || event instanceof Postpone);
     }

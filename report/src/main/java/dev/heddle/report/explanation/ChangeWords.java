@@ -51,13 +51,14 @@ final class ChangeWords {
         }
     }
 
-    /** Returns the line that writes a field or, for a collection, the only line that changes any collection. */
+    /** Returns the line that writes a field or, if it has another name, the only line that can have changed it. */
     private static Note.Site site(String field, String value, List<Note> others) {
         List<Note> writes = others.stream().filter(note -> note.kind() == Kind.WRITE).toList();
-        List<Note.Site> calls = writes.stream().filter(note -> note.clause().is(Clause.Type.CALL)).map(Note::site)
-                .distinct().toList();
+        List<Note.Site> fitting = writes.stream().filter(note -> note.clause().is(Clause.Type.CALL)
+                ? isCollection(String.valueOf(value)) : note.clause().values().contains(value))
+                .map(Note::site).distinct().toList();
         return writes.stream().filter(note -> note.about().contains("." + field + "#")).map(Note::site).findFirst()
-                .orElse(calls.size() == 1 && isCollection(String.valueOf(value)) ? calls.get(0) : Note.Site.NONE);
+                .orElse(fitting.size() == 1 ? fitting.get(0) : Note.Site.NONE);
     }
 
     private static Clause clause(Clause name, FieldChange change) {

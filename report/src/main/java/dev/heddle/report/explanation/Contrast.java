@@ -90,7 +90,7 @@ final class Contrast {
                 .map(step -> "The nearest passing execution differs at step " + (step + 1) + ", and has:")
                 .orElse("The nearest passing execution also has:");
         return Stream.concat(Stream.of(parting), missing.stream().map(new Lines(passing, new TreeSet<>(), missing)::line)
-                .map(line -> "- " + (line.location().isEmpty() ? "" : line.location() + ": ") + line.text())).toList();
+                .map(line -> "- " + (line.margin().isEmpty() ? "" : line.margin() + ": ") + line.text())).toList();
     }
 
     /** Returns the missing steps, and the steps of the passing execution that correspond to told ones. */
@@ -141,7 +141,8 @@ final class Contrast {
                 sentences.of(step).effects().stream().filter(
                         effect -> effect.kind().compareTo(Kind.ACTION) <= 0 || effect.clause().is(Clause.Type.LOG)),
                 sentences.execution().notes(step).stream()
-                        .filter(note -> note.kind() == Kind.READ || note.kind() == Kind.WRITE));
+                        .filter(note -> note.kind() == Kind.READ || note.kind() == Kind.WRITE
+                                || note.clause().is(Clause.Type.CALL)));
         return Stream.concat(Stream.of(sentences.label(step)).filter(label -> !label.isEmpty()),
                 notes.map(note -> note.kind() + note.clause().words()));
     }

@@ -28,8 +28,10 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
      * @param time its simulated time, such as {@code 5.001s}, or an empty string if time is not simulated
      * @param actor the actor, thread, node or client that acts, or an empty string for the network
      * @param location a file and line, such as {@code Cart.java:41}, or an empty string
+     * @param margin the location as it is printed beside the text, such as {@code near Cart.java:41}
      */
-    public record Line(int step, String time, String actor, String text, String location, boolean told, Link link) {}
+    public record Line(int step, String time, String actor, String text, String location, String margin, boolean told,
+            Link link) {}
 
     /** The role of a step in the failure. A divergence is a step that the other execution lacks. */
     public enum Mark {
@@ -103,7 +105,7 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
             String text = (afterOmission.isEmpty() ? "" : afterOmission.contains(line) ? "… " : "  ")
                     + aligned(line.step + ". ", last.step + ". ")
                     + (last.time.matches("|0\\.000s") ? "" : aligned(line.time, last.time) + "  ") + line.text;
-            return (text + " ".repeat(Math.max(2, LOCATION_COLUMN - text.length())) + line.location).stripTrailing();
+            return (text + " ".repeat(Math.max(2, LOCATION_COLUMN - text.length())) + line.margin()).stripTrailing();
         }), ending().stream()).toList();
     }
 

@@ -2,7 +2,6 @@ package dev.heddle.report.explanation;
 
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Fire;
-import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.report.explanation.Explanation.Mark;
@@ -26,15 +25,12 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
         String time = nanos == Event.UNTIMED ? "" : String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
         Sentences.Sentence sentence = sentences.of(step);
         boolean shown = told.contains(step);
-        // A library may perform the effects after this line, and a timer that runs no code has the line that set it.
-        boolean indirect = !sentence.location().isEmpty() && !sentence.isLocated() && (sentence.effects().isEmpty()
-                ? !sentences.execution().runsApplication(step)
-                : sentence.effects().stream().noneMatch(effect -> effect.kind() == Note.Kind.CHANGE));
-        String aside = !indirect ? "" : (sentences.execution().runsApplication(step) ? " (near " : " (set at ")
-                + sentence.location() + ")";
+        // Without a located effect, only some line of the step is known or, for a timer, the line that set it.
+        String qualifier = sentence.isLocated() ? "" : sentences.execution().runsApplication(step) ? "near " : "set at ";
         return new Explanation.Line(step + 1, time, sentence.actor(),
-                sentence.text() + aside + (shown ? delay(step) + repeats(step) : ""),
-                indirect ? "" : sentence.location(), shown, shown ? link(step) : Explanation.Link.NONE);
+                sentence.text() + (shown ? delay(step) + repeats(step) : ""), sentence.location(),
+                sentence.location().isEmpty() ? "" : qualifier + sentence.location(), shown,
+                shown ? link(step) : Explanation.Link.NONE);
     }
 
     private Explanation.Link link(int step) {
@@ -53,7 +49,7 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
 
     private String delay(int step) {
         AnnotatedExecution execution = sentences.execution();
-        return !execution.isOverdue(step) ? "" : " [sent " + ShortForms.duration(
+        return !execution.isOverdue(step) ? "" : " [sent about " + ShortForms.duration(
                 execution.step(step).nanos() - execution.step(execution.cause(step)).nanos()) + " earlier]";
     }
 
@@ -63,13 +59,10 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
         List<Integer> before = alike.stream().filter(other -> other < step).toList();
         List<Integer> after = alike.stream().filter(other -> other > step).takeWhile(other -> !told.contains(other))
                 .toList();
-        return (before.stream().anyMatch(told::contains) ? "" : count(before, step, "earlier"))
-                + count(after, step, "later");
+        return (before.stream().anyMatch(told::contains) ? "" : count(before, "earlier")) + count(after, "later");
     }
 
-    private String count(List<Integer> folded, int step, String when) {
-        boolean same = folded.stream().allMatch(other -> sentences.of(other).text().equals(sentences.of(step).text()));
-        return folded.isEmpty() ? ""
-                : " [+" + Quantity.of(folded.size()) + (same ? " identical " : " similar ") + when + "]";
+    private static String count(List<Integer> folded, String when) {
+        return folded.isEmpty() ? "" : " [+" + Quantity.of(folded.size()) + " similar " + when + "]";
     }
 }

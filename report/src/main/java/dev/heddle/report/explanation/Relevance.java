@@ -4,6 +4,7 @@ import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.event.Run;
 import dev.heddle.harness.external.Command;
+import dev.heddle.harness.fault.Crash;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
@@ -120,9 +121,6 @@ final class Relevance {
             raise(step, step >= preempted && !sentences.of(step).location().isEmpty() ? OF_PREDECESSOR : 0);
             raise(step, execution.isOverdue(step) || isDuplicated(step) ? IMPORTANT : 0);
             raise(step, isFirstAbsence(step) ? ofAbsence : 0);
-            // A thread of a test may take what another one waits for, in a step on which nothing depends.
-            raise(step, execution.ids().get(step) != null && sentences.of(step).effects().stream()
-                    .anyMatch(effect -> effect.kind() == Kind.WRITE) ? THRESHOLD : 0);
         }
     }
 
@@ -155,6 +153,10 @@ final class Relevance {
                     boolean matters = shown || effect.about().isEmpty() || execution.step(step).chosen();
                     raise(step, (shown && (guilty || violation.nodes().isEmpty()) ? IMPORTANT
                             : guilty ? IMPORTANT / 2 : matters ? OF_WRITER : 0) / age);
+                }
+                // The last write to a variable decides the final state, even if no step depends on it.
+                if (effect.kind() == Kind.WRITE && changes.putIfAbsent(effect.about(), 1) == null) {
+                    raise(step, OF_WRITER);
                 }
                 boolean handles = effect.kind() != Kind.READ && effect.clause().values().stream().anyMatch(isSubject);
                 raise(step, handles ? IMPORTANT / 2 : 0);
@@ -211,6 +213,7 @@ final class Relevance {
                     .toList());
             sentences.alike(best).stream()
                     .filter(step -> !execution.isFault(step) || execution.event(step).equals(execution.event(best)))
+                    .filter(step -> sentences.alike(best).size() >= ROUTINE || !isCrashBetween(step, best))
                     .forEach(step -> scores.computeIfPresent(step, (any, score) -> score / penalty));
             // The last of many polls shows where they got stuck.
             int last = Collections.max(sentences.alike(best).isEmpty() ? List.of(best) : sentences.alike(best));
@@ -220,6 +223,11 @@ final class Relevance {
             }
         }
         return chosen;
+    }
+
+    private boolean isCrashBetween(int one, int other) {
+        return IntStream.range(Math.min(one, other) + 1, Math.max(one, other)).mapToObj(execution::event)
+                .anyMatch(Crash.class::isInstance);
     }
 
     /** @param starting true before the first command or fault */

@@ -167,7 +167,8 @@ final class Sentences {
                 || rarest.isEmpty() && execution.has(step, Kind.CHANGE) && !execution.traits(handover).protocol())
                 || handover != null && execution.isOfServer(step);
         String owner = execution.owner(step);
-        String actor = ofNode && rarest.isEmpty() && !owner.startsWith(TestProgram.NODE + "/")
+        String actor = ofNode && rarest.isEmpty() && done.stream().allMatch(effect -> effect.location().isEmpty())
+                && !owner.startsWith(TestProgram.NODE + "/")
                 ? Event.nodeOf(owner) : execution.prefix(step) + execution.name(owner);
         if (ofNode && done.size() == 1 && done.get(0).kind() == Kind.CHANGE) {
             continueBurst(step, actor, done);
@@ -177,10 +178,12 @@ final class Sentences {
             opening = '"' + (run.kind() == TaskKind.CALLBACK ? run.kind().subject(run.task()) : run.task())
                     + "\" fails in transit";
         } else if (handover instanceof Deliver lost && execution.has(step, Kind.FAILED_CALL)) {
-            opening = '"' + lost.message().text() + "\" is never read by " + execution.name(lost.owner());
+            opening = lost.message().text() + " is never read by " + execution.name(lost.owner());
         } else if (handover instanceof Deliver reply && reply.message().from().endsWith(JOURNAL)
                 && (execution.has(step, Kind.SETBACK) || done.isEmpty() && rarest.isEmpty())) {
             // A journal's failure has the same text as its confirmation, and its other replies say nothing.
+            opening = "";
+        } else if (handover instanceof Fire && done.stream().anyMatch(effect -> effect.clause().is(Type.TIMEOUT))) {
             opening = "";
         }
         namesOccasion.set(step, !opening.isEmpty());
@@ -248,7 +251,8 @@ final class Sentences {
             boolean onlyArrives = done.isEmpty() && !runsApplication && isMachinery((Deliver) event);
             return own ? onlyArrives ? MINOR : OWN : unusual || runsApplication || !done.isEmpty() ? MINOR : SILENT;
         } else if (event instanceof Fire fire) {
-            boolean placed = runsApplication || !origin.site().callee().matches("|create|apply");
+            boolean placed = runsApplication
+                    || fire.kind() != TimerKind.TCP_RETRANSMISSION && !origin.site().callee().matches("|create|apply");
             boolean routine = execution.isRoutine(fire) || isMachinery(fire) || ROUTINE_TIMERS.contains(fire.kind())
                     || fire.kind() == TimerKind.OTHER && !placed && runsApplication();
             return own && (placed || execution.step(step).chosen()) ? OWN : routine && done.isEmpty() ? SILENT : MINOR;
@@ -314,7 +318,7 @@ final class Sentences {
             return text.equals("AsyncInput") ? "" : actor + " gets " + text
                     + (from.equals(actor) || from.endsWith(JOURNAL) && text.contains("Snapshot")
                             || from.equals(Event.nodeOf(deliver.owner())) && origin.site().location().isEmpty()
-                                    && runsApplication() ? "" : " from " + from);
+                                    && runsApplication() ? "" : from.endsWith("/ask") ? " for its ask" : " from " + from);
         } else if (handover instanceof Fire fire) {
             String delay = duration(origin.delayNanos());
             return switch (fire.kind()) {

@@ -87,8 +87,10 @@ final class StepEffects {
                 }
                 if (note.kind() == Kind.READ || note.kind() == Kind.WRITE) {
                     uses.computeIfAbsent(note.about(), any -> new HashSet<>()).add(step);
-                    users.computeIfAbsent(note.about(), any -> new HashSet<>())
-                            .add(execution.task(step) < 0 ? execution.owner(step) : execution.task(step));
+                    for (String used : List.of(note.about(), entry(note))) {
+                        users.computeIfAbsent(used, any -> new HashSet<>())
+                                .add(execution.task(step) < 0 ? execution.owner(step) : execution.task(step));
+                    }
                 }
                 if (note.kind() == Kind.WRITE && uses.get(note.about()).size() > 1) {
                     written.add(note.about());
@@ -136,10 +138,14 @@ final class StepEffects {
         if (effects.stream().anyMatch(effect -> effect.clause().is(Type.HTTP_RESPONSE))) {
             effects.removeIf(effect -> effect.clause().is(Type.SEND) && effect.value().startsWith("HTTP"));
         }
+        if (effects.stream().anyMatch(effect -> usersOfKey(effect) > 1)) {
+            effects.replaceAll(effect -> usersOfKey(effect) == 1 ? with(effect, Kind.LOG, effect.clause()) : effect);
+        }
         effects.sort(Comparator.comparing(
                 effect -> effect.clause().is(Type.RECOVERY) ? -1 : effect.clause().is(Type.UNMET) ? 1 : 0));
         replies.forEach(reply -> effects.add(plain(Kind.CHANGE, reply)));
-        Stream.ofNullable(record.output().uncaught()).forEach(thrown -> effects.add(new Note(Kind.LOSS,
+        int restart = (int) effects.stream().takeWhile(effect -> !effect.clause().is(Type.RESTART)).count();
+        Stream.ofNullable(record.output().uncaught()).forEach(thrown -> effects.add(restart, new Note(Kind.LOSS,
                 Clause.of("throws %s", step != end ? thrown.exception()
                         : thrown.exception().replaceFirst("(?s):.*", "").replaceAll(".*\\.", "")),
                 "", execution.locationOfThrow(step))));
@@ -150,7 +156,21 @@ final class StepEffects {
                 && !execution.isOfServer(step)) {
             addDiskUse(record.node().before().disk(), record.node().after().disk(), effects);
         }
+        if (effects.isEmpty() && execution.event(step) instanceof Deliver) {
+            // The last state that a handler reads is probably why it ignores its message.
+            execution.notes(step).stream().filter(note -> note.kind() == Kind.READ && written.contains(note.about())
+                    && note.clause().values().size() > 1).reduce((earlier, later) -> later).ifPresent(effects::add);
+        }
         return effects;
+    }
+
+    /** Returns the id of the collection entry that a note is about. */
+    private static String entry(Note access) {
+        return access.about() + access.clause().subjects();
+    }
+
+    private int usersOfKey(Note effect) {
+        return effect.clause().subjects().isEmpty() ? 0 : users.getOrDefault(entry(effect), Set.of()).size();
     }
 
     /** Moves each change of state to the last write at its line. Changes are detected only when a step ends. */
@@ -310,7 +330,7 @@ final class StepEffects {
         return !isOwn(created) || !runsApplication ? null : switch (((Run) created).kind()) {
             case FUTURE -> with(note, Kind.CREATION, Clause.of("starts %s", execution.nameOfTask((Run) created)));
             case START -> with(note, Kind.CREATION, Clause.of("starts %s", execution.name(created.owner())));
-            case RESUME -> note.site().callee().matches(SENDING + "|shutdown|close|interrupt|Object.notify.*")
+            case RESUME -> note.site().callee().matches(SENDING + "|shutdown.*|close|interrupt|Object.notify.*")
                     || ShortForms.isMachinery(created)
                     || !Event.nodeOf(created.owner()).equals(execution.step(message.sent() - 1).nodeName()) ? null
                             : with(note, Kind.CREATION, Clause.of("wakes %s", execution.name(created.owner())));

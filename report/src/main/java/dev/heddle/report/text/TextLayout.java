@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * paths that have been added to the layout are never broken. Thread-safe.
  *
  * <p>A line that begins with numeric columns is a table row, such as a step. Its text hangs after these columns, and
- * a last word that follows two spaces is right-aligned.
+ * up to three last words that follow two spaces are right-aligned.
  */
 public final class TextLayout {
     /** The width from which lines are neither wrapped nor aligned. */
@@ -34,6 +34,8 @@ public final class TextLayout {
 
     private static final Pattern FIRST_COLUMNS = Pattern.compile("\\s*((… +)?\\d+\\. +)?(\\d\\S* {2,})?");
 
+    private static final Pattern MARGIN = Pattern.compile(" ( \\S+){2,3}$");
+
     private final int width;
     private final boolean hyperlinks;
 
@@ -46,7 +48,11 @@ public final class TextLayout {
     private record Literal(String text, Path file) {}
 
     /** A word with the number of spaces before it. Its width does not count escape sequences. */
-    private record Word(int gap, String text, int width) {}
+    private record Word(int gap, String text, int width) {
+        Word followedBy(Word next) {
+            return new Word(gap, text + " " + next.text, width + 1 + next.width);
+        }
+    }
 
     /** @param hyperlinks true to link files with OSC 8 escape sequences */
     public TextLayout(int width, boolean hyperlinks) {
@@ -112,7 +118,12 @@ public final class TextLayout {
         String prefix = FIRST_COLUMNS.matcher(text).results().findFirst().orElseThrow().group();
         boolean isRow = !prefix.isBlank();
         int indent = prefix.length() + (isRow ? 0 : HANGING_INDENT);
-        List<Word> words = words(text.substring(prefix.length()), isRow);
+        List<Word> words = new ArrayList<>(words(text.substring(prefix.length()), isRow));
+        while (isRow && words.size() > 1 && words.get(words.size() - 1).gap == 1
+                && MARGIN.matcher(text.substring(prefix.length())).find()) {
+            Word last = words.remove(words.size() - 1);
+            words.add(words.remove(words.size() - 1).followedBy(last));
+        }
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder(prefix);
         int column = prefix.length();

@@ -29,7 +29,7 @@ class ExplanationInChromium extends Browsing {
     private static final String HOSTILE = "</script><img src=x onerror=alert(1)>";
     private static final Link PLAIN = new Link(0, "", "", Mark.PLAIN);
     private static final List<Line> FAILING = List.of(
-            new Line(1, "", "n1", "n1 opens", "", false, PLAIN),
+            new Line(1, "", "n1", "n1 opens", "", "", false, PLAIN),
             line(2, "c1", "c1 orders", ""),
             line(3, "clerk", "clerk packs", "Desk.java:10"),
             line(4, "porter", "porter leaves", "Porter.java:7"),
@@ -40,17 +40,17 @@ class ExplanationInChromium extends Browsing {
             line(3, "clerk", "clerk packs", "Desk.java:10"),
             line(4, "c1", "c1 orders again", ""),
             line(5, "porter", "porter leaves", "Porter.java:7"),
-            new Line(7, "", "clerk", "clerk packs", "Desk.java:10", true, new Link(4, "c1", "blue", Mark.DIVERGENCE)));
+            new Line(7, "", "clerk", "clerk packs", "Desk.java:10", "Desk.java:10", true, new Link(4, "c1", "blue", Mark.DIVERGENCE)));
 
     @TempDir
     private Path directory;
 
     private static Line line(int step, String actor, String text, String place) {
-        return new Line(step, "", actor, text, place, true, PLAIN);
+        return new Line(step, "", actor, text, place, place, true, PLAIN);
     }
 
     private static Line linked(int step, String actor, Link link) {
-        return new Line(step, "", actor, "something happens", "", true, link);
+        return new Line(step, "", actor, "something happens", "", "", true, link);
     }
 
     private static Explanation explanation(List<Line> failing, List<Line> passing) {
@@ -169,7 +169,7 @@ class ExplanationInChromium extends Browsing {
     @Test
     void hostileContentsAreEscaped() throws IOException {
         List<Line> lines =
-                List.of(new Line(3, "", HOSTILE, HOSTILE, HOSTILE, true, new Link(0, "c1", HOSTILE, Mark.PLAIN)));
+                List.of(new Line(3, "", HOSTILE, HOSTILE, HOSTILE, HOSTILE, true, new Link(0, "c1", HOSTILE, Mark.PLAIN)));
         Page page = opened(new Explanation(HOSTILE, lines, lines, Conclusion.of(HOSTILE)));
         assertTrue(page.text(".line").contains(HOSTILE));
         assertEquals(0, page.count("img"));

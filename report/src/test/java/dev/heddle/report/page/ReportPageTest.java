@@ -30,7 +30,7 @@ class ReportPageTest {
         SpaceTime execution = Courier.of(2)
                 .followed(NetworkKind.FIFO, "boot n1", "boot n2", "command c1 -> n1 " + command,
                         "deliver c1 -> n1 " + command + " #1");
-        List<Line> lines = List.of(new Line(4, "", command, command, "Desk.java:1", true, LINK));
+        List<Line> lines = List.of(new Line(4, "", command, command, "Desk.java:1", "Desk.java:1", true, LINK));
         Explanation explanation = new Explanation(command, lines, lines, Explanation.Conclusion.of(command));
         List<RecordedExecution> executions =
                 List.of(RecordedExecution.of("found", execution, explanation, file -> List.of(command)));
@@ -80,7 +80,7 @@ class ReportPageTest {
         for (int i = 0; i < commands; i++) {
             events.add("command c1 -> n1 " + "x".repeat(length) + i);
         }
-        Line line = new Line(commands / 2, "", "c1", "c1 orders", "Huge.java:1", true, LINK);
+        Line line = new Line(commands / 2, "", "c1", "c1 orders", "Huge.java:1", "Huge.java:1", true, LINK);
         RecordedExecution execution = RecordedExecution.of("found", Courier.of(1).followed(NetworkKind.FIFO, events),
                 new Explanation("", List.of(line), List.of(), Explanation.Conclusion.of()),
                 file -> List.of("x".repeat(3_000_000)));

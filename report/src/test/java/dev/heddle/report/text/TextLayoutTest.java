@@ -18,6 +18,12 @@ class TextLayoutTest {
             "");
 
     @Test
+    void aLocationStaysWithItsQualifier() {
+        assertEquals(List.of("1. n1 starts               near A.java:3"),
+                new TextLayout(40, false).wrap(List.of("1. n1 starts  near A.java:3")));
+    }
+
+    @Test
     void stepsHangUnderTheirTextAndEndWithTheirLocation() {
         assertEquals("""
                 mutex violated by n1, n2: both of them
@@ -58,7 +64,7 @@ class TextLayoutTest {
     @Test
     void linksTakeNoColumns() {
         Explanation explanation = new Explanation("",
-                List.of(new Explanation.Line(1, "", "", "", "A.java:3", true, null)),
+                List.of(new Explanation.Line(1, "", "", "", "A.java:3", "A.java:3", true, null)),
                 List.of(), Explanation.NONE.conclusion());
         TextLayout layout = new TextLayout(40, true);
         layout.addLocations(explanation, name -> Optional.of(Path.of("/my code", name)));

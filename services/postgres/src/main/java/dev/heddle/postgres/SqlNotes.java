@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -25,6 +26,9 @@ final class SqlNotes {
     private static final int MAX_ROW_LENGTH = 60;
     /** Matches the statements that drivers and pools send automatically. */
     private static final Pattern ROUTINE = Pattern.compile("(?i)\\s*((begin|start|set|show)\\b[^;]*)?[;\\s]*");
+    /** Matches a statement that sets an isolation level. The first group is present if that outlasts a transaction. */
+    private static final Pattern ISOLATION =
+            Pattern.compile("(?i)(characteristics.*)?isolation level (serializable|\\w+ \\w+)");
     private static final Pattern NO_ROW = Pattern.compile("(INSERT|UPDATE|DELETE|MERGE).* 0");
 
     /** The name of the session in explanations. */
@@ -48,6 +52,9 @@ final class SqlNotes {
     /** The notes that become invalid if the batch goes on to fail, at commit or in a later part of the same query. */
     private final List<Runnable> unconfirmed = new ArrayList<>();
     private boolean inTransaction;
+    /** The isolation levels that the client has set for its session and for its transaction, or empty strings. */
+    private String sessionLevel = "";
+    private String level = "";
     private String reply;
     /** The subject of the last write. The commit's note has the same subject, so that later reads link to that note. */
     private String written = "";
@@ -92,6 +99,7 @@ final class SqlNotes {
                 confirm();
                 if (!inTransaction && notes.areWanted()) {
                     reader.committed();
+                    level = sessionLevel;
                 }
             }
             default -> {}
@@ -122,6 +130,12 @@ final class SqlNotes {
         } else {
             requests.open.remove();
         }
+        if (notes.areWanted()) {
+            ISOLATION.matcher(statement.parsed().sql).results().forEach(set -> {
+                level = set.group(2).toUpperCase(Locale.ROOT).replace("READ COMMITTED", "");
+                sessionLevel = set.group(1) == null ? sessionLevel : level;
+            });
+        }
         if (notes.areWanted() && !ROUTINE.matcher(statement.parsed().sql).matches()) {
             boolean commits = committingBatch == batch;
             boolean reads = tag.startsWith("SELECT") && !commits && !table(statement).isEmpty();
@@ -147,7 +161,8 @@ final class SqlNotes {
 
     private Clause outcome(String summary, String tag) {
         if (rowCount > 0 || tag.equals("SELECT 0")) {
-            return Clause.of(", which returns %s%s", rowCount == 0 ? Clause.of("no row") : String.join(", ", rows),
+            return Clause.of(", which%s returns %s%s", level.isEmpty() ? "" : Clause.of(" under %s", level),
+                    rowCount == 0 ? Clause.of("no row") : String.join(", ", rows),
                     rowCount > MAX_ROWS ? Clause.of(" and " + Quantity.of(rowCount - MAX_ROWS, "more row")) : "");
         } else if (summary.equals("commit") && tag.equals("ROLLBACK")) {
             return Clause.of(", which rolls back the failed transaction");

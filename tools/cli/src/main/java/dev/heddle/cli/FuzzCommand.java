@@ -58,7 +58,7 @@ final class FuzzCommand extends Subcommand {
     @Option(names = "--as-test", hidden = true, description = "Report the search as a test case.")
     private boolean asTest;
 
-    @Option(names = "--smoke-test", hidden = true, description = "Pass if a request succeeds and nothing fails.")
+    @Option(names = "--smoke-test", hidden = true, description = "Pass if the service replies and nothing fails.")
     private boolean smokeTest;
 
     private TerminalListener listener;
@@ -140,8 +140,9 @@ final class FuzzCommand extends Subcommand {
             return ExitCode.USAGE;
         } else if (!tally.statistics().texts(Remark.Topic.SERVED).isEmpty()) {
             return ExitCode.OK;
-        } else if (tally.replies() > 0) {
-            output().remark("the service starts and replies, so the request in clientsSend is probably wrong");
+        } else if (!tally.statistics().texts(Remark.Topic.REJECTED).isEmpty()) {
+            output().remark("the service rejects the guessed request; replace it in clientsSend before you search");
+            return ExitCode.OK;
         }
         return ExitCode.USAGE;
     }

@@ -50,8 +50,9 @@ final class TerminalListener implements RunListener {
     @Override
     public void failed(String verdict) {
         if (printsExplanations) {
-            output.detail("");
-            if (!headlines.equals(List.of(verdict))) {
+            boolean known = headlines.equals(List.of(verdict));
+            output.detail(known || headlines.size() != 1 ? "" : "after minimizing:");
+            if (!known) {
                 output.detail(verdict);
             }
         } else if (Launch.isInBuild()) {

@@ -52,6 +52,24 @@ class InitCommandTest {
     }
 
     @Test
+    @Tag("long")
+    void aWrongGuessOfTheRequestIsNoFailedStart() throws IOException {
+        application("""
+                var server = com.sun.net.httpserver.HttpServer.create(new java.net.InetSocketAddress(8080), 0);
+                server.createContext("/orders", exchange -> exchange.sendResponseHeaders(405, -1));
+                server.start();""");
+        assertHas(heddle(ExitCode.OK, "init"), "rejects the guessed request", "the service starts");
+    }
+
+    @Test
+    void theEvolutionsLibraryAloneCreatesNoTables() throws IOException {
+        application("");
+        write("conf/tables.sql", "CREATE TABLE a ()");
+        assertHas(scenario("url = ${JDBC_URL}", "postgresql-42.7.jar", "play-jdbc-evolutions_3-3.0.9.jar"),
+                ".script(\"conf/tables.sql\")");
+    }
+
+    @Test
     void anExistingScenarioIsKept() throws IOException {
         application("");
         Path edited = write(SCENARIO, "edited");
@@ -82,6 +100,12 @@ class InitCommandTest {
                 "Kafka.at(\"localhost:9092\")", ".env(\"KAFKA_BROKERS\", \"localhost:9092\")", "GET :8081/",
                 ".property(\"mode\", \"live\")");
         assertFalse(text.matches("(?s).*(mysql|DATABASE_URL|hunter2).*"), text);
+    }
+
+    @Test
+    void aPortMayBeNamedAfterItsResource() throws IOException {
+        application("/* path(\"wallet\") */");
+        assertHas(scenario("services { bet.port = 9000, wallet.port = 9001 }"), "GET :9001/wallet");
     }
 
     @Test

@@ -134,7 +134,7 @@ public final class ExplanationAdvice {
     }
 
     private static void stashes(Object stash, Object message, String ifForever) {
-        does(Clause.Type.OTHER, "stashes the message");
+        does(Clause.Type.CALL, "stashes the message");
         Object command = SimulatedJvm.withoutEffect(() -> PersistenceMessages.command(message));
         if (Texts.isOwn(command)) {
             Texts texts = ActorHost.current().texts();
@@ -154,7 +154,8 @@ public final class ExplanationAdvice {
     /** Called when supervision begins to restart the running actor. */
     public static void restarts(Throwable cause) {
         if (isInApplication()) {
-            note(Note.Kind.SETBACK, texts -> Clause.of("is restarted by its supervisor because of %s",
+            note(Note.Kind.SETBACK, texts -> Clause.of(Clause.Type.RESTART,
+                    "is restarted by its supervisor because of %s",
                     Excerpt.ofValue(texts.normalize(StableText.of(cause)))));
         }
     }

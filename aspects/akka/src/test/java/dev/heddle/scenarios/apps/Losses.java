@@ -5,6 +5,7 @@ import static dev.heddle.api.akka.Actors.node;
 import akka.actor.AbstractActorWithStash;
 import akka.actor.AbstractActorWithTimers;
 import akka.actor.ActorRef;
+import akka.actor.Cancellable;
 import akka.actor.PoisonPill;
 import akka.actor.Props;
 import akka.actor.ReceiveTimeout;
@@ -34,6 +35,8 @@ public final class Losses {
 
     /** An actor that never answers its client. Each command names the way in which it gets lost. */
     static class Desk extends AbstractActorWithStash {
+        Cancellable alarm;
+
         @Override
         public Receive createReceive() {
             return receiveBuilder()
@@ -46,6 +49,8 @@ public final class Losses {
                         clerk.tell(new Order(7), getSelf());
                     })
                     .matchEquals("watch", command -> getContext().watch(clerk()))
+                    .matchEquals("plan", command -> alarm = getContext().getSystem().scheduler()
+                            .scheduleOnce(Duration.ofHours(1), () -> {}, getContext().getDispatcher()))
                     .matchEquals("become", command -> getContext().become(receiveBuilder().build()))
                     .matchEquals("ask", command -> Patterns.ask(clerk(), new Order(7), Duration.ofSeconds(1)))
                     .matchEquals("flood", command -> Source.range(1, 3).buffer(1, OverflowStrategy.dropHead())
@@ -86,7 +91,8 @@ public final class Losses {
 
     public static Scenario desk() {
         var desk = node("desk", n -> new Desk());
-        List<String> commands = List.of("keep", "keep-typed", "dismiss", "ask", "flood", "unknown", "watch", "become");
+        List<String> commands =
+                List.of("keep", "keep-typed", "dismiss", "ask", "flood", "unknown", "watch", "become", "plan");
         return Scenario.of(desk).clientsSend(desk, rng -> commands.get(rng.between(0, commands.size() - 1)))
                 .check(Property.repliesToEachCommand(Duration.ofSeconds(5)));
     }

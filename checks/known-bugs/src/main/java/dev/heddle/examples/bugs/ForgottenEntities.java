@@ -17,6 +17,8 @@ final class ForgottenEntities {
 
     static Scenario scenario() {
         return Doors.scenario("""
+                # If the seed node crashes before the others know each other, no version of Akka recovers.
+                akka.cluster.min-nr-of-members = 3
                 akka.cluster.sharding {
                   remember-entities = on
                   remember-entities-store = eventsourced

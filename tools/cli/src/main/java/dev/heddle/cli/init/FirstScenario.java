@@ -137,7 +137,7 @@ public final class FirstScenario {
 
     private void addScenario() throws IOException {
         Optional<String> request = service.httpPath()
-                .map(path -> "GET " + service.httpPort().map(":"::concat).orElse("") + path);
+                .map(path -> "GET " + service.httpPort(path).map(":"::concat).orElse("") + path);
         request.ifPresent(text -> findings.add("the request " + text));
         String unless = request.isPresent() ? "" : "// ";
         List<String> calls = new ArrayList<>();

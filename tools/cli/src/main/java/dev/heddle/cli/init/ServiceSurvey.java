@@ -55,7 +55,7 @@ final class ServiceSurvey {
 
     /** Returns the SQL files and resources that create the tables, unless the service seems to run them itself. */
     List<String> schema() throws IOException {
-        if (module.uses("flyway-core|liquibase-core") || hasEvolutions()) {
+        if (module.uses("flyway-core|liquibase-core") || evolutions() > 0) {
             return List.of();
         }
         List<String> scripts = new ArrayList<>();
@@ -90,9 +90,18 @@ final class ServiceSurvey {
     }
 
     /** Returns the port of the service's own HTTP server, if it is configured. */
-    Optional<String> httpPort() {
+    private Optional<String> httpPort() {
+        return port("http|server|rest");
+    }
+
+    /** Returns the port for a path. A service with several servers may name each port after its resource. */
+    Optional<String> httpPort(String path) {
+        return httpPort().or(() -> Stream.of(path.split("/")).skip(1).findFirst().map(Pattern::quote).flatMap(this::port));
+    }
+
+    private Optional<String> port(String name) {
         return config.first("(?!akka\\.|pekko\\.|.*(grpc|https|metrics|management|client|db|proxy|mail))"
-                + ".*(http|server|rest)[.-]?port").filter(port -> port.matches("[1-9]\\d*"));
+                + ".*(" + name + ")[.-]?port").filter(port -> port.matches("[1-9]\\d*"));
     }
 
     /** Returns a path that probably answers a GET request, preferably a health check. */
