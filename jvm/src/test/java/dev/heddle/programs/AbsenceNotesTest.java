@@ -228,7 +228,8 @@ class AbsenceNotesTest {
             assertThrows(IOException.class, () -> client.getInputStream().readAllBytes());
             server.close();
             new Socket("localhost", 80).close();
-        })), "writes the body ann, bob", "SETBACK responds to PUT /lease with HTTP 409 (taken)", "never gets a response to GET /owner",
+        })), "writes the body ann, bob", "SETBACK responds to PUT /lease with HTTP 409 (taken)",
+                "never gets a response to GET /owner",
                 "times out after 1000ms reading from localhost", "cannot connect to localhost (connection refused)");
         assertFalse(notes.contains("response to PUT") || notes.contains("refuses"), notes);
     }

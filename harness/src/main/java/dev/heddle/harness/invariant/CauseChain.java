@@ -1,10 +1,8 @@
 package dev.heddle.harness.invariant;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -39,8 +37,11 @@ public final class CauseChain {
 
     /** Returns an exception and its causes, each only once. */
     public static List<Throwable> distinct(Throwable thrown) {
-        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        return of(UnreadableException.unlessReadable(thrown)).takeWhile(seen::add).toList();
+        // An identity set would assign hashes, which would change the execution.
+        List<Throwable> chain = new ArrayList<>();
+        of(UnreadableException.unlessReadable(thrown))
+                .takeWhile(next -> chain.stream().noneMatch(known -> known == next)).forEachOrdered(chain::add);
+        return chain;
     }
 
     private static Stream<Throwable> of(Throwable thrown) {

@@ -20,7 +20,7 @@ public enum SpecialCase {
     LINKED_BY_HEDDLE("dev.heddle.api.akka.", "dev.heddle.akka.", "dev.heddle.api.pekko.", "dev.heddle.pekko.",
             "dev.heddle.aspects.", "dev.heddle.libraries.", "dev.heddle.frameworks."),
 
-    /** Heddle's objects that an application keeps in its fields. They are no part of its state. */
+    /** Heddle's objects that an application keeps in its fields. They are not part of its state. */
     HANDLE("dev.heddle.harness.disk.", "dev.heddle.akka.timer.", "dev.heddle.pekko.timer."),
 
     /** Packages that unrelated projects share, so that the next part of a name identifies the project. */

@@ -18,7 +18,7 @@ public final class HttpNotes {
     private static final int MAX_BYTES = 4_096;
     private static final int MAX_BODY_LENGTH = 80;
     /** Matches text that may be a token, which masking would miss if it has no key. */
-    private static final Pattern TOKEN = Pattern.compile("[\\w+/=.-]{8}");
+    private static final Pattern TOKEN = Pattern.compile("[^\\s,;]{8}");
     private static final int FIRST_ERROR = 400;
 
     private final StepNotes notes;
@@ -67,7 +67,8 @@ public final class HttpNotes {
         String body = line.lookingAt() ? body(new StringBuilder(beginning(data))) : awaitsBody ? beginning(data) : "";
         awaitsBody = line.lookingAt() && body.isEmpty() && beginning(data).endsWith("\r\n\r\n");
         if (!excerpt(body, false).isBlank()) {
-            notes.add(Note.Kind.ACTION, Clause.of("writes the body %s", excerpt(body, false)), "");
+            notes.add(Note.Kind.ACTION, Clause.of("writes the body %s", excerpt(Excerpt.withoutTokens(body), false)),
+                    "");
         }
     }
 

@@ -33,12 +33,18 @@ public final class Excerpt {
         if (binary > MAX_BINARY_BYTES || 2 * binary > text.length()) {
             // Four or eight bytes that begin with zeros are probably a length or an offset.
             ByteBuffer data = bytes.slice();
-            long number = data.limit() == Integer.BYTES ? data.getInt() : data.limit() == Long.BYTES ? data.getLong() : -1;
+            long number =
+                    data.limit() == Integer.BYTES ? data.getInt() : data.limit() == Long.BYTES ? data.getLong() : -1;
             return bytes.remaining() + (bytes.remaining() == 1 ? " byte" : " bytes")
                     + (number >>> 24 == 0 ? " (" + number + ")" : "");
         }
-        String readable = CREDENTIAL.matcher(Secrets.mask(BINARY.matcher(text).replaceAll("·"))).replaceAll("…");
+        String readable = withoutTokens(BINARY.matcher(text).replaceAll("·"));
         return '"' + of(Escapes.escape(readable), 2 * CONTEXT) + '"';
+    }
+
+    /** Returns raw traffic without its secrets, and without the words that may be secrets although they have no key. */
+    public static String withoutTokens(String text) {
+        return CREDENTIAL.matcher(Secrets.mask(text)).replaceAll("…");
     }
 
     /** Returns the text or, if it has more than {@code length} characters, its beginning and an ellipsis. */

@@ -25,9 +25,9 @@ class EventWordsTest {
                 + " n1 crashes after sync 2 while n1/worker gets Vote from n2",
         "recover n1; n1 restarts",
         "throw n1 during fire n1 Tick #1;"
-                + " 'the timer Tick of n1 fires but throws an injected exception before its handler runs'",
+                + " 'the timer Tick of n1 fires (an exception is injected before the handler runs)'",
         "throw n1 during deliver n2 -> n1/worker Vote #1;"
-                + " 'n1/worker gets Vote from n2 but throws an injected exception before its handler runs'",
+                + " 'n1/worker gets Vote from n2 (an exception is injected before the handler runs)'",
         "drop n1 -> n2 Vote #1; Vote from n1 to n2 is dropped",
         "duplicate n1 -> n2 Vote #1; Vote from n1 to n2 is duplicated",
         "corrupt n1 -> n2 Vote #1 variant 2; 'Vote from n1 to n2 is corrupted, variant 2'",

@@ -207,7 +207,7 @@ final class Segment extends Packet {
     private void noteEnd() {
         if (isEnd() && !sender.transmitter.isRoutineEnd(kind) && !sender.peerNode.isService()) {
             note(Note.Kind.ACTION, Clause.of(kind == Kind.RESET ? "receives a TCP reset from %s"
-                    : "receives the close of a connection with %s", sender.node().name()));
+                    : "receives a TCP close from %s", sender.node().name()));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.heddle.jvm.race;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.secret.Secrets;
@@ -39,7 +40,7 @@ public final class AccessNotes {
 
     /** Matches Scala's options and strict immutable collections, which change by assignment. */
     private static final Pattern SCALA_VALUE = Pattern.compile(
-            "scala\\.(Some|None\\$|collection\\.immutable\\.(\\w*(Set|Map|Vector|Queue)|Nil|\\$colon).*)");
+            "scala\\.(Some|None\\$|collection\\.immutable\\.(\\w*(Set|Map|Vector|Queue)|Nil|\\$colon)(?!.*anon).*)");
 
     private final StepNotes notes;
     private final LongSupplier steps;
@@ -125,8 +126,18 @@ public final class AccessNotes {
         if (access instanceof Access.OfCall call) {
             call(call, about, writes, location);
         } else if (!LAZY_FLAG.matcher(variable).find()) {
-            add(about, "", writes, location, () -> clause(access));
+            boolean ofScala = location.contains(".scala:") && (writes || !noted.contains(about));
+            add(about, "", writes, ofScala ? callerOfAccessor(variable).orElse(location) : location,
+                    () -> clause(access));
         }
+    }
+
+    /** Returns the calling line if the running method is a Scala accessor, whose own line only declares the field. */
+    private static Optional<String> callerOfAccessor(String field) {
+        List<StackWalker.StackFrame> top = SimulatedJvm.outside(() -> StackWalker.getInstance().walk(
+                frames -> frames.filter(frame -> ApplicationCode.contains(frame.getClassName())).limit(2).toList()));
+        return top.size() == 2 && field.endsWith("." + top.get(0).getMethodName().replace("_$eq", ""))
+                ? Optional.of(top.get(1).getFileName() + ":" + top.get(1).getLineNumber()) : Optional.empty();
     }
 
     private void call(Access.OfCall call, String about, boolean writes, String location) {

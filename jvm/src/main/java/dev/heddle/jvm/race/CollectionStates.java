@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -40,7 +41,7 @@ final class CollectionStates {
         Object receiver = call.receiver() instanceof ConcurrentHashMap.KeySetView<?, ?> keys ? keys.getMap()
                 : call.receiver();
         Object key = call.key();
-        if (HASHED.contains(receiver.getClass()) && key != null && KEYS.contains(key.getClass())
+        if (key != null && KEYS.contains(key.getClass()) && canLookUp(receiver, key)
                 && (BY_KEY.contains(call.method())
                         || call.receiver() instanceof Set && call.method().equals("contains"))) {
             boolean present = receiver instanceof Map<?, ?> map ? map.containsKey(key)
@@ -48,9 +49,17 @@ final class CollectionStates {
             return present ? "%s, which contains the key" : "%s, which lacks the key";
         } else if (call.method().equals("size") && receiver instanceof Collection<?> elements
                 && (QUEUES.contains(receiver.getClass()) || receiver.getClass() == ArrayList.class)) {
-            return "%s, which holds " + elements.size();
+            return "%s, whose size is  " + elements.size();
         }
         return TAKING.contains(call.method()) && isEmptyQueue(receiver) ? "%s, which is empty" : "%s";
+    }
+
+    private static boolean canLookUp(Object receiver, Object key) {
+        if (receiver.getClass() != TreeMap.class) {
+            return HASHED.contains(receiver.getClass());
+        }
+        TreeMap<?, ?> sorted = (TreeMap<?, ?>) receiver;
+        return sorted.comparator() == null && (sorted.isEmpty() || sorted.firstKey().getClass() == key.getClass());
     }
 
     private static boolean isEmptyQueue(Object queue) {

@@ -55,7 +55,7 @@ final class ChangeWords {
     private static Note.Site site(String field, String value, List<Note> others) {
         List<Note> writes = others.stream().filter(note -> note.kind() == Kind.WRITE).toList();
         List<Note.Site> fitting = writes.stream().filter(note -> note.clause().is(Clause.Type.CALL)
-                ? isCollection(String.valueOf(value)) : note.clause().values().contains(value))
+                ? isCollection(String.valueOf(value)) && writes.size() == 1 : note.clause().values().contains(value))
                 .map(Note::site).distinct().toList();
         return writes.stream().filter(note -> note.about().contains("." + field + "#")).map(Note::site).findFirst()
                 .orElse(fitting.size() == 1 ? fitting.get(0) : Note.Site.NONE);

@@ -82,15 +82,15 @@ final class Contrast {
     }
 
     /** Returns the sentences that say where the executions part, and what only the passing one does. */
-    List<String> words(SortedSet<Integer> told) {
+    List<String> words() {
         if (missing.isEmpty()) {
             return List.of();
         }
-        String parting = unique(told).stream().findFirst()
-                .map(step -> "The nearest passing execution differs at step " + (step + 1) + ", and has:")
-                .orElse("The nearest passing execution also has:");
-        return Stream.concat(Stream.of(parting), missing.stream().map(new Lines(passing, new TreeSet<>(), missing)::line)
-                .map(line -> "- " + (line.margin().isEmpty() ? "" : line.margin() + ": ") + line.text())).toList();
+        String parting = "The nearest passing execution differs from step " + (common + 1) + " on, and has:";
+        return Stream
+                .concat(Stream.of(parting), missing.stream().map(new Lines(passing, new TreeSet<>(), missing)::line)
+                        .map(line -> "- " + (line.margin().isEmpty() ? "" : line.margin() + ": ") + line.text()))
+                .toList();
     }
 
     /** Returns the missing steps, and the steps of the passing execution that correspond to told ones. */
@@ -142,8 +142,8 @@ final class Contrast {
                         effect -> effect.kind().compareTo(Kind.ACTION) <= 0 || effect.clause().is(Clause.Type.LOG)),
                 sentences.execution().notes(step).stream()
                         .filter(note -> note.kind() == Kind.READ || note.kind() == Kind.WRITE
-                                || note.clause().is(Clause.Type.CALL)));
+                                || note.clause().is(Clause.Type.CALL) || note.clause().is(Clause.Type.CANCEL_TIMER)));
         return Stream.concat(Stream.of(sentences.label(step)).filter(label -> !label.isEmpty()),
-                notes.map(note -> note.kind() + note.clause().words()));
+                notes.map(note -> note.clause().words()));
     }
 }

@@ -26,7 +26,8 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
         Sentences.Sentence sentence = sentences.of(step);
         boolean shown = told.contains(step);
         // Without a located effect, only some line of the step is known or, for a timer, the line that set it.
-        String qualifier = sentence.isLocated() ? "" : sentences.execution().runsApplication(step) ? "near " : "set at ";
+        String qualifier =
+                sentence.isLocated() ? "" : sentences.execution().runsApplication(step) ? "near " : "set at ";
         return new Explanation.Line(step + 1, time, sentence.actor(),
                 sentence.text() + (shown ? delay(step) + repeats(step) : ""), sentence.location(),
                 sentence.location().isEmpty() ? "" : qualifier + sentence.location(), shown,

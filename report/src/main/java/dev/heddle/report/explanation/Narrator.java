@@ -153,7 +153,7 @@ public final class Narrator {
             ending.add("Only the first " + Quantity.of(execution.size(), "step") + " were examined.");
         }
         ending.addAll(difference != null ? List.of(difference.words())
-                : contrast == null ? List.of() : contrast.words(told));
+                : contrast == null ? List.of() : contrast.words());
         decisiveSetting(told).ifPresent(ending::add);
         ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
                 .orElse("No similar passing execution was found"

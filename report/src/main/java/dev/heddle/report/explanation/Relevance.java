@@ -97,6 +97,7 @@ final class Relevance {
         double ofFault = IMPORTANT;
         double ofCommand = 1;
         int preempted = relevance.length;
+        int firstFault = IntStream.range(0, relevance.length).filter(execution::isFault).findFirst().orElse(preempted);
         Map<String, Double> ofVictim = new HashMap<>();
         for (int step = relevance.length - 1; step >= 0; step--) {
             Event event = execution.event(step);
@@ -121,6 +122,9 @@ final class Relevance {
             raise(step, step >= preempted && !sentences.of(step).location().isEmpty() ? OF_PREDECESSOR : 0);
             raise(step, execution.isOverdue(step) || isDuplicated(step) ? IMPORTANT : 0);
             raise(step, isFirstAbsence(step) ? ofAbsence : 0);
+            // A message that the application begins to handle over and over after a fault shows where it is stuck.
+            raise(step, step > firstFault && event instanceof Deliver && sentences.of(step).isLocated()
+                    && sentences.alike(step).size() >= ROUTINE && sentences.alike(step).get(0) == step ? IMPORTANT : 0);
         }
     }
 
@@ -214,7 +218,8 @@ final class Relevance {
             sentences.alike(best).stream()
                     .filter(step -> !execution.isFault(step) || execution.event(step).equals(execution.event(best)))
                     .filter(step -> sentences.alike(best).size() >= ROUTINE || !isCrashBetween(step, best))
-                    .forEach(step -> scores.computeIfPresent(step, (any, score) -> score / penalty));
+                    .forEach(step -> scores.computeIfPresent(step, (any, score) -> Math.max(score / penalty,
+                            isRareVariant(step, best) ? Math.min(score, THRESHOLD) : 0)));
             // The last of many polls shows where they got stuck.
             int last = Collections.max(sentences.alike(best).isEmpty() ? List.of(best) : sentences.alike(best));
             if (sentences.alike(best).size() >= ROUTINE && execution.has(best, Kind.READ)
@@ -223,6 +228,12 @@ final class Relevance {
             }
         }
         return chosen;
+    }
+
+    /** Returns true for one of a few similar steps with other values. It is shown if there is room. */
+    private boolean isRareVariant(int step, int shown) {
+        return sentences.alike(shown).size() < ROUTINE / 2
+                && !sentences.of(step).text().equals(sentences.of(shown).text());
     }
 
     private boolean isCrashBetween(int one, int other) {

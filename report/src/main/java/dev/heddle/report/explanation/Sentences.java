@@ -169,8 +169,8 @@ final class Sentences {
         String owner = execution.owner(step);
         String actor = ofNode && rarest.isEmpty() && done.stream().allMatch(effect -> effect.location().isEmpty())
                 && !owner.startsWith(TestProgram.NODE + "/")
-                ? Event.nodeOf(owner) : execution.prefix(step) + execution.name(owner);
-        if (ofNode && done.size() == 1 && done.get(0).kind() == Kind.CHANGE) {
+                        ? Event.nodeOf(owner) : execution.prefix(step) + execution.name(owner);
+        if (ofNode && done.size() == 1 && done.get(0).kind() == Kind.CHANGE && !done.get(0).about().isEmpty()) {
             continueBurst(step, actor, done);
         }
         String opening = handover == null ? happening(event) : ofNode ? "" : occasion(handover, actor);
@@ -178,7 +178,7 @@ final class Sentences {
             opening = '"' + (run.kind() == TaskKind.CALLBACK ? run.kind().subject(run.task()) : run.task())
                     + "\" fails in transit";
         } else if (handover instanceof Deliver lost && execution.has(step, Kind.FAILED_CALL)) {
-            opening = lost.message().text() + " is never read by " + execution.name(lost.owner());
+            opening = execution.name(lost.owner()) + " never reads the " + lost.message().text();
         } else if (handover instanceof Deliver reply && reply.message().from().endsWith(JOURNAL)
                 && (execution.has(step, Kind.SETBACK) || done.isEmpty() && rarest.isEmpty())) {
             // A journal's failure has the same text as its confirmation, and its other replies say nothing.
@@ -318,7 +318,8 @@ final class Sentences {
             return text.equals("AsyncInput") ? "" : actor + " gets " + text
                     + (from.equals(actor) || from.endsWith(JOURNAL) && text.contains("Snapshot")
                             || from.equals(Event.nodeOf(deliver.owner())) && origin.site().location().isEmpty()
-                                    && runsApplication() ? "" : from.endsWith("/ask") ? " for its ask" : " from " + from);
+                                    && runsApplication() ? ""
+                                            : from.endsWith("/ask") ? " in reply to its ask" : " from " + from);
         } else if (handover instanceof Fire fire) {
             String delay = duration(origin.delayNanos());
             return switch (fire.kind()) {

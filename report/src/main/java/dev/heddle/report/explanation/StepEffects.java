@@ -261,7 +261,7 @@ final class StepEffects {
         };
     }
 
-    /** Returns true for a plain wait that is told as endless, or that is brief and needs no signal. */
+    /** Returns true for a plain wait that is already reported as endless, or that is brief and needs no signal. */
     private boolean isImplied(Note wait, int step) {
         return wait.clause().isEmpty() && (execution.notes(step).stream().anyMatch(other -> isUnmet(other, step))
                 || endsSoon(step) && !wait.site().callee().matches("Object.wait|await"));

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * paths that have been added to the layout are never broken. Thread-safe.
  *
  * <p>A line that begins with numeric columns is a table row, such as a step. Its text hangs after these columns, and
- * up to three last words that follow two spaces are right-aligned.
+ * up to three final words that follow two spaces are right-aligned.
  */
 public final class TextLayout {
     /** The width from which lines are neither wrapped nor aligned. */

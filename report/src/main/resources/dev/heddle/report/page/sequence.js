@@ -148,7 +148,7 @@ class SequenceDiagram {
     if (line.link.mark === "FAULT") { html("span", "tag", "fault", sentence); }
     if (this.isDecisive(line)) { html("span", "tag", this.failing ? "decisive" : "differs", sentence); }
     sentence.append(line.text + " ");
-    html("span", "where", line.location, sentence);
+    html("span", "where", line.margin, sentence);
     return row;
   }
 

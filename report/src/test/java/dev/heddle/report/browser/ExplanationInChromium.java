@@ -40,7 +40,8 @@ class ExplanationInChromium extends Browsing {
             line(3, "clerk", "clerk packs", "Desk.java:10"),
             line(4, "c1", "c1 orders again", ""),
             line(5, "porter", "porter leaves", "Porter.java:7"),
-            new Line(7, "", "clerk", "clerk packs", "Desk.java:10", "Desk.java:10", true, new Link(4, "c1", "blue", Mark.DIVERGENCE)));
+            new Line(7, "", "clerk", "clerk packs", "Desk.java:10", "Desk.java:10", true,
+                    new Link(4, "c1", "blue", Mark.DIVERGENCE)));
 
     @TempDir
     private Path directory;
@@ -169,7 +170,8 @@ class ExplanationInChromium extends Browsing {
     @Test
     void hostileContentsAreEscaped() throws IOException {
         List<Line> lines =
-                List.of(new Line(3, "", HOSTILE, HOSTILE, HOSTILE, HOSTILE, true, new Link(0, "c1", HOSTILE, Mark.PLAIN)));
+                List.of(new Line(3, "", HOSTILE, HOSTILE, HOSTILE, HOSTILE, true,
+                        new Link(0, "c1", HOSTILE, Mark.PLAIN)));
         Page page = opened(new Explanation(HOSTILE, lines, lines, Conclusion.of(HOSTILE)));
         assertTrue(page.text(".line").contains(HOSTILE));
         assertEquals(0, page.count("img"));

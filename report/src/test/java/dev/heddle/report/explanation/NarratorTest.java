@@ -117,7 +117,7 @@ class NarratorTest {
     @Test
     void tellsWhatOnlyThePassingExecutionDoes() {
         assertTells(blaming("crash n1", BOOT + commands("add 44") + "crash n1\nrecover n1\n" + commands("publish")),
-                "differs at step 5, and has:\n  - n1 gets publish.*produces 44");
+                "differs from step 5 on, and has:\n  - n1 gets publish.*produces 44");
     }
 
     @Test

@@ -28,10 +28,11 @@ final class SqlNotes {
     private static final Pattern ROUTINE = Pattern.compile("(?i)\\s*((begin|start|set|show)\\b[^;]*)?[;\\s]*");
     /** Matches a statement that sets an isolation level. The first group is present if that outlasts a transaction. */
     private static final Pattern ISOLATION =
-            Pattern.compile("(?i)(characteristics.*)?isolation level (serializable|\\w+ \\w+)");
+            Pattern.compile("(?i)^\\s*(?:begin|start|set)( session characteristics)?[\\w ,]*"
+                    + " isolation level (serializable|\\w+ \\w+)");
     private static final Pattern NO_ROW = Pattern.compile("(INSERT|UPDATE|DELETE|MERGE).* 0");
 
-    /** The name of the session in explanations. */
+    /** The name of the connection in explanations. */
     final String client;
 
     private final SqlRequests requests;
@@ -161,7 +162,7 @@ final class SqlNotes {
 
     private Clause outcome(String summary, String tag) {
         if (rowCount > 0 || tag.equals("SELECT 0")) {
-            return Clause.of(", which%s returns %s%s", level.isEmpty() ? "" : Clause.of(" under %s", level),
+            return Clause.of("%s, which returns %s%s", level.isEmpty() ? "" : Clause.of(" under %s", level),
                     rowCount == 0 ? Clause.of("no row") : String.join(", ", rows),
                     rowCount > MAX_ROWS ? Clause.of(" and " + Quantity.of(rowCount - MAX_ROWS, "more row")) : "");
         } else if (summary.equals("commit") && tag.equals("ROLLBACK")) {

@@ -25,7 +25,7 @@ class ClassicMistakesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             lostUpdate      | runs "UPDATE account SET balance = 1"
             writeSkew       | could not serialize access
-            blindRetry      | "result of commit" is never read
+            blindRetry      | never reads the result of commit
             skippedSequence | commits "INSERT INTO outbox (event) VALUES ('e7')"
             orphanedLock    | on a lock held by connection 1 of n2
             """)

@@ -141,7 +141,7 @@ final class FuzzCommand extends Subcommand {
         } else if (!tally.statistics().texts(Remark.Topic.SERVED).isEmpty()) {
             return ExitCode.OK;
         } else if (!tally.statistics().texts(Remark.Topic.REJECTED).isEmpty()) {
-            output().remark("the service rejects the guessed request; replace it in clientsSend before you search");
+            output().remark("the service rejects the request; replace it in clientsSend before you search");
             return ExitCode.OK;
         }
         return ExitCode.USAGE;

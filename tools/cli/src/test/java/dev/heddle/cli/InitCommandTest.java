@@ -53,12 +53,12 @@ class InitCommandTest {
 
     @Test
     @Tag("long")
-    void aWrongGuessOfTheRequestIsNoFailedStart() throws IOException {
+    void aWrongGuessOfTheRequestIsNotAFailedStart() throws IOException {
         application("""
                 var server = com.sun.net.httpserver.HttpServer.create(new java.net.InetSocketAddress(8080), 0);
                 server.createContext("/orders", exchange -> exchange.sendResponseHeaders(405, -1));
                 server.start();""");
-        assertHas(heddle(ExitCode.OK, "init"), "rejects the guessed request", "the service starts");
+        assertHas(heddle(ExitCode.OK, "init"), "rejects the request", "the service starts");
     }
 
     @Test

@@ -134,7 +134,7 @@ public final class ExplanationAdvice {
     }
 
     private static void stashes(Object stash, Object message, String ifForever) {
-        does(Clause.Type.CALL, "stashes the message");
+        does(Clause.Type.OTHER, "stashes the message");
         Object command = SimulatedJvm.withoutEffect(() -> PersistenceMessages.command(message));
         if (Texts.isOwn(command)) {
             Texts texts = ActorHost.current().texts();

@@ -20,6 +20,8 @@ final class ForgottenEntities {
                 # If the seed node crashes before the others know each other, no version of Akka recovers.
                 akka.cluster.min-nr-of-members = 3
                 akka.cluster.sharding {
+                  # With ddata, a crash between the coordinator's two writes also loses a shard, even in 2.6.21.
+                  state-store-mode = persistence
                   remember-entities = on
                   remember-entities-store = eventsourced
                   snapshot-after = 1

@@ -96,7 +96,8 @@ final class ServiceSurvey {
 
     /** Returns the port for a path. A service with several servers may name each port after its resource. */
     Optional<String> httpPort(String path) {
-        return httpPort().or(() -> Stream.of(path.split("/")).skip(1).findFirst().map(Pattern::quote).flatMap(this::port));
+        return httpPort()
+                .or(() -> Stream.of(path.split("/")).skip(1).findFirst().map(Pattern::quote).flatMap(this::port));
     }
 
     private Optional<String> port(String name) {
