@@ -118,7 +118,7 @@ row() {
     cell 0 pass expect "$tests" '1 passed|1 tests successful'
     cell 1 failure expect "$tests" 'flaky: FlakyTest#races fails in'
     for situation in "${nothing[@]}"; do
-        cell 2 "$situation" expect "$tests" 'no tests? (ran|was checked|were found)|checked nothing'
+        cell 2 "$situation" expect "$tests" 'no tests? (ran|was checked|were found)|checked nothing|did not run any tests'
     done
     cell 3 unsupported expect "$tests" 'UnsupportedTest#startsAProgram' 'accept-unsupported|acceptUnsupported'
     cell 4 never-came-up expect "$scenario" 'n1 did not come up in'
