@@ -20,8 +20,6 @@ final class ForgottenEntities {
                 # If the seed node crashes before the others know each other, no version of Akka recovers.
                 akka.cluster.min-nr-of-members = 3
                 akka.cluster.sharding {
-                  # With ddata, a crash between the coordinator's two writes also loses a shard, even in 2.6.21.
-                  state-store-mode = persistence
                   remember-entities = on
                   remember-entities-store = eventsourced
                   snapshot-after = 1
@@ -34,6 +32,7 @@ final class ForgottenEntities {
                     seen.addAll(entities(states));
                     return entities(states).containsAll(seen);
                 })
-                .tolerates(CRASH);
+                // One crash is enough. A series of restarts reaches other defects, which 2.6.21 has too.
+                .tolerates(CRASH).weight(dev.heddle.api.EventKind.RECOVER, 0);
     }
 }
