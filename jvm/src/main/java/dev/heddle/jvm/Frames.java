@@ -175,6 +175,14 @@ final class Frames {
         });
     }
 
+    /** Returns the calling line if the running method is a Scala accessor, whose own line only declares the field. */
+    static Optional<String> callerOfAccessor(String field) {
+        List<StackWalker.StackFrame> top = SimulatedJvm.outside(() -> StackWalker.getInstance().walk(
+                frames -> frames.filter(frame -> ApplicationCode.contains(frame.getClassName())).limit(2).toList()));
+        return top.size() == 2 && field.endsWith("." + top.get(0).getMethodName().replace("_$eq", ""))
+                ? Optional.of(location(top.get(1))) : Optional.empty();
+    }
+
     /** Returns the innermost application line in an exception's stack trace. */
     static Optional<Note.Site> siteOf(Throwable thrown, Predicate<String> isApplication) {
         StackTraceElement[] stack = SimulatedJvm.withoutEffect(thrown::getStackTrace);

@@ -2,6 +2,7 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.invariant.DataRace;
+import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.scheduler.Granularity;
 import dev.heddle.harness.scheduler.Site;
 import dev.heddle.harness.world.Preemptions;
@@ -57,7 +58,8 @@ final class SharedAccesses {
         this.jvm = jvm;
         preemptions = jvm.world.preemptions();
         nearMisses = new NearMisses(preemptions.sharedVariables());
-        notes = new AccessNotes(jvm.port.log().notes(), jvm.world.history()::steps);
+        notes = new AccessNotes(jvm.port.log().notes(), jvm.world.history()::steps,
+                value -> SimulatedJvm.withoutEffect(() -> ObjectText.of(value)), Frames::callerOfAccessor);
         jvm.port.log().notes().onBranch(this::noteBranch);
     }
 

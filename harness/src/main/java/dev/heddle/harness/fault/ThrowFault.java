@@ -51,7 +51,7 @@ record ThrowFault(Handover during) implements HandoverFault {
     @Override
     public String wordsDuring(String delivery) {
         return delivery + (during instanceof Run run && run.kind() == TaskKind.CALLBACK
-                ? " (replaced by an injected exception)" : "  (an exception is injected before the handler runs)");
+                ? " (replaced by an injected exception)" : " (an exception is injected before the handler runs)");
     }
 
     @Override

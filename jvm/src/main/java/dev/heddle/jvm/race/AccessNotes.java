@@ -3,11 +3,9 @@ package dev.heddle.jvm.race;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
-import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.secret.Secrets;
-import dev.heddle.jvm.SimulatedJvm;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -24,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -44,6 +43,8 @@ public final class AccessNotes {
 
     private final StepNotes notes;
     private final LongSupplier steps;
+    private final Function<Object, String> texts;
+    private final Function<String, Optional<String>> accessorCallers;
     /**
      * The recently used objects of each variable. They are kept in lists, because asking for an identity hash would
      * change the execution.
@@ -65,10 +66,17 @@ public final class AccessNotes {
 
     private record Write(int number, Supplier<Note> note) {}
 
-    /** @param steps returns a number that changes with each step */
-    public AccessNotes(StepNotes notes, LongSupplier steps) {
+    /**
+     * @param steps returns a number that changes with each step
+     * @param texts renders a value without affecting the execution
+     * @param accessorCallers returns the calling line if the running method is the Scala accessor of a field
+     */
+    public AccessNotes(StepNotes notes, LongSupplier steps, Function<Object, String> texts,
+            Function<String, Optional<String>> accessorCallers) {
         this.notes = notes;
         this.steps = steps;
+        this.texts = texts;
+        this.accessorCallers = accessorCallers;
     }
 
     /** Releases the application's objects. */
@@ -127,17 +135,9 @@ public final class AccessNotes {
             call(call, about, writes, location);
         } else if (!LAZY_FLAG.matcher(variable).find()) {
             boolean ofScala = location.contains(".scala:") && (writes || !noted.contains(about));
-            add(about, "", writes, ofScala ? callerOfAccessor(variable).orElse(location) : location,
+            add(about, "", writes, ofScala ? accessorCallers.apply(variable).orElse(location) : location,
                     () -> clause(access));
         }
-    }
-
-    /** Returns the calling line if the running method is a Scala accessor, whose own line only declares the field. */
-    private static Optional<String> callerOfAccessor(String field) {
-        List<StackWalker.StackFrame> top = SimulatedJvm.outside(() -> StackWalker.getInstance().walk(
-                frames -> frames.filter(frame -> ApplicationCode.contains(frame.getClassName())).limit(2).toList()));
-        return top.size() == 2 && field.endsWith("." + top.get(0).getMethodName().replace("_$eq", ""))
-                ? Optional.of(top.get(1).getFileName() + ":" + top.get(1).getLineNumber()) : Optional.empty();
     }
 
     private void call(Access.OfCall call, String about, boolean writes, String location) {
@@ -228,7 +228,7 @@ public final class AccessNotes {
         return known.number;
     }
 
-    private static Clause clause(Access access) {
+    private Clause clause(Access access) {
         if (access instanceof Access.OfElement element) {
             return clause(element.writes(), Clause.of("element %s of an array", element.index()),
                     element.index() < 0 || element.index() >= Array.getLength(element.target())
@@ -244,7 +244,7 @@ public final class AccessNotes {
             value = Clause.of("a failed future");
         } else if (field.writes() && SCALA_VALUE.matcher(type).matches()) {
             value = Clause.value(Excerpt.ofValue(
-                    Secrets.mask(name, SimulatedJvm.withoutEffect(() -> ObjectText.of(valueOf(field))))));
+                    Secrets.mask(name, texts.apply(value))));
         }
         return clause(field.writes(), name, value instanceof String string ? Secrets.mask(name, string) : value);
     }

@@ -24,7 +24,7 @@ final class ChangeWords {
         Difference difference = Difference.of(change);
         Clause own = view.describeChange(change.field(), difference.removed, difference.added);
         return new Note(Kind.CHANGE, own == null ? clause(Clause.value(change.field()), change) : own, change.field(),
-                site(change.field(), change.after(), others));
+                site(change, others));
     }
 
     /** Describes a field that differs after a crash. No code has changed it. */
@@ -38,7 +38,7 @@ final class ChangeWords {
     /** Describes a change to a value that a property reads. */
     static Note note(ReadValue read, String before, String after, List<Note> others) {
         return new Note(Kind.CHANGE, clause(read.label(), new FieldChange(read.key(), before, after)),
-                read.name().words(), site(read.key(), after, others));
+                read.name().words(), site(new FieldChange(read.key(), before, after), others));
     }
 
     /** The elements removed from and added to a list, or the old and new values. */
@@ -52,13 +52,19 @@ final class ChangeWords {
     }
 
     /** Returns the line that writes a field or, if it has another name, the only line that can have changed it. */
-    private static Note.Site site(String field, String value, List<Note> others) {
+    private static Note.Site site(FieldChange change, List<Note> others) {
         List<Note> writes = others.stream().filter(note -> note.kind() == Kind.WRITE).toList();
         List<Note.Site> fitting = writes.stream().filter(note -> note.clause().is(Clause.Type.CALL)
-                ? isCollection(String.valueOf(value)) && writes.size() == 1 : note.clause().values().contains(value))
-                .map(Note::site).distinct().toList();
-        return writes.stream().filter(note -> note.about().contains("." + field + "#")).map(Note::site).findFirst()
-                .orElse(fitting.size() == 1 ? fitting.get(0) : Note.Site.NONE);
+                ? writes.size() == 1 && mayCause(note.clause().values(), change)
+                : note.clause().values().contains(change.after())).map(Note::site).distinct().toList();
+        return writes.stream().filter(note -> note.about().contains("." + change.field() + "#")).map(Note::site)
+                .findFirst().orElse(fitting.size() == 1 ? fitting.get(0) : Note.Site.NONE);
+    }
+
+    /** @param call the method, its key if that is known, and the collection */
+    private static boolean mayCause(List<String> call, FieldChange change) {
+        return isCollection(String.valueOf(change.after()))
+                && (call.size() < 3 || (change.before() + change.after()).contains(call.get(1)));
     }
 
     private static Clause clause(Clause name, FieldChange change) {

@@ -2,6 +2,8 @@ package dev.heddle.report.explanation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
 import dev.heddle.harness.run.NodeChange.FieldChange;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,5 +22,14 @@ class ChangeWordsTest {
     void namesOnlyWhatDiffers(String before, String after, String words) {
         assertEquals(words,
                 ChangeWords.note(new FieldChange("x", before, after), field -> {}, List.of()).clause().words());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ann, Desk.java:7", "bob, ''"})
+    void aChangeHasTheLineOfACallOnlyIfTheKeyFits(String key, String location) {
+        Note put = new Note(Note.Kind.WRITE, Clause.of(Clause.Type.CALL, "calls %s(%s) on %s", "put", key, "copy"),
+                "copy#1", new Note.Site("Desk.java:7", ""));
+        assertEquals(location,
+                ChangeWords.note(new FieldChange("x", "{}", "{ann=1}"), field -> {}, List.of(put)).location());
     }
 }
