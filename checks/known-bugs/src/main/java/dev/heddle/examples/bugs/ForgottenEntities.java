@@ -17,8 +17,6 @@ final class ForgottenEntities {
 
     static Scenario scenario() {
         return Doors.scenario("""
-                # If the seed node crashes before the others know each other, no version of Akka recovers.
-                akka.cluster.min-nr-of-members = 3
                 akka.cluster.sharding {
                   remember-entities = on
                   remember-entities-store = eventsourced
@@ -32,7 +30,6 @@ final class ForgottenEntities {
                     seen.addAll(entities(states));
                     return entities(states).containsAll(seen);
                 })
-                // One crash is enough. A series of restarts reaches other defects, which 2.6.21 has too.
-                .tolerates(CRASH).weight(dev.heddle.api.EventKind.RECOVER, 0);
+                .tolerates(CRASH);
     }
 }
