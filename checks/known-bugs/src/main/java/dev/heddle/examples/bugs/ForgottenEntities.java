@@ -1,5 +1,6 @@
 package dev.heddle.examples.bugs;
 
+import static dev.heddle.api.EventKind.RECOVER;
 import static dev.heddle.api.Fault.CRASH;
 import static dev.heddle.api.akka.Actors.entities;
 
@@ -17,6 +18,8 @@ final class ForgottenEntities {
 
     static Scenario scenario() {
         return Doors.scenario("""
+                # If the seed node crashes before the others know each other, no version of Akka recovers.
+                akka.cluster.min-nr-of-members = 3
                 akka.cluster.sharding {
                   remember-entities = on
                   remember-entities-store = eventsourced
@@ -30,6 +33,7 @@ final class ForgottenEntities {
                     seen.addAll(entities(states));
                     return entities(states).containsAll(seen);
                 })
-                .tolerates(CRASH);
+                // One crash is enough. A series of restarts reaches other defects, which 2.6.21 has too.
+                .tolerates(CRASH).weight(RECOVER, 0);
     }
 }
