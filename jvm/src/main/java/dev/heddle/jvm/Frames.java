@@ -232,6 +232,9 @@ final class Frames {
      * different names, because the methods of {@code Object} are final.
      */
     private static String calleeOf(StackTraceElement frame) {
+        if (frame.getMethodName().equals("<init>")) {
+            return "new " + frame.getClassName().replaceAll(".*[.$]", "");
+        }
         return frame.getClassName().equals(WaitCalls.class.getName())
                 ? frame.getMethodName().replace("await", "Object.wait").replace("signal", "Object.notify")
                 : frame.getMethodName();

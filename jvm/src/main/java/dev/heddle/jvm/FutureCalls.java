@@ -13,6 +13,7 @@ import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.RunnableScheduledFuture;
@@ -65,6 +66,18 @@ public final class FutureCalls {
     @Intercept.BeforeBody(COMPLETABLE + ".encodeThrowable")
     public static void beforeFutureFails(Throwable thrown) {
         fails(null, thrown);
+    }
+
+    /** Records for explanations that the application completes a future. */
+    @Intercept.BeforeBody(COMPLETABLE + ".complete")
+    public static void beforeComplete(CompletableFuture<?> future, Object value) {
+        StepNotes notes = StepNotes.takers == 0 || SimulatedThread.current() == null ? null : StepNotes.current();
+        if (notes != null && notes.site().callee().equals("complete")) {
+            boolean plain = value instanceof Integer || value instanceof Long || value instanceof Boolean;
+            notes.add(Note.Kind.ACTION, SimulatedJvm.withoutEffect(future::isDone)
+                    ? Clause.of("tries to complete a future that is already done")
+                    : Clause.of("completes a future%s", plain ? Clause.of(" with %s", value) : ""), "");
+        }
     }
 
     /** @param task null for a stage of a {@code CompletableFuture} */

@@ -135,18 +135,46 @@ public final class PoolCalls {
 
     @Intercept.BeforeBody({"java.util.concurrent.ThreadPoolExecutor.execute",
         "java.util.concurrent.ScheduledThreadPoolExecutor.delayedExecute"})
-    public static void beforeExecute(Object executor) {
+    public static void beforeExecute(Object executor, Object task) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null && thread.executor == executor) {
             thread.feedsExecutor = true;
         }
+        StepNotes notes = notes();
+        if (notes != null && !(executor instanceof ScheduledThreadPoolExecutor) && !notes.site().location().isEmpty()) {
+            notes.expect(executor, task, Clause.of("submits a task that its pool never starts"), notes.site());
+        }
+    }
+
+    @Intercept.BeforeCall(value = "java.util.concurrent.ThreadPoolExecutor.beforeExecute", by = Intercept.Callers.JDK)
+    public static void beforeTask(Object executor, Thread worker, Object task) {
+        StepNotes notes = notes();
+        if (notes != null) {
+            notes.complete(executor, task);
+        }
+    }
+
+    /** Records a rejection for explanations, because most policies throw no exception. */
+    @Intercept.BeforeBody("java.util.concurrent.ThreadPoolExecutor.reject")
+    public static void beforeReject(ThreadPoolExecutor executor, Object task) {
+        StepNotes notes = notes();
+        if (notes != null && !notes.site().location().isEmpty()) {
+            notes.complete(executor, task);
+            notes.add(Note.Kind.SETBACK, SimulatedJvm.withoutEffect(executor::isShutdown)
+                    ? Clause.of("submits a task to a pool that is shut down")
+                    : Clause.of("submits a task to a full pool"), "");
+        }
+    }
+
+    private static StepNotes notes() {
+        return StepNotes.takers == 0 || SimulatedThread.current() == null ? null : StepNotes.current();
     }
 
     /** Records for explanations that the application cancels a scheduled task. */
     @Intercept.BeforeBody({"java.util.concurrent.ScheduledThreadPoolExecutor$ScheduledFutureTask.cancel",
         "java.util.TimerTask.cancel"})
     public static void beforeCancel(Object task) {
-        StepNotes notes = SimulatedThread.current() == null ? null : StepNotes.current();
+        StepNotes notes = notes();
         if (notes != null && notes.site().callee().equals("cancel")
                 && !(task instanceof Future<?> future && SimulatedJvm.outside(future::isDone))) {
             notes.add(Note.Kind.SETBACK, Clause.of("cancels a scheduled task"), "");

@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -144,6 +146,28 @@ class AbsenceNotesTest {
     }
 
     @Test
+    void completingAFutureIsNoted() {
+        assertNotes(new Simulation(() -> {
+            CompletableFuture<Integer> total = new CompletableFuture<>();
+            total.complete(18);
+            total.complete(64);
+        }), "completes a future with 18", "tries to complete a future that is already done");
+    }
+
+    @Test
+    void aHalfCloseIsNoClose() {
+        assertNotes(new Simulation(2, () -> {
+            if (SimulatedProcess.current().node().index() == 0) {
+                new ServerSocket(80).accept();
+            } else {
+                Thread.sleep(2_000);
+                new Socket("n1", 80).shutdownOutput();
+            }
+            Thread.sleep(10_000);
+        }), "shuts down its output to n1");
+    }
+
+    @Test
     void atomicsShowTheirValues() {
         assertNotes(new Simulation(() -> {
             AtomicInteger count = new AtomicInteger(3);
@@ -152,7 +176,7 @@ class AbsenceNotesTest {
             new AtomicReference<>().set("hunter2");
             new Semaphore(2).acquire();
         }), "sets an AtomicReference to a string", "sets the permits of a Semaphore to 1",
-                "READ reads 3 from an AtomicInteger", "WRITE sets an AtomicInteger to 4",
+                "READ reads 3 from count", "WRITE sets count to 4",
                 "tries to update an AtomicBoolean, which stays true");
     }
 
@@ -196,6 +220,20 @@ class AbsenceNotesTest {
             Executors.newFixedThreadPool(1).submit(() -> refuse("task"));
             CompletableFuture.completedFuture(1).thenRun(() -> refuse("stage"));
         }), "tick, which cancels the periodic task", "task, which its future keeps", "stage, which its future keeps");
+    }
+
+    @Test
+    void tasksThatAPoolRejectsOrNeverStartsAreNoted() {
+        String notes = assertNotes(new Simulation(() -> {
+            ThreadPoolExecutor pool = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(1),
+                    new ThreadPoolExecutor.DiscardPolicy());
+            for (int i = 0; i < 3; i++) {
+                pool.execute(() -> new Semaphore(0).acquireUninterruptibly());
+            }
+            pool.shutdown();
+            pool.execute(() -> {});
+        }), "its pool never starts", "to a full pool", "to a pool that is shut down");
+        assertEquals(1, notes.lines().filter(note -> note.contains("never starts")).count(), notes);
     }
 
     @Test

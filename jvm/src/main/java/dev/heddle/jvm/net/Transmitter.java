@@ -149,6 +149,8 @@ final class Transmitter {
                     peerNode.name());
         } else if (connection.retransmission.timedOut) {
             return Clause.of("gives up its dead connection with %s", peerNode.name());
+        } else if (port.log().notes().site().callee().equals("shutdownOutput")) {
+            return Clause.of("shuts down its output to %s", peerNode.name());
         }
         long idleSeconds = TimeUnit.NANOSECONDS.toSeconds(port.nowNanos() - usedNanos);
         return Clause.of("closes its connection with %s%s%s", peerNode.name(),

@@ -6,16 +6,20 @@ import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.LocalVariableNode;
+import org.objectweb.asm.tree.MethodNode;
 
-/** The names of the fields on which the application calls methods. They are read from the caller's class file. */
+/** The names of the variables on which the application calls methods. They are read from the caller's class file. */
 final class ReceiverNames {
     private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
@@ -31,7 +35,7 @@ final class ReceiverNames {
     }
 
     /**
-     * Returns the field that holds the receiver of the calling thread's next call, or an empty string if in doubt.
+     * Returns the variable that holds the receiver of the calling thread's next call, or an empty string if in doubt.
      *
      * @param callee the name of the method, or of its class
      */
@@ -52,28 +56,37 @@ final class ReceiverNames {
     private static Map<String, String> read(Class<?> type) {
         Map<String, String> fields = new HashMap<>();
         try (InputStream file = type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
-            new ClassReader(file).accept(new ClassVisitor(Opcodes.ASM9) {
-                @Override
-                public MethodVisitor visitMethod(
-                        int access, String name, String descriptor, String signature, String[] exceptions) {
-                    return new Operands(fields);
-                }
-            }, 0);
+            ClassNode parsed = new ClassNode();
+            new ClassReader(file).accept(parsed, 0);
+            parsed.methods.forEach(method -> method.accept(new Operands(parsed, method, fields)));
             return fields;
         } catch (IOException | IllegalArgumentException unreadable) {
             return Map.of();
         }
     }
 
-    /** Tracks the fields on top of the operand stack, and forgets them at any complex instruction. */
+    /** Tracks the variables on top of the operand stack, and forgets them at any complex instruction. */
     private static final class Operands extends MethodVisitor {
+        private final ClassNode type;
+        private final List<LocalVariableNode> locals;
+        /** The names of the local variables in scope, by slot. */
+        private final Map<Integer, String> slots = new HashMap<>();
         private final Map<String, String> fields;
         private final Deque<String> stack = new ArrayDeque<>();
         private int line;
 
-        Operands(Map<String, String> fields) {
+        Operands(ClassNode type, MethodNode method, Map<String, String> fields) {
             super(Opcodes.ASM9);
+            this.type = type;
+            locals = Objects.requireNonNullElse(method.localVariables, List.of());
             this.fields = fields;
+        }
+
+        @Override
+        public void visitLabel(Label label) {
+            locals.stream().filter(local -> local.end.getLabel() == label).forEach(local -> slots.remove(local.index));
+            locals.stream().filter(local -> local.start.getLabel() == label && local.end != local.start)
+                    .forEach(local -> slots.put(local.index, local.name));
         }
 
         @Override
@@ -112,7 +125,11 @@ final class ReceiverNames {
 
         @Override
         public void visitVarInsn(int opcode, int variable) {
-            pushOrForget(opcode <= Opcodes.ALOAD);
+            if (opcode == Opcodes.ALOAD) {
+                stack.push(sourceName(slots.getOrDefault(variable, "")));
+            } else {
+                pushOrForget(opcode < Opcodes.ALOAD);
+            }
         }
 
         @Override
@@ -132,7 +149,7 @@ final class ReceiverNames {
             if (opcode == Opcodes.GETFIELD) {
                 stack.poll();
             }
-            stack.push(name.replaceAll("^val\\$|.*\\$\\$", "").replaceAll(".*\\$.*", ""));
+            stack.push(sourceName(name));
             if (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC) {
                 stack.clear();
             }
@@ -154,8 +171,16 @@ final class ReceiverNames {
                 add(owner.replace('/', '.'), receiver);
             }
             if (!descriptor.endsWith(")V")) {
-                stack.push("");
+                // Scala reads its fields through methods of the same name.
+                boolean accessor = owner.equals(type.name) && type.fields.stream()
+                        .anyMatch(field -> field.name.equals(name) && descriptor.equals("()" + field.desc));
+                stack.push(accessor ? sourceName(name) : "");
             }
+        }
+
+        /** Returns a variable's name without the compiler's additions, or an empty string if it has none of its own. */
+        private static String sourceName(String name) {
+            return name.replaceAll("^val\\$|.*\\$\\$|(?<=\\w{3})\\$\\d+$", "").replaceAll("^this$|.*\\$.*", "");
         }
 
         private void add(String callee, String receiver) {
