@@ -27,22 +27,23 @@ final class EffectWords {
     }
 
     /** Returns the mark that follows a sentence with too many effects, or an empty string. */
-    static String omission(List<Note> done) {
-        return done.size() > MAX_EFFECTS && kept(done, MAX_EFFECTS + 1).size() > MAX_EFFECTS ? " [and more]" : "";
+    static String omission(List<Note> done, int limit) {
+        return done.size() > limit && kept(done, limit + 1).size() > limit ? " [and more]" : "";
     }
 
-    private static List<Note> kept(List<Note> done, int limit) {
+    static List<Note> kept(List<Note> done, int limit) {
         List<Note> kept = new ArrayList<>();
         Set<Clause> seen = new HashSet<>();
         // One log line is enough, preferably a warning.
         Note logged = done.stream().filter(EffectWords::isLog).min(Comparator.comparing(Note::kind))
                 .filter(line -> done.stream().noneMatch(other -> LibraryLog.repeats(line, other))).orElse(null);
         for (Note effect : done) {
-            boolean mayRepeat = effect.kind() == Kind.CHANGE || SENDS.contains(effect.clause().type());
+            Note last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
+            boolean mayRepeat = effect.kind() == Kind.CHANGE || SENDS.contains(effect.clause().type())
+                    || effect.kind() == Kind.ACTION && !effect.equals(last);
             if (isLog(effect) && effect != logged || !seen.add(effect.clause()) && !mayRepeat) {
                 continue;
             }
-            Note last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
             Clause merged = last == null ? null : last.clause().mergedWith(effect.clause());
             if (merged != null && width(last.clause()) < MAX_MERGED_LENGTH) {
                 kept.set(kept.size() - 1, new Note(last.kind(), merged, "", last.site()));

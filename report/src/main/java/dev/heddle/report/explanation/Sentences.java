@@ -178,22 +178,28 @@ final class Sentences {
             opening = '"' + (run.kind() == TaskKind.CALLBACK ? run.kind().subject(run.task()) : run.task())
                     + "\" fails in transit";
         } else if (handover instanceof Deliver lost && execution.has(step, Kind.FAILED_CALL)) {
-            opening = execution.name(lost.owner()) + " never reads the " + lost.message().text();
+            opening = execution.name(lost.owner()) + " never reads the "
+                    + (lost.message().text().matches("[A-Z]+ /.*") ? "request " : "") + lost.message().text();
         } else if (handover instanceof Deliver reply && reply.message().from().endsWith(JOURNAL)
                 && (execution.has(step, Kind.SETBACK) || done.isEmpty() && rarest.isEmpty())) {
             // A journal's failure has the same text as its confirmation, and its other replies say nothing.
+            opening = "";
+        } else if (handover instanceof Deliver late && late.owner().endsWith("/ask") && done.size() == 1
+                && done.get(0).clause().is(Type.DEAD_LETTER)) {
             opening = "";
         } else if (handover instanceof Fire && done.stream().anyMatch(effect -> effect.clause().is(Type.TIMEOUT))) {
             opening = "";
         }
         namesOccasion.set(step, !opening.isEmpty());
-        List<Note> kept = EffectWords.kept(done);
+        // A thread runs until it blocks, which can be much more work than a message causes.
+        int room = EffectWords.MAX_EFFECTS * (handover instanceof Run ? 2 : 1);
+        List<Note> kept = EffectWords.kept(done, room);
         String location = kept.stream().min(Comparator.comparing(Note::kind)).map(Note::location)
                 .filter(known -> !known.isEmpty()).orElse(rarest.isEmpty() && handover instanceof Fire
                         ? execution.origin(handover).site().location() : rarest);
         boolean cutShort = event instanceof CrashPoint && done.stream().anyMatch(effect -> effect.kind() != Kind.LOSS);
         String text = plain(cutShort ? opening + "; in that step, " + EffectWords.join(actor, "", kept, location)
-                : EffectWords.join(actor, opening, kept, location)) + EffectWords.omission(done);
+                : EffectWords.join(actor, opening, kept, location)) + EffectWords.omission(done, room);
         texts.put(step, kept.size() < 2 ? text : plain(EffectWords.join(actor, opening,
                 kept.stream().filter(effect -> effect.kind() != Kind.WAIT).toList(), location)));
         boolean saysNothing =
@@ -329,7 +335,7 @@ final class Sentences {
                     origin.delayNanos() < StepEffects.MOMENT_NANOS && origin.site().callee().matches("getRef|ref")
                             ? "" : actor + " resumes after waiting " + delay
                                     + (origin.site().callee().isEmpty() ? "" : " in " + origin.site().callee());
-                case ASK_TIMEOUT -> "an ask from " + actor + " times out after " + delay;
+                case ASK_TIMEOUT -> "an ask by " + actor + " times out after " + delay;
                 case RECEIVE_TIMEOUT -> actor + " gets its receive timeout of " + delay;
                 default ->
                     actor + (fire.timer().contains("$$") ? " gets a timer" : " gets its timer " + brief(fire.timer()))

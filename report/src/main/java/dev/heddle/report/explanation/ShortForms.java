@@ -25,6 +25,8 @@ public final class ShortForms {
     /** Matches the temporary actor of an ask, and the advice in its timeout's message. */
     private static final Pattern ASK_DETAIL = Pattern.compile(", replyTo=[\\w/-]*ask\\b|\\[replyTo=[\\w/-]*ask]"
             + "|\\. A typical reason for `AskTimeoutException`[^.]*\\.");
+    /** Matches the name that schedules give to all asks of a node. The group is the node. */
+    private static final Pattern ASK = Pattern.compile("(?<![\\w/.:-])([\\w-]+)/ask(?![\\w/-])");
     /** Matches an HTML page, such as a framework's error page. The group is its title. */
     private static final Pattern PAGE = Pattern.compile("(?is)<!doctype html.*?<title>([^<]*)</title>.*?</html>");
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
@@ -77,6 +79,7 @@ public final class ShortForms {
     /** Returns a string on one line, with packages removed and addresses replaced by node names. */
     static String plain(String text) {
         String plain = QUALIFIER.matcher(ASK_DETAIL.matcher(text).replaceAll("")).replaceAll("");
+        plain = plain.contains("/ask") ? ASK.matcher(plain).replaceAll("an ask by $1") : plain;
         plain = plain.contains("<!") ? PAGE.matcher(plain).replaceAll("<page: $1>") : plain;
         plain = plain.contains("://") ? ADDRESS.matcher(plain).replaceAll("$1") : plain;
         return WHITESPACE.matcher(UNIQUE_ADDRESS.matcher(plain).replaceAll("$1")).replaceAll(" ");

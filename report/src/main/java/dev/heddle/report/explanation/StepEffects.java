@@ -197,6 +197,9 @@ final class StepEffects {
         boolean placed = !note.location().isEmpty();
         if (isRedundant(note, step)) {
             return null;
+        } else if (note.clause().is(Type.DEAD_LETTER) && note.clause().values().get(1).endsWith("/ask")
+                && execution.owner(step).endsWith("/ask")) {
+            return with(note, Kind.LOSS, Clause.of(Type.DEAD_LETTER, "has ended, and misses %s", note.value()));
         } else if (note.clause().is(Type.CANCEL_TIMER) && execution.has(step, Kind.CHANGE)) {
             // The change of state is the main effect, and the cancellation is probably part of it.
             return with(note, Kind.ACTION, note.clause());

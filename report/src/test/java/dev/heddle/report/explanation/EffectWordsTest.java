@@ -16,6 +16,13 @@ class EffectWordsTest {
     }
 
     @Test
+    void anActionIsRepeatedAfterAnotherOne() {
+        Note force = new Note(Note.Kind.ACTION, Clause.of("forces data"), "", Note.Site.NONE);
+        Note rename = new Note(Note.Kind.ACTION, Clause.of("renames a to b"), "", Note.Site.NONE);
+        assertEquals(List.of(force, rename, force), EffectWords.kept(List.of(force, force, rename, force)));
+    }
+
+    @Test
     void theWordingDoesNotDecideWhichEffectsAreKept() {
         assertEquals(keptValues("changes %s"), keptValues("really ".repeat(20) + "changes %s"));
     }
