@@ -24,8 +24,8 @@ class NotingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            keep       | desk gets keep.*stashes.*Losses.java
-            keep-typed | keeper gets Order.*stashes.*Losses.java
+            keep       | desk gets keep.*stashes "?keep.*Losses.java
+            keep-typed | keeper gets Order.* stashes Order.*Losses.java
             dismiss    | clerk .*stops
             dismiss    | Order.number=7.*dead letter
             unknown    | no handler for unknown

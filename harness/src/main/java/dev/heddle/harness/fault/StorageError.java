@@ -63,7 +63,7 @@ record StorageError(String node, DiskError error, int write) implements NodeActi
     public String words(UnaryOperator<String> shown) {
         return switch (error) {
             case READ -> "the next disk read on " + node + " will fail";
-            case WRITE -> (write == 1 ? "" : "after " + Quantity.of(write - 1, "more write") + ", ")
+            case WRITE -> (write == 1 ? "" : "after " + Quantity.of(write - 1, "more disk operation") + ", ")
                     + "the next disk write or sync on " + node + " will fail";
             case FULL -> "the disk on " + node + " is full until its next crash";
             case TORN -> "the next crash of " + node

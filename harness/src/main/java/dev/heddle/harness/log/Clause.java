@@ -25,6 +25,8 @@ public record Clause(Type type, String template, List<Object> arguments) {
         OTHER,
         /** The one value that the enclosing clause is about, such as a record that was lost. */
         SUBJECT,
+        /** The name of the field or local variable that the enclosing clause accesses. */
+        VARIABLE,
         /** The effect of an earlier clause. It has its own grammatical subject. */
         CONSEQUENCE,
         /** A message is sent. The last argument lists the receivers. */
@@ -87,6 +89,11 @@ public record Clause(Type type, String template, List<Object> arguments) {
         return of(Type.SUBJECT, PLACEHOLDER, value);
     }
 
+    /** Marks a name as that of a {@linkplain Type#VARIABLE variable}. */
+    public static Clause variable(String name) {
+        return of(Type.VARIABLE, PLACEHOLDER, name);
+    }
+
     public static Clause send(Object message, Object receiver) {
         return of(Type.SEND, "sends %s to %s", message, receiver);
     }
@@ -133,8 +140,19 @@ public record Clause(Type type, String template, List<Object> arguments) {
 
     /** Returns the values that are marked as {@linkplain #subject subjects}. */
     public List<String> subjects() {
-        return type == Type.SUBJECT ? values() : arguments.stream().filter(Clause.class::isInstance)
-                .flatMap(nested -> ((Clause) nested).subjects().stream()).toList();
+        return values(Type.SUBJECT);
+    }
+
+    /** Returns the values of the nested clauses of one type. */
+    public List<String> values(Type wanted) {
+        return type == wanted ? values() : arguments.stream().filter(Clause.class::isInstance)
+                .flatMap(nested -> ((Clause) nested).values(wanted).stream()).toList();
+    }
+
+    /** Returns this clause with a number after its {@linkplain #variable variable}, as in {@code count#2}. */
+    public Clause numbered(int number) {
+        return type == Type.VARIABLE ? variable(last() + "#" + number) : new Clause(type, template, arguments.stream()
+                .map(argument -> argument instanceof Clause nested ? nested.numbered(number) : argument).toList());
     }
 
     /** Renders the clause, with its secrets masked. */

@@ -153,7 +153,7 @@ public final class AccessNotes {
             Clause key = call.key() instanceof String string
                     ? Clause.of("(\"%s\")", Clause.subject(Excerpt.ofValue(Secrets.mask(field, string))))
                     : text(call.key()).map(text -> Clause.of("(%s)", text)).orElse(Clause.NONE);
-            Clause receiver = Clause.of(state, field.isEmpty() ? call.subject() : field);
+            Clause receiver = Clause.of(state, field.isEmpty() ? call.subject() : Clause.variable(field));
             return call.readsAll() ? Clause.of("reads all of%s %s", key, receiver)
                     : Clause.of(Clause.Type.CALL, "calls %s%s on %s", call.operator(), key, receiver);
         });
@@ -167,7 +167,7 @@ public final class AccessNotes {
         String type = object.getClass().getSimpleName();
         String about = type + "#" + number(type, object);
         String field = names.find(location, object.getClass().getName());
-        Clause holder = !field.isEmpty() ? Clause.value(field)
+        Clause holder = !field.isEmpty() ? Clause.variable(field)
                 : Clause.of(object instanceof Semaphore || object instanceof CountDownLatch ? "a %s" : "an %s", type);
         Clause name = object instanceof Semaphore ? Clause.of("the permits of %s", holder) : holder;
         Object before = valueOfAtomic(object);
@@ -246,10 +246,11 @@ public final class AccessNotes {
             value = Clause.value(Excerpt.ofValue(
                     Secrets.mask(name, texts.apply(value))));
         }
-        return clause(field.writes(), name, value instanceof String string ? Secrets.mask(name, string) : value);
+        return clause(field.writes(), Clause.variable(name),
+                value instanceof String string ? Secrets.mask(name, string) : value);
     }
 
-    private static Clause clause(boolean writes, Object variable, Object value) {
+    private static Clause clause(boolean writes, Clause variable, Object value) {
         return text(value).map(text -> Clause.of(writes ? "sets %s to %s" : "reads %s = %s", variable, text))
                 .orElse(Clause.of(writes ? "sets %s" : "reads %s", variable));
     }

@@ -49,7 +49,7 @@ final class CollectionStates {
             return present ? "%s, which contains the key" : "%s, which lacks the key";
         } else if (call.method().equals("size") && receiver instanceof Collection<?> elements
                 && (QUEUES.contains(receiver.getClass()) || receiver.getClass() == ArrayList.class)) {
-            return "%s, whose size is  " + elements.size();
+            return "%s, whose size is " + elements.size();
         }
         return TAKING.contains(call.method()) && isEmptyQueue(receiver) ? "%s, which is empty" : "%s";
     }

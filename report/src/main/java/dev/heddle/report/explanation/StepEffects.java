@@ -28,10 +28,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -53,10 +53,7 @@ final class StepEffects {
     private final int end;
     /** The actors of libraries, which are recognized by their internal messages. */
     private final Set<String> libraryActors;
-    /** The steps that use each variable; the actors, tasks and threads that use it; and the variables that changed. */
-    private final Map<String, Set<Integer>> uses = new HashMap<>();
-    private final Map<String, Set<Object>> users = new HashMap<>();
-    private final Set<String> written = new HashSet<>();
+    private final Variables variables = new Variables();
     private final Map<Integer, List<Message>> ended;
     private final Map<String, Integer> cancellations = new HashMap<>();
     /** The last expectation or completion with each id. */
@@ -86,14 +83,9 @@ final class StepEffects {
                     cancellations.merge(note.value(), 1, Integer::sum);
                 }
                 if (note.kind() == Kind.READ || note.kind() == Kind.WRITE) {
-                    uses.computeIfAbsent(note.about(), any -> new HashSet<>()).add(step);
-                    for (String used : List.of(note.about(), entry(note))) {
-                        users.computeIfAbsent(used, any -> new HashSet<>())
-                                .add(execution.task(step) < 0 ? execution.owner(step) : execution.task(step));
-                    }
-                }
-                if (note.kind() == Kind.WRITE && uses.get(note.about()).size() > 1) {
-                    written.add(note.about());
+                    String name = execution.step(step).nodeName();
+                    variables.add(note, step, execution.task(step) < 0 ? execution.owner(step) : execution.task(step),
+                            name + " " + lastCrashes.get(name));
                 }
             }
         }
@@ -126,7 +118,7 @@ final class StepEffects {
                 return effects;
             }
             running = note.kind() == Kind.ACTOR && !(execution.event(step) instanceof Crash) ? note.about() : running;
-            Note effect = effect(note, step);
+            Note effect = effect(variables.distinguished(note), step);
             if (effect != null) {
                 String doer = note.kind() == Kind.CHANGE ? execution.step(step).nodeName() : running;
                 boolean nested = !doer.equals(owner) && !doer.equals(Event.nodeOf(owner)) && note.kind() != Kind.LOG
@@ -138,8 +130,9 @@ final class StepEffects {
         if (effects.stream().anyMatch(effect -> effect.clause().is(Type.HTTP_RESPONSE))) {
             effects.removeIf(effect -> effect.clause().is(Type.SEND) && effect.value().startsWith("HTTP"));
         }
-        if (effects.stream().anyMatch(effect -> usersOfKey(effect) > 1)) {
-            effects.replaceAll(effect -> usersOfKey(effect) == 1 ? with(effect, Kind.LOG, effect.clause()) : effect);
+        if (effects.stream().anyMatch(effect -> variables.usersOfKey(effect) > 1)) {
+            effects.replaceAll(
+                    effect -> variables.usersOfKey(effect) == 1 ? with(effect, Kind.LOG, effect.clause()) : effect);
         }
         effects.sort(Comparator.comparing(
                 effect -> effect.clause().is(Type.RECOVERY) ? -1 : effect.clause().is(Type.UNMET) ? 1 : 0));
@@ -157,20 +150,18 @@ final class StepEffects {
             addDiskUse(record.node().before().disk(), record.node().after().disk(), effects);
         }
         if (effects.isEmpty() && execution.event(step) instanceof Deliver) {
-            // The last state that a handler reads is probably why it ignores its message.
-            execution.notes(step).stream().filter(note -> note.kind() == Kind.READ && written.contains(note.about())
-                    && note.clause().values().size() > 1).reduce((earlier, later) -> later).ifPresent(effects::add);
+            // A handler that seems to ignore its message has read the reason, or has changed some hidden state.
+            Stream.of(Kind.READ, Kind.WRITE).flatMap(kind -> lastAccess(step, kind).stream())
+                    .sorted(Comparator.comparing(execution.notes(step)::indexOf))
+                    .forEach(access -> effects.add(variables.distinguished(access)));
         }
         return effects;
     }
 
-    /** Returns the id of the collection entry that a note is about. */
-    private static String entry(Note access) {
-        return access.about() + access.clause().subjects();
-    }
-
-    private int usersOfKey(Note effect) {
-        return effect.clause().subjects().isEmpty() ? 0 : users.getOrDefault(entry(effect), Set.of()).size();
+    private Optional<Note> lastAccess(int step, Kind kind) {
+        return execution.notes(step).stream()
+                .filter(note -> note.kind() == kind && variables.changes(note) && note.clause().values().size() > 1)
+                .filter(note -> kind == Kind.READ || !note.clause().is(Type.CALL)).reduce((earlier, later) -> later);
     }
 
     /** Moves each change of state to the last write at its line. Changes are detected only when a step ends. */
@@ -219,9 +210,9 @@ final class StepEffects {
                         || execution.owner(step).endsWith(Sentences.JOURNAL)
                                 ? null : creation(note);
             case WRITE -> !isRelevant(note, step) ? null
-                    : written.contains(note.about()) ? note : with(note, Kind.LOG, note.clause());
+                    : variables.changes(note) ? note : with(note, Kind.LOG, note.clause());
             case READ -> note.about().startsWith(Note.TABLE)
-                    || users.get(note.about()).size() > 1 && written.contains(note.about())
+                    || variables.isShared(note) && variables.changes(note)
                             && !execution.has(step, Kind.CHANGE) ? note : null;
             case LOG -> LibraryLog.isNoise(note) ? null
                     : with(note, LibraryLog.isWarning(note) ? Kind.EVENT : Kind.LOG,
@@ -288,8 +279,7 @@ final class StepEffects {
     private boolean isRelevant(Note write, int step) {
         NodeChange node = execution.step(step).node();
         boolean shown = node != null && node.node().equals(execution.owner(step)) && !node.after().fields().isEmpty();
-        return !execution.has(step, Kind.CHANGE)
-                && (users.get(write.about()).size() > 1 || !shown && uses.get(write.about()).size() > 1);
+        return !execution.has(step, Kind.CHANGE) && (variables.isShared(write) || !shown && variables.isReused(write));
     }
 
     private Note creation(Note note) {

@@ -134,12 +134,14 @@ public final class ExplanationAdvice {
     }
 
     private static void stashes(Object stash, Object message, String ifForever) {
-        does(Clause.Type.OTHER, "stashes the message");
         Object command = SimulatedJvm.withoutEffect(() -> PersistenceMessages.command(message));
         if (Texts.isOwn(command)) {
             Texts texts = ActorHost.current().texts();
             String text = SimulatedJvm.withoutEffect(() -> texts.text(texts.state(command)));
+            does(Clause.Type.OTHER, "stashes %s", Excerpt.ofValue(text));
             StepNotes.current().expect(stash, message, Clause.of(ifForever, text), StepNotes.current().site());
+        } else {
+            does(Clause.Type.OTHER, "stashes a message");
         }
     }
 
