@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.DataRace.Side.Context;
 import dev.heddle.harness.library.SpecialCase;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.jvm.lines.Literals;
 import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.StaticFields;
 import java.io.FilterInputStream;
@@ -173,6 +174,16 @@ final class Frames {
                             calleeOf(stack[List.of(stack).indexOf(frame) - 1])))
                     .orElse(Note.Site.NONE);
         });
+    }
+
+    /** Returns the line of the innermost application method that spells out the beginning of a text. */
+    static Optional<Note.Site> authorOf(String text) {
+        SimulatedProcess process = SimulatedProcess.current();
+        return SimulatedJvm.outside(() -> WALKER.walk(frames -> frames
+                .takeWhile(frame -> frame.getDeclaringClass() != Workers.class)
+                .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getLineNumber() > 0
+                        && process.isApplication(frame.getClassName()) && Literals.begin(text, frame))
+                .findFirst().map(frame -> new Note.Site(location(frame), ""))));
     }
 
     /** Returns the calling line if the running method is a Scala accessor, whose own line only declares the field. */

@@ -84,7 +84,8 @@ public final class SimulatedJvm {
         port.log().source(SimulatedThread::currentOwner);
         // Most steps in a cluster are internal to Akka, and walking their stacks would take seconds.
         port.log().notes().locateBy(
-                () -> world.cluster().ranApplication() || accesses.notes.hasAny() ? site() : Note.Site.NONE);
+                () -> world.cluster().ranApplication() || accesses.notes.hasAny() ? site() : Note.Site.NONE,
+                Frames::authorOf);
         port.calls().locateBy(SimulatedJvm::site);
     }
 

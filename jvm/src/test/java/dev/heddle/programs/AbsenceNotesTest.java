@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.files.Errno;
 import dev.heddle.jvm.testing.Rewritten;
@@ -165,6 +168,17 @@ class AbsenceNotesTest {
             }
             Thread.sleep(10_000);
         }), "shuts down its output to n1");
+    }
+
+    private static void query(String sql) {
+        StepNotes.note(Note.Kind.ACTION, () -> Clause.of("gets SQL from %s", StepNotes.current().authorOf(sql).location()));
+    }
+
+    @Test
+    void aStatementHasTheLineOfItsAuthorAndNotOfAHelper() {
+        int line = new Throwable().getStackTrace()[0].getLineNumber() + 1;
+        Simulation simulation = new Simulation(() -> query("SELECT * FROM lots WHERE id = " + line));
+        assertNotes(simulation, "gets SQL from AbsenceNotesTest.java:" + line);
     }
 
     @Test

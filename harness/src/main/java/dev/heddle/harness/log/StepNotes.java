@@ -3,6 +3,8 @@ package dev.heddle.harness.log;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -27,6 +29,7 @@ public final class StepNotes {
     private final List<Supplier<Note>> notes = new ArrayList<>();
     private final QueuedRequests queuedRequests = new QueuedRequests();
     private Supplier<Note.Site> sites = () -> Note.Site.NONE;
+    private Function<String, Optional<Note.Site>> authors = text -> Optional.empty();
     private ObjIntConsumer<boolean[]> branches = (flags, probe) -> {};
     private boolean wanted;
     private String prolonged = "";
@@ -68,9 +71,10 @@ public final class StepNotes {
         branches = listener;
     }
 
-    /** Sets the function that finds the application's innermost line on the calling thread. */
-    public void locateBy(Supplier<Note.Site> function) {
-        sites = function;
+    /** Sets the functions that implement {@link #site} and {@link #authorOf}. */
+    public void locateBy(Supplier<Note.Site> innermost, Function<String, Optional<Note.Site>> ofText) {
+        sites = innermost;
+        authors = ofText;
     }
 
     /** @param setting the path of the configured duration to extend, or an empty string */
@@ -142,6 +146,12 @@ public final class StepNotes {
     /** Returns the application line that the calling thread is executing, if notes are enabled. */
     public Note.Site site() {
         return wanted ? sites.get() : Note.Site.NONE;
+    }
+
+    /** Like {@link #site}, but skips the helper methods to which a caller has passed a text, such as SQL. */
+    public Note.Site authorOf(String text) {
+        Note.Site innermost = site();
+        return innermost.location().isEmpty() ? innermost : authors.apply(text).orElse(innermost);
     }
 
     /** Adds a note whose clause is known only at the end of the step. The supplier returns null to omit it. */

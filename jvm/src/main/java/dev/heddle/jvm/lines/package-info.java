@@ -1,2 +1,2 @@
-/** The application's line coverage, measured with JaCoCo probes. */
+/** The lines of the application: their coverage, measured with JaCoCo probes, and their literals. */
 package dev.heddle.jvm.lines;

@@ -237,6 +237,8 @@ public final class AccessNotes {
         }
         Access.OfField field = (Access.OfField) access;
         String name = field.name().replaceAll(".*(\\.|\\$\\$)", "");
+        // Scala moves a var into such a box if a closure uses it.
+        Clause variable = field.name().startsWith("scala/runtime/") ? Clause.of("a local var") : Clause.variable(name);
         Object value = valueOf(field);
         String type = value == null ? "" : value.getClass().getName();
         if (type.startsWith("scala.concurrent.impl.Promise") && value instanceof AtomicReference<?> state
@@ -246,8 +248,7 @@ public final class AccessNotes {
             value = Clause.value(Excerpt.ofValue(
                     Secrets.mask(name, texts.apply(value))));
         }
-        return clause(field.writes(), Clause.variable(name),
-                value instanceof String string ? Secrets.mask(name, string) : value);
+        return clause(field.writes(), variable, value instanceof String string ? Secrets.mask(name, string) : value);
     }
 
     private static Clause clause(boolean writes, Clause variable, Object value) {

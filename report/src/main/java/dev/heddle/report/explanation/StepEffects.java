@@ -278,7 +278,8 @@ final class StepEffects {
     /** Returns false for a write that no other step sees, or that its actor's visible state already reflects. */
     private boolean isRelevant(Note write, int step) {
         NodeChange node = execution.step(step).node();
-        boolean shown = node != null && node.node().equals(execution.owner(step)) && !node.after().fields().isEmpty();
+        boolean shown = execution.isOfClient(step)
+                || node != null && node.node().equals(execution.owner(step)) && !node.after().fields().isEmpty();
         return !execution.has(step, Kind.CHANGE) && (variables.isShared(write) || !shown && variables.isReused(write));
     }
 

@@ -1,0 +1,56 @@
+package dev.heddle.jvm.lines;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** The string literals of methods. They distinguish the author of an SQL statement from a helper that runs it. */
+public final class Literals {
+    private static final int MIN_LENGTH = 7;
+
+    /** The beginning of each literal, up to its first parameter or line break, by method name and descriptor. */
+    private static final ClassValue<Map<String, List<String>>> BEGINNINGS = new ClassValue<>() {
+        @Override
+        protected Map<String, List<String>> computeValue(Class<?> type) {
+            try (InputStream file = type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
+                ClassNode parsed = new ClassNode();
+                new ClassReader(file).accept(parsed, ClassReader.SKIP_DEBUG);
+                return parsed.methods.stream()
+                        .collect(Collectors.toMap(method -> method.name + method.desc, Literals::beginnings));
+            } catch (IOException | IllegalArgumentException unreadable) {
+                return Map.of();
+            }
+        }
+    };
+
+    private Literals() {}
+
+    /** Returns true if a text begins like one of the literals in a frame's method. */
+    public static boolean begin(String text, StackWalker.StackFrame frame) {
+        return BEGINNINGS.get(frame.getDeclaringClass())
+                .getOrDefault(frame.getMethodName() + frame.getDescriptor(), List.of()).stream()
+                .anyMatch(text.strip()::startsWith);
+    }
+
+    private static List<String> beginnings(MethodNode method) {
+        return Stream.of(method.instructions.toArray()).flatMap(Literals::constants).filter(String.class::isInstance)
+                .map(literal -> ((String) literal).stripLeading().split("[?:{\\p{Cntrl}]", 2)[0])
+                .filter(beginning -> beginning.length() >= MIN_LENGTH).toList();
+    }
+
+    private static Stream<Object> constants(AbstractInsnNode instruction) {
+        return instruction instanceof LdcInsnNode load ? Stream.of(load.cst)
+                : instruction instanceof InvokeDynamicInsnNode concatenation ? Stream.of(concatenation.bsmArgs)
+                        : Stream.empty();
+    }
+}
