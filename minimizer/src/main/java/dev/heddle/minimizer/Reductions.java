@@ -40,7 +40,8 @@ final class Reductions {
 
     private static List<Reduction> of(Execution execution, Reduction fewerNodes, Reduction milderEvents) {
         List<Reduction> all = new ArrayList<>(List.of(Reduction.ofWhole(Reductions::recoveryPhase),
-                Reductions::rounds, Reductions::kind, Reduction.ofWhole(Waits::longest), fewerNodes));
+                Reductions::lastRounds, Reductions::rounds, Reductions::kind,
+                Reduction.ofWhole(Waits::longest), fewerNodes));
         for (int size = execution.events().size() / 2; size > 1; size /= 2) {
             all.add(chunks(size));
         }
@@ -55,6 +56,11 @@ final class Reductions {
         return !events.addAll(current.recoveryPhaseEvents()) ? Stream.empty()
                 : Stream.of(Edits.replacing(events, last), Edits.replacing(events, last, new PartitionFault.HealAll()))
                         .map(changed -> Candidate.of(current, changed));
+    }
+
+    /** Keeps only the rounds from an index on. Unlike the other changes to rounds, this is cheap if few are left. */
+    static Stream<Candidate> lastRounds(Execution current, int index) {
+        return rounds(current, index).limit(1);
     }
 
     /** Removes all rounds before the one that starts at an index, or only the previous round. */

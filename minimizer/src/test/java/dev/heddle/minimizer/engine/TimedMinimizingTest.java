@@ -116,6 +116,11 @@ class TimedMinimizingTest {
                 "at 13s command c1 -> n1 add 9"), withoutRounds(15, "add 9", 8));
     }
 
+    @Test
+    void theLastRoundsAreTriedBeforeAnyLongCandidate() {
+        assertEquals(7, withoutRounds(15, "add 9", 3).size());
+    }
+
     /** Returns the result of a few replays of four rounds, of which the second adds an amount. Leaves out the end. */
     private static List<String> withoutRounds(int amount, String lastCommand, int replays) {
         Schedule schedule = schedule(NetworkKind.FIFO, List.of("at 1s crash n2", "at 5s settle 3s",
