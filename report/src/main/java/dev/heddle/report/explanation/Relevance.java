@@ -99,6 +99,9 @@ final class Relevance {
         int preempted = relevance.length;
         int firstFault = IntStream.range(0, relevance.length).filter(execution::isFault).findFirst().orElse(preempted);
         Map<String, Double> ofVictim = new HashMap<>();
+        // The last absences on the way to the violation matter even if they are common, like a wait for a lock.
+        execution.causes(relevance.length - 1).filter(step -> relevance[relevance.length - 1] == ESSENTIAL)
+                .filter(sentences::isAbsence).limit(2).forEach(step -> raise(step, IMPORTANT / BACKGROUND));
         for (int step = relevance.length - 1; step >= 0; step--) {
             Event event = execution.event(step);
             // In a schedule that is not minimized, early commands and faults rarely matter.

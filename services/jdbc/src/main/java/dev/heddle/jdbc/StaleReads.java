@@ -39,10 +39,17 @@ public final class StaleReads {
         private final StepNotes notes;
         private final List<TableRead> reads = new ArrayList<>();
         private final Set<String> written = new HashSet<>();
+        /** The commits that the transaction sees, or null if each statement sees the latest ones. */
+        private Map<String, TableCommit> snapshot;
 
         private Reader(String name, StepNotes notes) {
             this.name = name;
             this.notes = notes;
+        }
+
+        /** Called when a statement begins under snapshot isolation. Only a transaction's first call has an effect. */
+        public void takeSnapshot() {
+            snapshot = snapshot == null ? Map.copyOf(commits) : snapshot;
         }
 
         /** Records a statement that has succeeded. */
@@ -52,7 +59,7 @@ public final class StaleReads {
                 if (summary.startsWith("select")) {
                     reads.removeIf(read -> read.table.equals(table));
                     if (!LOCKING.matcher(sql).find()) {
-                        reads.add(new TableRead(table, commits.get(table), shown, site));
+                        read(new TableRead(table, commits.get(table), shown, site));
                     }
                 } else if (changedRows && WRITE.matcher(summary).lookingAt()) {
                     written.add(table);
@@ -61,8 +68,18 @@ public final class StaleReads {
             });
         }
 
+        private void read(TableRead read) {
+            if (snapshot == null || Objects.equals(snapshot.get(read.table), read.seen)) {
+                reads.add(read);
+            } else {
+                notes.add(Note.Kind.SETBACK, Clause.of("uses a snapshot from before %s committed a write to %s",
+                        read.seen.session.name, read.table), Note.TABLE + read.table, read.site);
+            }
+        }
+
         /** Ends a transaction. If it only read, its last query is kept, because the next write may depend on it. */
         public void committed() {
+            snapshot = null;
             if (written.isEmpty()) {
                 reads.subList(0, Math.max(0, reads.size() - 1)).clear();
                 return;
@@ -75,6 +92,7 @@ public final class StaleReads {
 
         /** Discards the reads and writes so far, as after a rollback. */
         public void forgetTransaction() {
+            snapshot = null;
             reads.clear();
             written.clear();
         }

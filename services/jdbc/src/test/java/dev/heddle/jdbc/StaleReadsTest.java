@@ -34,6 +34,26 @@ class StaleReadsTest {
     }
 
     @Test
+    void aSnapshotHidesLaterCommitsUntilItsTransactionEnds() {
+        StepNotes notes = new StepNotes();
+        notes.begin(true, "");
+        StaleReads database = new StaleReads();
+        StaleReads.Reader one = database.open("one", notes);
+        StaleReads.Reader other = database.open("other", notes);
+        one.takeSnapshot();
+        other.ran("DELETE FROM members", true, Clause.NONE, Note.Site.NONE);
+        other.committed();
+        for (int transaction = 0; transaction < 2; transaction++) {
+            one.takeSnapshot();
+            one.ran("SELECT * FROM members", false, Clause.NONE, Note.Site.NONE);
+            one.committed();
+        }
+        List<String> taken = notes.take().stream().map(note -> note.clause().words()).toList();
+        notes.begin(false, "");
+        assertEquals(List.of("uses a snapshot from before other committed a write to members"), taken);
+    }
+
+    @Test
     void rollbacksOtherTablesAndLockedRowsAreIgnored() {
         assertEquals(List.of(), notes("SELECT * FROM account", StaleReads.Reader::forgetTransaction));
         assertEquals(List.of(), notes("SELECT * FROM rates", StaleReads.Reader::committed));

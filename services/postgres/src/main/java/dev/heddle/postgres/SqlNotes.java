@@ -30,6 +30,7 @@ final class SqlNotes {
     private static final Pattern ISOLATION =
             Pattern.compile("(?i)^\\s*(?:begin|start|set)( session characteristics)?[\\w ,]*"
                     + " isolation level (serializable|\\w+ \\w+)");
+    private static final Pattern QUERY = Pattern.compile("select|insert|update|delete|merge");
     private static final Pattern NO_ROW = Pattern.compile("(INSERT|UPDATE|DELETE|MERGE).* 0");
 
     /** The name of the connection in explanations. */
@@ -138,6 +139,7 @@ final class SqlNotes {
             });
         }
         if (notes.areWanted() && !ROUTINE.matcher(statement.parsed().sql).matches()) {
+            takeSnapshot(statement);
             boolean commits = committingBatch == batch;
             boolean reads = tag.startsWith("SELECT") && !commits && !table(statement).isEmpty();
             Clause clause = Clause.of(Clause.Type.SQL_STATEMENT, commits ? "commits %s%s" : "runs %s%s",
@@ -153,6 +155,13 @@ final class SqlNotes {
             }
         }
         forgetRows();
+    }
+
+    /** Lets the first query of a transaction fix what it sees. That happens before the query waits for a lock. */
+    private void takeSnapshot(SqlStatement statement) {
+        if (level.matches("REPEATABLE READ|SERIALIZABLE") && QUERY.matcher(statement.parsed().summary).lookingAt()) {
+            reader.takeSnapshot();
+        }
     }
 
     private void confirm() {
@@ -215,6 +224,7 @@ final class SqlNotes {
                 .orElse(requests.open.element());
         if (statement != waiting) {
             waiting = statement;
+            takeSnapshot(statement);
             note(Note.Kind.SETBACK, Clause.of("blocks %s on a lock held by %s", forClient(statement),
                     Clause.join(" and ", holders)), statement);
         }
