@@ -149,7 +149,10 @@ public final class Instructions {
             throw crash;
         }
         SimulatedThread thread = SimulatedThread.current();
-        if (thread != null && thread.process.onCatch != null) {
+        if (thread != null && !thread.process.isAlive()) {
+            // The JDK has wrapped the error, or replaced it by releasing a lock that an aborted wait had given up.
+            throw new ProcessEnded();
+        } else if (thread != null && thread.process.onCatch != null) {
             thread.process.onCatch.accept(thrown);
         }
         if (thread != null && StepNotes.current() != null

@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -45,6 +46,13 @@ class CrashTest {
 
     private void waitForever() throws InterruptedException {
         new CountDownLatch(1).await();
+    }
+
+    @Test
+    void catchAndFinallyBlocksDoNotRunAfterAWaitInsideTheJdk() {
+        assertEquals(List.of(), effectsOfCrash(() -> guarded(() -> new LinkedBlockingQueue<>().take())));
+        assertEquals(List.of(), effectsOfCrash(
+                () -> guarded(() -> CountDownLatch.class.getMethod("await").invoke(new CountDownLatch(1)))));
     }
 
     @Test
