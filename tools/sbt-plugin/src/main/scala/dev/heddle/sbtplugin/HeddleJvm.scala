@@ -39,6 +39,14 @@ private final case class HeddleJvm(project: ProjectRef, base: File, jars: Seq[Fi
     default :+ ("--out=" + path(out))
   }
 
+  /** Turns the optimizing compiler off unless it pays off. A service has so much code that this takes many minutes. */
+  private def compiler(arguments: Seq[String], classpath: Seq[File]): Option[String] = {
+    val searches = Seq("fuzz", "test", "minimize").exists(arguments.headOption.contains)
+    val isService = classpath.exists(_.getName.matches("(akka-http|pekko-http|play-server|kafka-clients)[-_].*"))
+    val isLong = setting("time", arguments).exists(_.matches("\\d+[hd].*|\\d{2,}m"))
+    if (searches && (isLong || !isService)) None else Some("-XX:TieredStopAtLevel=1")
+  }
+
   /**
    * Runs a command, and returns its exit code.
    *
@@ -47,7 +55,8 @@ private final case class HeddleJvm(project: ProjectRef, base: File, jars: Seq[Fi
    */
   def run(arguments: Seq[String], classpath: Seq[File], replay: String): Int = IO.withTemporaryDirectory { temporary =>
     val (properties, others) = arguments.partition(_.startsWith("-D"))
-    val words = HeddleJvm.Options ++ fork.runJVMOptions ++ HeddleJvm.settingsOfSbt ++ properties ++
+    val words = HeddleJvm.Options ++ compiler(others, classpath) ++ fork.runJVMOptions ++
+      HeddleJvm.settingsOfSbt ++ properties ++
       Seq("-Dheddle.replay=" + command(replay + " %s"), "-javaagent:" + HeddleJvm.agent(temporary)) ++
       Seq("-cp", Path.makeString(jars.filterNot(HeddleJvm.linksToApplication)), "dev.heddle.cli.Main") ++ others ++
       Seq("--from-build", "--classpath=" + Path.makeString(classpath.filter(_.exists).distinct))
@@ -71,6 +80,7 @@ private object HeddleJvm {
   /** The options of Heddle's launcher script that matter most. */
   private val Options = Seq("-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
     "-XX:-OmitStackTraceInFastThrow", "-XX:MetaspaceSize=256m", "-XX:ReservedCodeCacheSize=240m", "-Xlog:disable",
+    "-XX:+UnlockExperimentalVMOptions", "-XX:SymbolTableSize=524288", "-XX:C1MaxInlineSize=20",
     "-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=80", "-XX:InlineSmallCode=600", "-XX:LoopOptsCount=5",
     "-Dsun.stdout.encoding=UTF-8", "-Dstdout.encoding=UTF-8")
 

@@ -8,12 +8,11 @@ private final case class ServiceModule(jvm: HeddleJvm, classpath: Seq[File], mai
 
   def runScenario(withScenario: Seq[File]): Unit = {
     init(withScenario, Nil)
-    jvm.log.info("search for failures with: " + jvm.command("heddleFuzz"))
+    jvm.log.info("search for failures with: " + jvm.command("heddleFuzz --time 5m"))
   }
 
-  // A single execution ends before the optimizing compiler pays off.
   private def init(entries: Seq[File], more: Seq[String]): Unit =
-    HeddleJvm.requirePass(Seq(jvm.withOptions(Seq("-XX:TieredStopAtLevel=1")).run(
+    HeddleJvm.requirePass(Seq(jvm.run(
       Seq("init", mains.head, "--module", jvm.path("")) ++ options.map("--jvm-option=" + _) ++ more,
       entries, "heddleReplay")))
 }
