@@ -171,7 +171,8 @@ class AbsenceNotesTest {
     }
 
     private static void query(String sql) {
-        StepNotes.note(Note.Kind.ACTION, () -> Clause.of("gets SQL from %s", StepNotes.current().authorOf(sql).location()));
+        StepNotes.note(Note.Kind.ACTION,
+                () -> Clause.of("gets SQL from %s", StepNotes.current().authorOf(sql).location()));
     }
 
     @Test
