@@ -148,16 +148,22 @@ public final class Instructions {
         if (thrown instanceof ProcessEnded crash) {
             throw crash;
         }
+        requireAlive(thrown);
         SimulatedThread thread = SimulatedThread.current();
-        if (thread != null && !thread.process.isAlive()) {
-            // The JDK has wrapped the error, or replaced it by releasing a lock that an aborted wait had given up.
-            throw new ProcessEnded();
-        } else if (thread != null && thread.process.onCatch != null) {
+        if (thread != null && thread.process.onCatch != null) {
             thread.process.onCatch.accept(thrown);
         }
         if (thread != null && StepNotes.current() != null
                 && Frames.site(thread.process::isApplication).callee().equals("caught")) {
             noteCaught(thrown, thread.process, StepNotes.current());
+        }
+    }
+
+    /** Called before a handler whose exception may result from a crash, such as a failed unlock after a wait. */
+    public static void requireAlive(Throwable thrown) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null && !thread.process.isAlive()) {
+            throw new ProcessEnded();
         }
     }
 

@@ -53,6 +53,13 @@ class CrashTest {
         assertEquals(List.of(), effectsOfCrash(() -> guarded(() -> new LinkedBlockingQueue<>().take())));
         assertEquals(List.of(), effectsOfCrash(
                 () -> guarded(() -> CountDownLatch.class.getMethod("await").invoke(new CountDownLatch(1)))));
+        assertEquals(List.of(), effectsOfCrash(() -> {
+            try {
+                new LinkedBlockingQueue<>().take();
+            } catch (Exception e) {
+                effects.add("catch");
+            }
+        }));
     }
 
     @Test

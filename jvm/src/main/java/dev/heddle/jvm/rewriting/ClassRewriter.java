@@ -36,6 +36,10 @@ public final class ClassRewriter implements Opcodes {
      * lock.
      */
     private static final int RELEASE_DISTANCE = 4;
+    /** The exceptions with which the JDK wraps or replaces the error that ends a crashed node, and their supertypes. */
+    private static final Set<String> DISGUISED_CRASHES = Set.of("java/lang/Exception", "java/lang/RuntimeException",
+            "java/lang/IllegalMonitorStateException", "java/lang/ReflectiveOperationException",
+            "java/lang/reflect/InvocationTargetException");
 
     private final Handlers handlers;
     private final Classes classes;
@@ -254,6 +258,9 @@ public final class ClassRewriter implements Opcodes {
             catching.add(block.handler);
         }
         callAtStart(method, Handlers.Fixed.CAUGHT, catching);
+        callAtStart(method, Handlers.Fixed.REQUIRE_ALIVE, method.tryCatchBlocks.stream()
+                .filter(block -> block.type != null && DISGUISED_CRASHES.contains(block.type))
+                .map(block -> block.handler).distinct().toList());
     }
 
     /** Makes each exception handler pass its exception to a hook first. */

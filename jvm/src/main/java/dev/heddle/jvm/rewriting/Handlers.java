@@ -38,6 +38,7 @@ public final class Handlers {
         END_INITIALIZER("endInitializer"),
         FAIL_INITIALIZER("failInitializer"),
         CAUGHT("caught"),
+        REQUIRE_ALIVE("requireAlive"),
         HANDLED("handled"),
         REPEAT("repeat"),
         POLL("poll"),
