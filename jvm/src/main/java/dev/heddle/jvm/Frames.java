@@ -176,13 +176,21 @@ final class Frames {
         });
     }
 
+    /** Returns true if the application itself has called the intercepted JDK method, and not a library. */
+    static boolean isCalledByApplication() {
+        SimulatedProcess process = SimulatedProcess.current();
+        return SimulatedJvm.outside(() -> WALKER.walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                .dropWhile(name -> SpecialCase.SHARED_BY_HEDDLE.appliesTo(name) || WAITS_ONCE.contains(name))
+                .skip(1).limit(1).anyMatch(name -> ApplicationCode.contains(name) && process.isApplication(name))));
+    }
+
     /** Returns the line of the innermost application method that spells out the beginning of a text. */
-    static Optional<Note.Site> authorOf(String text) {
+    static Optional<Note.Site> siteOfLiteral(String text) {
         SimulatedProcess process = SimulatedProcess.current();
         return SimulatedJvm.outside(() -> WALKER.walk(frames -> frames
                 .takeWhile(frame -> frame.getDeclaringClass() != Workers.class)
                 .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getLineNumber() > 0
-                        && process.isApplication(frame.getClassName()) && Literals.begin(text, frame))
+                        && process.isApplication(frame.getClassName()) && Literals.hasPrefixOf(frame, text))
                 .findFirst().map(frame -> new Note.Site(location(frame), ""))));
     }
 

@@ -71,8 +71,8 @@ public final class FutureCalls {
     /** Records for explanations that the application completes a future. */
     @Intercept.BeforeBody(COMPLETABLE + ".complete")
     public static void beforeComplete(CompletableFuture<?> future, Object value) {
-        StepNotes notes = StepNotes.takers == 0 || SimulatedThread.current() == null ? null : StepNotes.current();
-        if (notes != null && notes.site().callee().equals("complete")) {
+        StepNotes notes = PoolCalls.notes();
+        if (notes != null && notes.site().callee().equals("complete") && Frames.isCalledByApplication()) {
             boolean plain = value instanceof Integer || value instanceof Long || value instanceof Boolean;
             notes.add(Note.Kind.ACTION, SimulatedJvm.withoutEffect(future::isDone)
                     ? Clause.of("tries to complete a future that is already done")

@@ -166,7 +166,8 @@ public final class PoolCalls {
         }
     }
 
-    private static StepNotes notes() {
+    /** Returns null unless the calling thread is simulated, and notes are enabled. */
+    static StepNotes notes() {
         return StepNotes.takers == 0 || SimulatedThread.current() == null ? null : StepNotes.current();
     }
 

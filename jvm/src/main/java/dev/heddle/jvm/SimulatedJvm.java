@@ -85,7 +85,7 @@ public final class SimulatedJvm {
         // Most steps in a cluster are internal to Akka, and walking their stacks would take seconds.
         port.log().notes().locateBy(
                 () -> world.cluster().ranApplication() || accesses.notes.hasAny() ? site() : Note.Site.NONE,
-                Frames::authorOf);
+                Frames::siteOfLiteral);
         port.calls().locateBy(SimulatedJvm::site);
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.HttpNotes;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.StepNotes;
 import dev.heddle.jvm.SimulatedProcess;
@@ -158,7 +159,7 @@ class AbsenceNotesTest {
     }
 
     @Test
-    void aHalfCloseIsNoClose() {
+    void aHalfCloseIsNotReportedAsAClose() {
         assertNotes(new Simulation(2, () -> {
             if (SimulatedProcess.current().node().index() == 0) {
                 new ServerSocket(80).accept();
@@ -172,7 +173,7 @@ class AbsenceNotesTest {
 
     private static void query(String sql) {
         StepNotes.note(Note.Kind.ACTION,
-                () -> Clause.of("gets SQL from %s", StepNotes.current().authorOf(sql).location()));
+                () -> Clause.of("gets SQL from %s", StepNotes.current().siteOfLiteral(sql).location()));
     }
 
     @Test
@@ -180,6 +181,13 @@ class AbsenceNotesTest {
         int line = new Throwable().getStackTrace()[0].getLineNumber() + 1;
         Simulation simulation = new Simulation(() -> query("SELECT * FROM lots WHERE id = " + line));
         assertNotes(simulation, "gets SQL from AbsenceNotesTest.java:" + line);
+    }
+
+    @Test
+    void aResponseShowsAWordWithANumberButNoPossiblePassword() {
+        assertTrue(
+                HttpNotes.response("GET /", 200, "conflict 2", Note.Site.NONE).clause().words().contains("conflict"));
+        assertFalse(HttpNotes.response("GET /", 200, "sunshine,ann", Note.Site.NONE).clause().words().contains("sun"));
     }
 
     @Test

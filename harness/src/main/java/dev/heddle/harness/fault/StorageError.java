@@ -7,7 +7,6 @@ import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.replay.NodeAction;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 import java.util.function.UnaryOperator;
@@ -63,8 +62,8 @@ record StorageError(String node, DiskError error, int write) implements NodeActi
     public String words(UnaryOperator<String> shown) {
         return switch (error) {
             case READ -> "the next disk read on " + node + " will fail";
-            case WRITE -> (write == 1 ? "" : "after " + Quantity.of(write - 1, "more disk operation") + ", ")
-                    + "the next disk write or sync on " + node + " will fail";
+            case WRITE -> write == 1 ? "the next disk write or sync on " + node + " will fail"
+                    : "of the next " + write + " disk changes and syncs on " + node + ", the last will fail";
             case FULL -> "the disk on " + node + " is full until its next crash";
             case TORN -> "the next crash of " + node
                     + " will keep some unsynced records, the last one half-written";

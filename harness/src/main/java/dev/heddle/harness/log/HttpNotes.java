@@ -17,8 +17,8 @@ public final class HttpNotes {
     private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}\\uFFFD]");
     private static final int MAX_BYTES = 4_096;
     private static final int MAX_BODY_LENGTH = 80;
-    /** Matches text that may be a token, which masking would miss without a key. A word in a phrase is none. */
-    private static final Pattern TOKEN = Pattern.compile("(?<![^\\s,;])(?!\\p{L}\\p{Ll}{7,11}[ ,;])[^\\s,;]{8}");
+    /** Matches text that may be a token, which masking would miss without a key. "conflict 2" does not match. */
+    private static final Pattern TOKEN = Pattern.compile("(?<![^\\s,;])(?!\\p{L}\\p{Ll}{7,11} \\d{1,7}$)[^\\s,;]{8}");
     private static final int FIRST_ERROR = 400;
 
     private final StepNotes notes;

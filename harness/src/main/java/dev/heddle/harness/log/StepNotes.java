@@ -29,7 +29,7 @@ public final class StepNotes {
     private final List<Supplier<Note>> notes = new ArrayList<>();
     private final QueuedRequests queuedRequests = new QueuedRequests();
     private Supplier<Note.Site> sites = () -> Note.Site.NONE;
-    private Function<String, Optional<Note.Site>> authors = text -> Optional.empty();
+    private Function<String, Optional<Note.Site>> literalSites = text -> Optional.empty();
     private ObjIntConsumer<boolean[]> branches = (flags, probe) -> {};
     private boolean wanted;
     private String prolonged = "";
@@ -71,10 +71,10 @@ public final class StepNotes {
         branches = listener;
     }
 
-    /** Sets the functions that implement {@link #site} and {@link #authorOf}. */
+    /** Sets the functions that implement {@link #site} and {@link #siteOfLiteral}. */
     public void locateBy(Supplier<Note.Site> innermost, Function<String, Optional<Note.Site>> ofText) {
         sites = innermost;
-        authors = ofText;
+        literalSites = ofText;
     }
 
     /** @param setting the path of the configured duration to extend, or an empty string */
@@ -149,9 +149,9 @@ public final class StepNotes {
     }
 
     /** Like {@link #site}, but skips the helper methods to which a caller has passed a text, such as SQL. */
-    public Note.Site authorOf(String text) {
+    public Note.Site siteOfLiteral(String text) {
         Note.Site innermost = site();
-        return innermost.location().isEmpty() ? innermost : authors.apply(text).orElse(innermost);
+        return innermost.location().isEmpty() ? innermost : literalSites.apply(text).orElse(innermost);
     }
 
     /** Adds a note whose clause is known only at the end of the step. The supplier returns null to omit it. */

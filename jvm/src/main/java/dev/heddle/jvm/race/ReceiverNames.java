@@ -1,15 +1,13 @@
 package dev.heddle.jvm.race;
 
 import dev.heddle.harness.schedule.ApplicationCode;
-import java.io.IOException;
-import java.io.InputStream;
+import dev.heddle.jvm.lines.Literals;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -55,14 +53,9 @@ final class ReceiverNames {
     /** Returns the receivers of a class's calls, by line and callee. */
     private static Map<String, String> read(Class<?> type) {
         Map<String, String> fields = new HashMap<>();
-        try (InputStream file = type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
-            ClassNode parsed = new ClassNode();
-            new ClassReader(file).accept(parsed, 0);
-            parsed.methods.forEach(method -> method.accept(new Operands(parsed, method, fields)));
-            return fields;
-        } catch (IOException | IllegalArgumentException unreadable) {
-            return Map.of();
-        }
+        ClassNode parsed = Literals.parse(type);
+        parsed.methods.forEach(method -> method.accept(new Operands(parsed, method, fields)));
+        return fields;
     }
 
     /** Tracks the variables on top of the operand stack, and forgets them at any complex instruction. */

@@ -31,6 +31,7 @@ final class EffectWords {
         return done.size() > limit && kept(done, limit + 1).size() > limit ? " [and more]" : "";
     }
 
+    /** Like {@link #kept(List)}, with another limit. */
     static List<Note> kept(List<Note> done, int limit) {
         List<Note> kept = new ArrayList<>();
         Set<Clause> seen = new HashSet<>();

@@ -133,7 +133,7 @@ public final class Narrator {
                 .map(this::describe).filter(Objects::nonNull).findFirst();
         FirstDifference difference = difference(withoutBugs);
         Relevance relevance = new Relevance(failing, execution.end(violation));
-        relevance.require(end.liveness() || !execution.isComplete() ? -1 : execution.end(violation));
+        relevance.addViolation(end.liveness() || !execution.isComplete() ? -1 : execution.end(violation));
         List<Integer> decisive = new ArrayList<>(difference == null ? List.of() : List.of(difference.event() - 1));
         pass.ifPresent(found -> decisive.addAll(found.decisive()));
         decisive.forEach(relevance::require);

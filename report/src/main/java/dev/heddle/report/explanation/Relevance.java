@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 final class Relevance {
     /** The number of similar steps from which they count as routine, like polls. */
     static final int ROUTINE = 12;
+    private static final int LAST_ABSENCES = 2;
 
     /** The fractions that a step passes to its sender, to the writer of a value, and to its actor's previous step. */
     private static final double OF_CAUSE = 0.88;
@@ -78,6 +79,13 @@ final class Relevance {
         }
     }
 
+    /** Adds the step of a violation, and the last absences that led to it. They count even if they are routine. */
+    void addViolation(int step) {
+        require(step);
+        execution.causes(step).filter(sentences::isAbsence).limit(LAST_ABSENCES)
+                .forEach(absence -> raise(absence, IMPORTANT / BACKGROUND));
+    }
+
     /** Adds the steps that a command has caused, up to the first timer that repeats. */
     void follow(int command, double value) {
         BitSet caused = new BitSet();
@@ -99,9 +107,6 @@ final class Relevance {
         int preempted = relevance.length;
         int firstFault = IntStream.range(0, relevance.length).filter(execution::isFault).findFirst().orElse(preempted);
         Map<String, Double> ofVictim = new HashMap<>();
-        // The last absences on the way to the violation matter even if they are common, like a wait for a lock.
-        execution.causes(relevance.length - 1).filter(step -> relevance[relevance.length - 1] == ESSENTIAL)
-                .filter(sentences::isAbsence).limit(2).forEach(step -> raise(step, IMPORTANT / BACKGROUND));
         for (int step = relevance.length - 1; step >= 0; step--) {
             Event event = execution.event(step);
             // In a schedule that is not minimized, early commands and faults rarely matter.

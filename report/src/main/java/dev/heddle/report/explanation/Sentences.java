@@ -169,7 +169,8 @@ final class Sentences {
         String owner = execution.owner(step);
         String actor = ofNode && rarest.isEmpty() && done.stream().allMatch(effect -> effect.location().isEmpty())
                 && !owner.startsWith(TestProgram.NODE + "/")
-                        ? Event.nodeOf(owner) : execution.prefix(step) + execution.name(owner);
+                        ? Event.nodeOf(owner)
+                        : execution.prefix(step) + ShortForms.describingAsks(execution.name(owner));
         if (ofNode && done.size() == 1 && done.get(0).kind() == Kind.CHANGE && !done.get(0).about().isEmpty()) {
             continueBurst(step, actor, done);
         }
@@ -335,7 +336,8 @@ final class Sentences {
                     origin.delayNanos() < StepEffects.MOMENT_NANOS && origin.site().callee().matches("getRef|ref")
                             ? "" : actor + " resumes after waiting " + delay
                                     + (origin.site().callee().isEmpty() ? "" : " in " + origin.site().callee());
-                case ASK_TIMEOUT -> "an ask by " + actor + " times out after " + delay;
+                case ASK_TIMEOUT ->
+                    (fire.owner().endsWith("/ask") ? "" : "an ask by ") + actor + " times out after " + delay;
                 case RECEIVE_TIMEOUT -> actor + " gets its receive timeout of " + delay;
                 default ->
                     actor + (fire.timer().contains("$$") ? " gets a timer" : " gets its timer " + brief(fire.timer()))

@@ -2,6 +2,7 @@ package dev.heddle.report.explanation;
 
 import dev.heddle.harness.event.Deliver;
 import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.suite.TestProgram;
@@ -25,8 +26,6 @@ public final class ShortForms {
     /** Matches the temporary actor of an ask, and the advice in its timeout's message. */
     private static final Pattern ASK_DETAIL = Pattern.compile(", replyTo=[\\w/-]*ask\\b|\\[replyTo=[\\w/-]*ask]"
             + "|\\. A typical reason for `AskTimeoutException`[^.]*\\.");
-    /** Matches the name that schedules give to all asks of a node. The group is the node. */
-    private static final Pattern ASK = Pattern.compile("(?<![\\w/.:-])([\\w-]+)/ask(?![\\w/-])");
     /** Matches an HTML page, such as a framework's error page. The group is its title. */
     private static final Pattern PAGE = Pattern.compile("(?is)<!doctype html.*?<title>([^<]*)</title>.*?</html>");
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
@@ -57,6 +56,11 @@ public final class ShortForms {
         return name(owner) + (MACHINERY.matcher(owner).find() ? owner.substring(owner.lastIndexOf('/')) : "");
     }
 
+    /** Returns a name, or a description if it is the one that all asks of a node have in schedules. */
+    static String describingAsks(String name) {
+        return name.matches("[^/ ]+/ask") ? "an ask by " + Event.nodeOf(name) : name;
+    }
+
     /** Returns a text without its numbers and generated ids. HTTP statuses stay. */
     static String shape(String text) {
         return NUMBER.matcher(text).replaceAll("");
@@ -79,7 +83,6 @@ public final class ShortForms {
     /** Returns a string on one line, with packages removed and addresses replaced by node names. */
     static String plain(String text) {
         String plain = QUALIFIER.matcher(ASK_DETAIL.matcher(text).replaceAll("")).replaceAll("");
-        plain = plain.contains("/ask") ? ASK.matcher(plain).replaceAll("an ask by $1") : plain;
         plain = plain.contains("<!") ? PAGE.matcher(plain).replaceAll("<page: $1>") : plain;
         plain = plain.contains("://") ? ADDRESS.matcher(plain).replaceAll("$1") : plain;
         return WHITESPACE.matcher(UNIQUE_ADDRESS.matcher(plain).replaceAll("$1")).replaceAll(" ");

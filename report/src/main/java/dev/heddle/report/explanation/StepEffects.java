@@ -190,7 +190,7 @@ final class StepEffects {
             return null;
         } else if (note.clause().is(Type.DEAD_LETTER) && note.clause().values().get(1).endsWith("/ask")
                 && execution.owner(step).endsWith("/ask")) {
-            return with(note, Kind.LOSS, Clause.of(Type.DEAD_LETTER, "has ended, and misses %s", note.value()));
+            return with(note, Kind.LOSS, Clause.of(Type.DEAD_LETTER, "has already ended, so %s is lost", note.value()));
         } else if (note.clause().is(Type.CANCEL_TIMER) && execution.has(step, Kind.CHANGE)) {
             // The change of state is the main effect, and the cancellation is probably part of it.
             return with(note, Kind.ACTION, note.clause());
@@ -299,7 +299,7 @@ final class StepEffects {
             boolean passedOn = execution.origin(created).step() + 1 != message.sent();
             Object shown = deliver.owner().equals(deliver.message().from()) && execution.task(message.sent() - 1) < 0
                     ? Clause.of("itself")
-                    : receiver;
+                    : ShortForms.describingAsks(receiver);
             Clause send = Clause.send(
                     ShortForms.brief(deliver.message().text()),
                     lost ? Clause.of("%s (lost in transit)", shown) : shown);

@@ -52,6 +52,11 @@ public final class StaleReads {
             snapshot = snapshot == null ? Map.copyOf(commits) : snapshot;
         }
 
+        /** Ends the snapshot. The next transaction may begin before the server reports the session as idle. */
+        public void dropSnapshot() {
+            snapshot = null;
+        }
+
         /** Records a statement that has succeeded. */
         public void ran(String sql, boolean changedRows, Clause shown, Note.Site site) {
             String summary = SqlText.summary(sql);
@@ -79,7 +84,7 @@ public final class StaleReads {
 
         /** Ends a transaction. If it only read, its last query is kept, because the next write may depend on it. */
         public void committed() {
-            snapshot = null;
+            dropSnapshot();
             if (written.isEmpty()) {
                 reads.subList(0, Math.max(0, reads.size() - 1)).clear();
                 return;
@@ -92,7 +97,7 @@ public final class StaleReads {
 
         /** Discards the reads and writes so far, as after a rollback. */
         public void forgetTransaction() {
-            snapshot = null;
+            dropSnapshot();
             reads.clear();
             written.clear();
         }

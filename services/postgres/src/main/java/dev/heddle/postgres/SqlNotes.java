@@ -149,6 +149,8 @@ final class SqlNotes {
                     statement.parsed().sql, !NO_ROW.matcher(tag).matches(), forClient(statement), statement.site()));
             if (tag.equals("ROLLBACK") || tag.equals("PREPARE TRANSACTION")) {
                 unconfirmed.add(reader::forgetTransaction);
+            } else if (tag.equals("COMMIT")) {
+                reader.dropSnapshot();
             }
             if (!simple && !commits) {
                 confirm();
@@ -157,7 +159,7 @@ final class SqlNotes {
         forgetRows();
     }
 
-    /** Lets the first query of a transaction fix what it sees. That happens before the query waits for a lock. */
+    /** Takes the snapshot at a transaction's first query, before any wait for a lock. */
     private void takeSnapshot(SqlStatement statement) {
         if (level.matches("REPEATABLE READ|SERIALIZABLE") && QUERY.matcher(statement.parsed().summary).lookingAt()) {
             reader.takeSnapshot();

@@ -153,7 +153,7 @@ final class SqlRequests implements Wiretap {
 
     private void execute(SqlStatement statement) {
         open.add(new SqlStatement(statement.parsed(), statement.bind(), statement.batch(),
-                notes.queuedRequests().sent(statement.parsed().sql, notes.authorOf(statement.parsed().sql))));
+                notes.queuedRequests().sent(statement.parsed().sql, notes.siteOfLiteral(statement.parsed().sql))));
         request = TaskKind.SQL.label(statement.parsed().summary);
         unreported.add(statement.parsed().sql);
     }

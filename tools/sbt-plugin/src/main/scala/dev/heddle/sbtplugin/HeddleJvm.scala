@@ -39,12 +39,13 @@ private final case class HeddleJvm(project: ProjectRef, base: File, jars: Seq[Fi
     default :+ ("--out=" + path(out))
   }
 
-  /** Turns the optimizing compiler off unless it pays off. A service has so much code that this takes many minutes. */
+  /** Turns the optimizing compiler off unless it pays off. For a service, it does only after some minutes. */
   private def compiler(arguments: Seq[String], classpath: Seq[File]): Option[String] = {
-    val searches = Seq("fuzz", "test", "minimize").exists(arguments.headOption.contains)
+    val searches = Seq("fuzz", "test", "minimize", "merge", "audit").exists(arguments.headOption.contains)
     val isService = classpath.exists(_.getName.matches("(akka-http|pekko-http|play-server|kafka-clients)[-_].*"))
-    val isLong = setting("time", arguments).exists(_.matches("\\d+[hd].*|\\d{2,}m"))
-    if (searches && (isLong || !isService)) None else Some("-XX:TieredStopAtLevel=1")
+    val isShort = setting("time", arguments).fold(setting("executions", arguments).isEmpty)(
+      _.matches("[1-5]m|[12]?\\d?\\ds"))
+    if (searches && !(isService && isShort)) None else Some("-XX:TieredStopAtLevel=1")
   }
 
   /**
