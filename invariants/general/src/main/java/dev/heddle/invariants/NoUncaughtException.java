@@ -98,7 +98,9 @@ final class NoUncaughtException {
         for (StackTraceElement frame : thrown.getStackTrace()) {
             String type = frame.getClassName();
             if (ApplicationCode.contains(type)) {
-                return Text.line(type) + "." + withoutNumbers(frame.getMethodName());
+                // The generated accessor of a static field throws only if the class's initializer does.
+                String method = frame.getMethodName().replaceFirst("^heddle\\$[gs]et\\$.*", "<clinit>");
+                return Text.line(type) + "." + withoutNumbers(method);
             } else if (type.equals(World.class.getName()) || frame.getMethodName().equals("<clinit>")) {
                 return null;
             }

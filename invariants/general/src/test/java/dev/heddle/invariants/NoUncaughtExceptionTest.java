@@ -156,6 +156,12 @@ class NoUncaughtExceptionTest {
                 thrown(at(new Error("two\n  lines, app.Thing@6d06d69c and n1@home"), "app.Server.on")).detail());
     }
 
+    @Test
+    void aGeneratedAccessorIsShownAsTheClassInitializer() {
+        String detail = thrown(at(new ExceptionInInitializerError(), "shop.Main$.heddle$get$MODULE$")).detail();
+        assertTrue(detail.endsWith(" in shop.Main$.<clinit>"), detail);
+    }
+
     private Violation thrown(Throwable cause) {
         cluster.failure = new Failure(1, "n2/worker", cause);
         return monitor.afterStep(cluster, 1);
