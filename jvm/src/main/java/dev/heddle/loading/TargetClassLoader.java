@@ -66,6 +66,8 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
         super(parent);
         // Set the assertion status explicitly, so that an execution does not depend on the JVM's flags.
         setDefaultAssertionStatus(true);
+        // If a connection breaks during a batch, this driver fails an assertion instead of throwing an SQLException.
+        setPackageAssertionStatus("org.postgresql", false);
         IdentityHashes.assignToModuleOf(this);
         this.classPath = classPath;
         classPathText = String.join(

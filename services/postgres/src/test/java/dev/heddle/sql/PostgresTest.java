@@ -90,6 +90,17 @@ class PostgresTest {
     }
 
     @Test
+    void aBatchThatLosesItsConnectionThrowsAnSqlException() {
+        passes(() -> running(Postgres.at(URL), connection -> {
+            try (Connection impatient = DriverManager.getConnection(URL + "?socketTimeout=1", "ann", "it's secret")) {
+                PreparedStatement slow = impatient.prepareStatement("SELECT pg_sleep(5)");
+                slow.addBatch();
+                assertThrows(SQLException.class, slow::executeBatch);
+            }
+        }));
+    }
+
+    @Test
     void aDriverCancelsAStatementInSimulatedTime() {
         passes(() -> running(Postgres.at(URL), connection -> {
             PreparedStatement sleep = connection.prepareStatement("SELECT pg_sleep(3600)");
