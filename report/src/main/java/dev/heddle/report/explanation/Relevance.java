@@ -34,7 +34,9 @@ import java.util.stream.Stream;
 final class Relevance {
     /** The number of similar steps from which they count as routine, like polls. */
     static final int ROUTINE = 12;
+    /** The number of absences just before a violation that always count, and their maximum age. */
     private static final int LAST_ABSENCES = 2;
+    private static final long RECENT_NANOS = 50_000_000;
 
     /** The fractions that a step passes to its sender, to the writer of a value, and to its actor's previous step. */
     private static final double OF_CAUSE = 0.88;
@@ -82,7 +84,9 @@ final class Relevance {
     /** Adds the step of a violation, and the last absences that led to it. They count even if they are routine. */
     void addViolation(int step) {
         require(step);
-        execution.causes(step).filter(sentences::isAbsence).limit(LAST_ABSENCES)
+        execution.causes(step)
+                .takeWhile(cause -> execution.step(step).nanos() - execution.step(cause).nanos() < RECENT_NANOS)
+                .filter(sentences::isAbsence).limit(LAST_ABSENCES)
                 .forEach(absence -> raise(absence, IMPORTANT / BACKGROUND));
     }
 
