@@ -59,11 +59,14 @@ public final class ClusterEnvironment {
         return processes[node.index()] == null ? null : processes[node.index()].wire();
     }
 
-    /** Lets a process without seed nodes look for its cluster, unless it is a server. */
+    /** Returns true for a node of the application, and false for a server. */
+    public boolean isMember(Node node) {
+        return members.contains(node);
+    }
+
+    /** Lets a {@linkplain #isMember member} without seed nodes look for its cluster. */
     public void discover(ActorProcess process) {
-        if (members.contains(process.node())) {
-            discovery.discover(process);
-        }
+        discovery.discover(process);
     }
 
     public Definition scenario() {

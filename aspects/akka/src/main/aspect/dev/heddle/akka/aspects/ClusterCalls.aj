@@ -8,7 +8,8 @@ import dev.heddle.loading.Advises;
 import scala.collection.immutable.Set;
 
 /**
- * Advice that caches results of Akka Cluster's configuration checks, and records the split-brain resolver's decisions.
+ * Advice that caches results of Akka Cluster's configuration checks, records the split-brain resolver's decisions, and
+ * replaces Cluster Bootstrap.
  */
 public aspect ClusterCalls {
     @Advises(value = "akka.cluster.JoinConfigCompatChecker$", method = "removeSensitiveKeys")
@@ -29,5 +30,13 @@ public aspect ClusterCalls {
     before(Object decision, Set<UniqueAddress> members) :
             execution(void akka.cluster.sbr..*.observeDecision(..)) && args(decision, members, ..) {
         ProcessAdvice.removes(decision, members);
+    }
+
+    @Advises(value = "akka.management.cluster.bootstrap.ClusterBootstrap", method = "start")
+    void around(Object extension) :
+            execution(void akka.management.cluster.bootstrap.ClusterBootstra*.start()) && this(extension) {
+        if (!ProcessAdvice.replacesBootstrap(extension)) {
+            proceed(extension);
+        }
     }
 }

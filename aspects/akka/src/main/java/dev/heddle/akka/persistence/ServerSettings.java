@@ -46,13 +46,14 @@ public final class ServerSettings {
 
     /** Returns true if an actor system uses Cluster Bootstrap with a discovery method that queries such a server. */
     public static boolean discoverByServer(Config all) {
-        String ofBootstrap = "akka.management.cluster.bootstrap.contact-point-discovery.discovery-method";
-        if (!all.hasPath(ofBootstrap)) {
+        Config library = all.getConfig("akka");
+        String ofBootstrap = "management.cluster.bootstrap.contact-point-discovery.discovery-method";
+        if (!library.hasPath(ofBootstrap)) {
             return false;
         }
-        String method = all.getString(ofBootstrap);
-        String name = method.equals("akka.discovery") ? all.getString("akka.discovery.method") : method;
-        return name.matches("[\\w-]+") && all.hasPath("akka.discovery." + name)
-                && nameServer(all.getConfig("akka.discovery." + name));
+        String method = library.getString(ofBootstrap);
+        String name = method.endsWith(".discovery") ? library.getString("discovery.method") : method;
+        return name.matches("[\\w-]+") && library.hasPath("discovery." + name)
+                && nameServer(library.getConfig("discovery." + name));
     }
 }

@@ -6,6 +6,7 @@ import akka.actor.ActorRef;
 import akka.actor.ActorSystemImpl;
 import akka.actor.Address;
 import akka.actor.CoordinatedShutdown;
+import com.typesafe.config.Config;
 import dev.heddle.akka.actor.ActorIdentity;
 import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.akka.actor.DroppedMessages;
@@ -111,10 +112,15 @@ final class NodeHost extends RemotingHost
             return null;
         }, ExecutionContext.fromExecutor(Runnable::run));
         router.connect(new ClientRefs(this, own.provider(), host::client));
-        if (own == systems.clustered() && new RemotingSettings(own.settings().config()).seedNodes().isEmpty()
-                && !ServerSettings.discoverByServer(own.settings().config())) {
+        if (own == systems.clustered() && simulatesDiscovery(own.settings().config())) {
             environment.discover(this);
         }
+    }
+
+    /** Returns true if Heddle finds the other nodes for an actor system, in place of Cluster Bootstrap. */
+    boolean simulatesDiscovery(Config config) {
+        return environment.isMember(node()) && new RemotingSettings(config).seedNodes().isEmpty()
+                && !ServerSettings.discoverByServer(config);
     }
 
     String name() {

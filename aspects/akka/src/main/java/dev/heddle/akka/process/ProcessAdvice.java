@@ -1,5 +1,6 @@
 package dev.heddle.akka.process;
 
+import akka.actor.ActorSystem;
 import akka.actor.ActorSystemImpl;
 import akka.actor.Address;
 import akka.actor.typed.javadsl.Adapter;
@@ -7,9 +8,13 @@ import akka.cluster.UniqueAddress;
 import com.typesafe.config.Config;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.cluster.ConfigResults;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.system.reflection.Internals;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The methods called by the advice on cluster processes. They have no effect on other actor systems. */
 public final class ProcessAdvice {
@@ -25,6 +30,19 @@ public final class ProcessAdvice {
         if (ActorHost.current() instanceof RemotingHost host) {
             host.created(system);
         }
+    }
+
+    /** Returns true if a Cluster Bootstrap extension must not start, because Heddle forms the cluster. */
+    public static boolean replacesBootstrap(Object extension) {
+        // The extension may start before its actor system has been reported as created.
+        Field system = Stream.of(extension.getClass().getDeclaredFields())
+                .filter(field -> ActorSystem.class.isAssignableFrom(field.getType())).findFirst().orElseThrow();
+        Config config = ((ActorSystem) Internals.read(extension, system.getName())).settings().config();
+        boolean replaced = NodeHost.running() != null && NodeHost.running().simulatesDiscovery(config);
+        if (replaced) {
+            NodeHost.running().jvm().port().remark(new Remark(Remark.Topic.REPLACED, "Cluster Bootstrap"));
+        }
+        return replaced;
     }
 
     /** Called when the split-brain resolver removes members from the cluster. */
