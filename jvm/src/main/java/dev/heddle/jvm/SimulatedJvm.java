@@ -25,6 +25,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -85,7 +86,9 @@ public final class SimulatedJvm {
         // Most steps in a cluster are internal to Akka, and walking their stacks would take seconds.
         port.log().notes().locateBy(
                 () -> world.cluster().ranApplication() || accesses.notes.hasAny() ? site() : Note.Site.NONE,
-                Frames::siteOfLiteral);
+                Frames::siteOfLiteral,
+                thrown -> Frames.siteOf(thrown,
+                        Objects.requireNonNullElse(SimulatedProcess.current(), background)::isApplication));
         port.calls().locateBy(SimulatedJvm::site);
     }
 

@@ -30,6 +30,7 @@ public final class StepNotes {
     private final QueuedRequests queuedRequests = new QueuedRequests();
     private Supplier<Note.Site> sites = () -> Note.Site.NONE;
     private Function<String, Optional<Note.Site>> literalSites = text -> Optional.empty();
+    private Function<Throwable, Optional<Note.Site>> throwSites = thrown -> Optional.empty();
     private ObjIntConsumer<boolean[]> branches = (flags, probe) -> {};
     private boolean wanted;
     private String prolonged = "";
@@ -71,8 +72,10 @@ public final class StepNotes {
         branches = listener;
     }
 
-    /** Sets the functions that implement {@link #site} and {@link #siteOfLiteral}. */
-    public void locateBy(Supplier<Note.Site> innermost, Function<String, Optional<Note.Site>> ofText) {
+    /** Sets the functions that implement {@link #site}, {@link #siteOfLiteral} and {@link #addThrow}. */
+    public void locateBy(Supplier<Note.Site> innermost, Function<String, Optional<Note.Site>> ofText,
+            Function<Throwable, Optional<Note.Site>> ofException) {
+        throwSites = ofException;
         sites = innermost;
         literalSites = ofText;
     }
@@ -152,6 +155,13 @@ public final class StepNotes {
     public Note.Site siteOfLiteral(String text) {
         Note.Site innermost = site();
         return innermost.location().isEmpty() ? innermost : literalSites.apply(text).orElse(innermost);
+    }
+
+    /** Records the innermost application line of an uncaught exception, if notes are enabled. */
+    public void addThrow(Throwable thrown) {
+        if (wanted) {
+            throwSites.apply(thrown).ifPresent(site -> add(Note.Kind.THROW, Clause.NONE, "", site));
+        }
     }
 
     /** Adds a note whose clause is known only at the end of the step. The supplier returns null to omit it. */

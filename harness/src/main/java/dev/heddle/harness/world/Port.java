@@ -247,6 +247,9 @@ public final class Port {
     public void failed(Failure uncaught) {
         if (!excusesOutage(uncaught.cause())) {
             failures.failed(uncaught);
+            if (failures.failure() == uncaught) {
+                log().notes().addThrow(uncaught.cause());
+            }
         }
     }
 

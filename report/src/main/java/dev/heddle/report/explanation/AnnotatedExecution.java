@@ -30,7 +30,6 @@ import dev.heddle.harness.run.NodeChange;
 import dev.heddle.harness.run.ReplayCost;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.StepRecord;
-import dev.heddle.harness.schedule.ApplicationCode;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.World;
 import dev.heddle.minimizer.EventShape;
@@ -45,7 +44,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The record of an execution with the {@linkplain Note notes} on its steps. Steps are identified by their index. */
 final class AnnotatedExecution implements StepListener {
@@ -133,13 +131,6 @@ final class AnnotatedExecution implements StepListener {
         while (clientEvents < world.clients().size()) {
             ClientEvent event = world.clients().get(clientEvents++);
             unanswered.compute(event.operation(), (key, old) -> event instanceof ClientEvent.Invoked ? size() : null);
-        }
-        if (world.cluster().failure() != null) {
-            Stream.of(world.cluster().failure().cause().getStackTrace())
-                    .takeWhile(frame -> !frame.getClassName().equals(World.class.getName()))
-                    .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getLineNumber() > 0)
-                    .limit(1).forEach(frame -> own.add(new Note(Kind.THROW, Clause.NONE, "",
-                            new Note.Site(frame.getFileName() + ":" + frame.getLineNumber(), ""))));
         }
         ids.add(action instanceof Pending pending ? pending.id() : null);
         notes.add(own);

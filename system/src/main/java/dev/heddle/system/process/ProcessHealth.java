@@ -3,6 +3,7 @@ package dev.heddle.system.process;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.StableText;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.FutureCalls;
@@ -11,6 +12,8 @@ import dev.heddle.system.definition.Definition;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The evidence for whether a process has come up. A reply that is not an error proves that it has. Without one, the
@@ -20,6 +23,9 @@ final class ProcessHealth {
     /** The simulated time that a node needs to join a cluster with default settings, with a wide margin. */
     private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_QUOTED = 200;
+    /** Matches the line that introduces an exception in a stack trace. The group is its class and message. */
+    private static final Pattern EXCEPTION =
+            Pattern.compile("(?m)^(?:Caused by: )?([\\w.$]+(?:Exception|Error)[\\w$]*(?:: .*)?)$");
 
     private static final String BLOCKS_FOREVER = "its main method blocks forever, and no check confirms that it"
             + " started correctly; check where it blocks, or add a client or a property";
@@ -60,11 +66,18 @@ final class ProcessHealth {
         turnedAwayCommand = true;
     }
 
+    /** Records the first line of a logged error, and the root cause if a stack trace follows. */
     void logged(String error) {
         if (trouble == null) {
-            String line = StableText.of(error).strip().lines().findFirst().orElse("");
-            record("logged \"" + (line.length() > MAX_QUOTED ? line.substring(0, MAX_QUOTED) + "…" : line) + "\"");
+            String[] parts = StableText.of(error).strip().split("\\R", 2);
+            Optional<String> cause = Stream.of(parts).skip(1).flatMap(trace -> EXCEPTION.matcher(trace).results())
+                    .map(found -> found.group(1)).reduce((outer, inner) -> inner);
+            record("logged " + quoted(parts[0]) + cause.map(root -> " with the cause " + quoted(root)).orElse(""));
         }
+    }
+
+    private static String quoted(String line) {
+        return '"' + Excerpt.of(line, MAX_QUOTED) + '"';
     }
 
     /** Records a failure that ends the process, as a clause without a subject, such as "threw IOException". */

@@ -96,6 +96,21 @@ final class Starts {
         return of(() -> new IOException("no space").printStackTrace());
     }
 
+    /** Prints an error as Logback does. */
+    Scenario logsAStackTrace() {
+        return of(() -> System.out.print("""
+                ERROR giving up
+                java.lang.IllegalStateException: no pool
+                \tat shop.Pool.open(Pool.java:7)
+                Caused by: java.sql.SQLException: no driver
+                \t... 1 more
+                """));
+    }
+
+    Scenario lacksASetting() {
+        return of(() -> new Thread(() -> ConfigFactory.empty().getInt("port")).start());
+    }
+
     Scenario lingers() {
         return of(() -> {
             LoggerFactory.getLogger("app").error("cannot bind");

@@ -37,6 +37,7 @@ class EarnedPassTest {
             exitsOnAnotherThread      | 2 | startup of app called System.exit(3)
             exitsInAFuture            | 2 | startup of app called System.exit(3)
             printsItsError            | 2 | no space
+            logsAStackTrace           | 2 | "ERROR giving up" with the cause "java.sql.SQLException: no driver" and
             lingers                   | 2 | it logged "cannot bind" before any fault was injected
             failsInAFuture            | 2 | no key in a future that was never read
             failsInAnExecutor         | 2 | no key in a future that was never read
@@ -63,6 +64,13 @@ class EarnedPassTest {
             """)
     void theApplicationMustComeUp(String scenario, int exit, String words) {
         expect("Starts#" + scenario, "--executions 5", exit, words);
+    }
+
+    @Test
+    void aLibrarysExceptionIsShownAtTheLineOfTheApplication() {
+        String out = CliRun.fuzzCase("Starts#lacksASetting", this.out, "--no-minimize --executions 5").out();
+
+        assertTrue(out.matches("(?s).*throws ConfigException.Missing +Starts.java:\\d+.*"), out);
     }
 
     @ParameterizedTest
