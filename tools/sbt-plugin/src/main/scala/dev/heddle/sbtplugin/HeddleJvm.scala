@@ -1,5 +1,6 @@
 package dev.heddle.sbtplugin
 
+import java.lang.ProcessBuilder
 import java.lang.management.ManagementFactory
 import java.util.Locale
 import java.util.jar.{Attributes, Manifest}
@@ -64,9 +65,10 @@ private final case class HeddleJvm(project: ProjectRef, base: File, jars: Seq[Fi
     // A file can hold a classpath of any length, and keeps properties with passwords out of the process list.
     IO.writeLines(temporary / "arguments", words.map("\"" + _.replace("\\", "\\\\").replace("\"", "\\\"") + "\""))
     val java = fork.javaHome.getOrElse(file(sys.props("java.home"))) / "bin" / "java"
-    val environment = fork.envVars + ("HEDDLE_PARENT_PID" -> ProcessHandle.current.pid.toString)
-    val process = Process(Seq(java.getPath, "@" + (temporary / "arguments")), directory, environment.toSeq: _*)
-      .run(ProcessLogger(line => log.info(line)))
+    // Two streams would have two readers, which reorder the lines.
+    val builder = new ProcessBuilder(java.getPath, "@" + (temporary / "arguments")).redirectErrorStream(true)
+    builder.environment.putAll((fork.envVars + ("HEDDLE_PARENT_PID" -> ProcessHandle.current.pid.toString)).asJava)
+    val process = Process(builder.directory(directory)).run(ProcessLogger(line => log.info(line)))
     try process.exitValue()
     finally process.destroy()
   }

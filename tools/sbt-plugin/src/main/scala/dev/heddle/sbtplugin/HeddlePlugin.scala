@@ -69,7 +69,7 @@ object HeddlePlugin extends AutoPlugin {
       scenarioJvm.value,
       (Test / dependencyClasspath).value.files,
       (Compile / mainClass).value.fold((Compile / discoveredMainClasses).value)(Seq(_)),
-      (Compile / run / javaOptions).value),
+      HeddleJvm.optionsOfSbt.filter(_.startsWith("-Dconfig.")) ++ (Compile / run / javaOptions).value),
     heddleScenarios := ScenarioModule(
       scenarioJvm.value,
       (Heddle / products).value,
