@@ -121,7 +121,9 @@ final class FuzzCommand extends Subcommand {
             }
             FuzzReport report = new FuzzReport(result, environment().interrupts().requested(), secondsBefore);
             SearchJudge judge = new SearchJudge(result, values.get(Settings.REGRESSIONS), values.get(Settings.KEEP));
-            report(report, judge, files);
+            int exit = smokeTest && report.exit() == ExitCode.USAGE && result.failures().isEmpty()
+                    ? exitOfSmokeTest(result.search().tally()) : report.exit();
+            report(report, exit, judge, files);
             if (judge.keep() && !asTest) {
                 result.primary().filter(ScenarioFailure::replayable)
                         .ifPresent(failing -> judge.keeping(failing).forEach(output()::remark));
@@ -129,8 +131,7 @@ final class FuzzCommand extends Subcommand {
             if (result.failures().isEmpty()) {
                 needsOfBugs(resolved).forEach(output()::remark);
             }
-            return smokeTest && report.exit() == ExitCode.USAGE && result.failures().isEmpty()
-                    ? exitOfSmokeTest(result.search().tally()) : report.exit();
+            return exit;
         }
     }
 
@@ -141,7 +142,8 @@ final class FuzzCommand extends Subcommand {
         } else if (!tally.statistics().texts(Remark.Topic.SERVED).isEmpty()) {
             return ExitCode.OK;
         } else if (!tally.statistics().texts(Remark.Topic.REJECTED).isEmpty()) {
-            output().remark("the service rejects the request; replace it in clientsSend before you search");
+            output().remark(
+                    "the service rejects or redirects the request; replace it in clientsSend before you search");
             return ExitCode.OK;
         }
         return ExitCode.USAGE;
@@ -179,7 +181,7 @@ final class FuzzCommand extends Subcommand {
         }
     }
 
-    private void report(FuzzReport report, SearchJudge judge, RunFiles files) {
+    private void report(FuzzReport report, int exit, SearchJudge judge, RunFiles files) {
         FuzzResult result = report.result();
         Path search = new ScenarioSummary(result).saveIn(files);
         CaseResult asCase = asTest && !report.interrupted() ? judge.judge(search) : null;
@@ -195,7 +197,9 @@ final class FuzzCommand extends Subcommand {
         } else if (search != null && settings().get(Settings.KEEP_GOING)) {
             output().detail("all failures are in " + FuzzReport.text(search));
         }
-        report.errors().forEach(output()::remark);
+        if (exit != ExitCode.OK) {
+            report.errors().forEach(output()::remark);
+        }
         result.primary().filter(failing -> failing.schedule() != null && failing.error() == null).ifPresent(failing -> {
             output().detail("replay it with");
             output().verbatim(failing.replayCommand());

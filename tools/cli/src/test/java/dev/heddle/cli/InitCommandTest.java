@@ -58,7 +58,9 @@ class InitCommandTest {
                 var server = com.sun.net.httpserver.HttpServer.create(new java.net.InetSocketAddress(8080), 0);
                 server.createContext("/orders", exchange -> exchange.sendResponseHeaders(405, -1));
                 server.start();""");
-        assertHas(heddle(ExitCode.OK, "init"), "rejects the request", "the service starts");
+        String output = heddle(ExitCode.OK, "init");
+        assertHas(output, "rejects or redirects the request", "the service starts");
+        assertFalse(output.contains("no client request succeeded"), output);
     }
 
     @Test
@@ -100,6 +102,41 @@ class InitCommandTest {
                 "Kafka.at(\"localhost:9092\")", ".env(\"KAFKA_BROKERS\", \"localhost:9092\")", "GET :8081/",
                 ".property(\"mode\", \"live\")");
         assertFalse(text.matches("(?s).*(mysql|DATABASE_URL|hunter2).*"), text);
+    }
+
+    @Test
+    void variablesGetTheValuesOfTheProjectsDeployment() throws IOException {
+        application("/* sys.env(\"REGION\") */");
+        write("docker-compose.yml", "- REGION=eu # or us\n  API_TOKEN: hunter2\n  NODE_IP: seed\n  POOL_SIZE: ${SIZE}");
+        write("k8s/shop.yaml", "- name: QUORUM\n  value: \"2\"");
+
+        String text = scenario("a = ${QUORUM}, b = ${API_TOKEN}, c = ${NODE_IP}, d = ${POOL_SIZE}");
+
+        assertHas(text, "\"REGION\", \"eu\"", "\"QUORUM\", \"2\"", "\"NODE_IP\", \"localhost\"",
+                "\"POOL_SIZE\", \"3\"");
+        assertFalse(text.contains("hunter2"), text);
+    }
+
+    @Test
+    void anOptionalVariableIsRequiredIfItsSettingHasNoDefault() throws IOException {
+        application("");
+        String text = scenario("db { url = ${?DB_URL}, user = ann, user = ${?DB_USER} }, dsn = ${?SENTRY_DSN}",
+                "postgresql-42.7.jar");
+
+        assertHas(text, ".env(\"DB_URL\", ", "Postgres.at(\"jdbc:postgresql://localhost:5432/app\")");
+        assertFalse(text.matches("(?s).*(DB_USER|SENTRY).*"), text);
+    }
+
+    @Test
+    void aLocalConfigurationReplacesOneWithoutADatabase() throws IOException {
+        application("");
+        String production = "db.url = <ask operations>, shop.http.port = 8081";
+        assertFalse(scenario(production, "postgresql-42.7.jar").contains("Postgres"));
+
+        write("classes/local-shared.conf", "db.url = \"jdbc:postgresql://db/shop\"");
+        write("classes/local1.conf", "include \"application\"\ninclude \"local-shared\"");
+        assertHas(scenario(production, "postgresql-42.7.jar"), ".property(\"config.resource\", \"local1.conf\")",
+                "Postgres.at(\"jdbc:postgresql://db/shop\")");
     }
 
     @Test

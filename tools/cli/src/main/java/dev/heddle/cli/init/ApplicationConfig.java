@@ -11,51 +11,77 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.net.URLClassLoader;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An application's settings, without its libraries' defaults. The real environment is ignored, as it may hold secrets.
+ * An application's settings, without its libraries' defaults.
  *
  * @param values the values as text, by path
- * @param variables a guessed value for each environment variable that the settings require
+ * @param variables a guessed value for each environment variable that the application requires
  */
 record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, String> variables) {
-    /** The values of required variables. The first pattern that occurs in a name applies. */
-    private static final List<Map.Entry<String, String>> GUESSES = List.of(
-            Map.entry("JDBC|(DB|DATABASE|POSTGRES|PG).*UR[LI]", "jdbc:postgresql://localhost:5432/app"),
-            Map.entry("BOOTSTRAP|BROKERS|KAFKA.*(SERVER|URL)", "localhost:9092"),
-            Map.entry("(DB|DATABASE|POSTGRES|PG).*PORT", "5432"), Map.entry("KAFKA.*PORT", "9092"),
-            Map.entry("(^|_)PORT$", "8080"), Map.entry("HOST|INTERFACE", "localhost"), Map.entry("", "app"));
+    /** Matches the Scala code that throws if a variable is missing. The group is the variable's name. */
+    private static final Pattern REQUIRED_BY_CODE = Pattern.compile("sys\\.env\\(\"(\\w+)\"\\)");
 
     /** @throws UsageException if the configuration is malformed */
-    static ApplicationConfig read(BuiltModule module) throws IOException {
+    static ApplicationConfig read(BuiltModule module, String sources) throws IOException {
         ApplicationConfig read = new ApplicationConfig(new TreeMap<>(), new TreeMap<>());
-        Map<String, String> given = module.systemProperties();
-        Properties properties = new Properties();
-        properties.putAll(given);
+        VariableGuesses guesses = new VariableGuesses(module);
+        UnaryOperator<String> require = name -> {
+            String value = guesses.valueOf(name);
+            // Other names are system properties. Each simulated process has its own host name.
+            if (name.matches("[A-Z\\d_]+") && !name.equals("HOSTNAME")) {
+                read.variables.put(name, value);
+            }
+            return value;
+        };
+        REQUIRED_BY_CODE.matcher(sources).results().forEach(found -> require.apply(found.group(1)));
         try (URLClassLoader loader = module.resources()) {
             ConfigParseOptions options = ConfigParseOptions.defaults().setClassLoader(loader);
-            Config own = ConfigFactory.parseProperties(properties).withFallback(given.containsKey("config.file")
-                    ? ConfigFactory.parseFile(module.project().resolve(given.get("config.file")).toFile(), options)
-                    : ConfigFactory.parseResourcesAnySyntax(given.getOrDefault("config.resource", "application"),
-                            options));
+            Config own = parse(module, options);
+            Config all = own.withFallback(ConfigFactory.parseResources("reference.conf", options));
+            withoutDefault(own, resolve(all, name -> null)).forEach(require::apply);
             // The first pass removes the optional substitutions.
-            own.withFallback(ConfigFactory.parseResources("reference.conf", options))
-                    .resolve(ConfigResolveOptions.noSystem().setAllowUnresolved(true))
-                    .resolve(ConfigResolveOptions.noSystem().appendResolver(new Guesser(read.variables)))
+            resolve(resolve(all, read.variables::get), require)
                     .entrySet().stream().filter(setting -> !isDefault(setting.getValue()))
                     .forEach(setting -> read.values.put(setting.getKey(), setting.getValue().unwrapped().toString()));
         } catch (ConfigException e) {
             throw new UsageException("cannot read the application's configuration: " + e.getMessage(), e);
         }
         return read;
+    }
+
+    private static Config parse(BuiltModule module, ConfigParseOptions options) {
+        Map<String, String> given = module.systemProperties();
+        Properties properties = new Properties();
+        properties.putAll(given);
+        return ConfigFactory.parseProperties(properties).withFallback(given.containsKey("config.file")
+                ? ConfigFactory.parseFile(module.project().resolve(given.get("config.file")).toFile(), options)
+                : ConfigFactory.parseResourcesAnySyntax(given.getOrDefault("config.resource", "application"), options));
+    }
+
+    /** Returns the essential variables that look optional, but are the only source of a setting. */
+    private static Stream<String> withoutDefault(Config own, Config withoutVariables) {
+        Set<String> known = withoutVariables.entrySet().stream().map(Map.Entry::getKey).collect(Collectors.toSet());
+        return resolve(own, name -> VariableGuesses.isEssential(name) ? name : null).entrySet().stream()
+                .filter(setting -> !known.contains(setting.getKey()))
+                .map(setting -> setting.getValue().origin().description()).filter(VariableGuesses::isEssential)
+                .filter(name -> name.matches("\\w+"));
+    }
+
+    /** @param variables returns the value of a variable, or null to leave it unset */
+    private static Config resolve(Config config, UnaryOperator<String> variables) {
+        return config.resolve(
+                ConfigResolveOptions.noSystem().setAllowUnresolved(true).appendResolver(new Resolver(variables)));
     }
 
     private static boolean isDefault(ConfigValue value) {
@@ -71,16 +97,12 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
         return paths(pattern).map(values::get).filter(value -> !value.isEmpty()).findFirst();
     }
 
-    private record Guesser(Map<String, String> guessed) implements ConfigResolver {
+    /** A source of values whose origin is the name of their variable. */
+    private record Resolver(UnaryOperator<String> variables) implements ConfigResolver {
         @Override
         public ConfigValue lookup(String name) {
-            String value = GUESSES.stream().filter(guess -> Pattern.compile(guess.getKey()).matcher(name).find())
-                    .findFirst().orElseThrow().getValue();
-            // Other names are system properties. Each simulated process has its own host name.
-            if (name.matches("[A-Z\\d_]+") && !name.equals("HOSTNAME")) {
-                guessed.put(name, value);
-            }
-            return ConfigValueFactory.fromAnyRef(value);
+            String value = variables.apply(name);
+            return value == null ? null : ConfigValueFactory.fromAnyRef(value, name);
         }
 
         @Override

@@ -33,6 +33,11 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
                 .map(option -> option.group(1) + "=" + option.group(2)).distinct().toList();
     }
 
+    BuiltModule withOption(String option) {
+        return new BuiltModule(project, directory, classPath,
+                Stream.concat(jvmOptions.stream(), Stream.of(option)).toList());
+    }
+
     Map<String, String> systemProperties() {
         Map<String, String> properties = new TreeMap<>();
         jvmOptions.stream().filter(option -> option.startsWith("-D")).map(option -> option.substring(2).split("=", 2))

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 /** A starter scenario in a project's own language. It has no properties of the domain, which only the user knows. */
 public final class FirstScenario {
     private static final int CLUSTER_NODES = 3;
-    private static final String PLAY_SECRET = "only-for-simulation-0123456789-abcdefghijklmnopqrstuvwxyz-ABCDEFGHIJ";
     private static final String SCALA = """
             import dev.heddle.api.{Fault, HttpReply, Property, Scenario}
             %simport dev.heddle.scaladsl._
@@ -55,7 +54,7 @@ public final class FirstScenario {
      */
     public FirstScenario(MainClass main, BuiltModule module) throws IOException {
         this.main = main;
-        service = new ServiceSurvey(module);
+        service = ServiceSurvey.of(module);
         scala = module.scalaVersion().matches("(2\\.13|3)\\..*") && module.files(".*\\.(java|scala)").stream()
                 .anyMatch(file -> file.toString().endsWith(".scala") && !file.getParent().endsWith("project"));
         try (URLClassLoader loader = module.resources()) {
@@ -67,7 +66,7 @@ public final class FirstScenario {
         }
         findings.add(main.isPlay() ? "a Play application" : "the main class " + main.name());
         addServers();
-        addNodes(module.systemProperties());
+        addNodes(service.module.systemProperties());
         addScenario();
     }
 
@@ -99,6 +98,8 @@ public final class FirstScenario {
         if (service.postgres().isPresent()) {
             addServer("database", "Postgres", service.postgres().get(),
                     service.schema().stream().map(script -> call("script", script)).toList());
+        } else if (service.lacksPostgres()) {
+            findings.add("a PostgreSQL driver, but no address; if you use it, add Postgres.at(URL) to the scenario");
         }
     }
 
@@ -114,8 +115,11 @@ public final class FirstScenario {
         properties.replaceAll((key, value) -> Secrets.mask(key, value));
         if (main.isPlay()) {
             // As in a container, no file remains after a crash. The other settings only guard a real deployment.
-            properties.putAll(Map.of("play.server.pidfile.path", "/dev/null", "play.http.secret.key", PLAY_SECRET,
-                    "play.filters.hosts.allowed.0", "."));
+            properties.putAll(Map.of("play.server.pidfile.path", "/dev/null",
+                    "play.http.secret.key", VariableGuesses.SECRET, "play.filters.hosts.allowed.0", "."));
+        }
+        if (properties.containsKey("config.resource")) {
+            findings.add("the configuration " + properties.get("config.resource"));
         }
         if (service.hasEvolutions()) {
             properties.put("play.evolutions.autoApply", "true");

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 /** The servers, cluster and HTTP interface of a service, as its configuration, libraries and sources suggest. */
 final class ServiceSurvey {
+    private static final String POSTGRES_DRIVER = ".*postgres.*|vertx-pg-client|skunk-core";
     /** Matches a PostgreSQL URL. The group omits the credentials and the parameters. */
     private static final Pattern POSTGRES = Pattern.compile(
             "postgres(?:ql)?://(?:[^\\s@/\"]*@)?([\\w.-]+(?::\\d+)?/[\\w-]*)");
@@ -22,16 +23,38 @@ final class ServiceSurvey {
     private static final Pattern CREATES_TABLE = Pattern.compile("(?i)(create|alter)\\s+table");
 
     final ApplicationConfig config;
-    private final BuiltModule module;
+    final BuiltModule module;
     private final String sources;
     /** The configured values, followed by the files that may contain an address. */
     private final String addresses;
 
-    ServiceSurvey(BuiltModule module) throws IOException {
+    private ServiceSurvey(BuiltModule module) throws IOException {
         this.module = module;
-        config = ApplicationConfig.read(module);
         sources = module.text(".*\\.(java|scala|kt)");
-        addresses = String.join("\n", config.values().values()) + "\n" + module.text("application\\.ya?ml") + sources;
+        config = ApplicationConfig.read(module, sources);
+        addresses = String.join("\n", String.join("\n", config.values().values()),
+                String.join("\n", config.variables().values()), module.text("application\\.ya?ml"), sources);
+    }
+
+    /** Surveys a module. If its configuration lacks the database, a complete one for local runs may take its place. */
+    static ServiceSurvey of(BuiltModule module) throws IOException {
+        ServiceSurvey standard = new ServiceSurvey(module);
+        if (!standard.lacksPostgres() || module.jvmOptions().stream().anyMatch(flag -> flag.startsWith("-Dconfig."))) {
+            return standard;
+        }
+        for (Path file : module.files(".*(local|dev).*\\.conf")) {
+            ServiceSurvey local = new ServiceSurvey(module.withOption("-Dconfig.resource=" + file.getFileName()));
+            if (!local.lacksPostgres()
+                    && local.config.values().keySet().containsAll(standard.config.values().keySet())) {
+                return local;
+            }
+        }
+        return standard;
+    }
+
+    /** Returns true if the service has a PostgreSQL driver, but the address of its database is unknown. */
+    boolean lacksPostgres() {
+        return module.uses(POSTGRES_DRIVER) && postgres().isEmpty();
     }
 
     boolean isCluster() {
@@ -49,7 +72,7 @@ final class ServiceSurvey {
                 config.first(parent + "port(Number)?").orElse("5432"),
                 config.first(parent + "((database|db)-?(name)?|name)").orElse("postgres")));
         return Stream.concat(matches(POSTGRES, addresses), inParts).findFirst()
-                .filter(any -> module.uses(".*postgres.*|vertx-pg-client|skunk-core"))
+                .filter(any -> module.uses(POSTGRES_DRIVER))
                 .map("jdbc:postgresql://"::concat);
     }
 

@@ -1,0 +1,60 @@
+package dev.heddle.cli.init;
+
+import dev.heddle.harness.secret.Secrets;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Values for a service's environment variables. The real environment is never read, as it may hold secrets. */
+final class VariableGuesses {
+    static final String SECRET = "only-for-simulation-0123456789-abcdefghijklmnopqrstuvwxyz-ABCDEFGHIJ";
+
+    private static final String DATABASE = "(DB|DATABASE|POSTGRES|PG|JDBC).*";
+    private static final Pattern HOST = Pattern.compile("(HOST|HOSTNAME|INTERFACE|_IP)$");
+    private static final Pattern CREDENTIAL = Pattern.compile("PASS|PWD|SECRET|TOKEN|KEY");
+    /** The variables that a service rarely runs without. The first pattern that occurs in a name applies. */
+    private static final List<Map.Entry<String, String>> ESSENTIAL = List.of(
+            Map.entry(DATABASE + "UR[LI]", "jdbc:postgresql://localhost:5432/app"),
+            Map.entry("BOOTSTRAP|BROKERS|KAFKA.*(SERVER|URL)", "localhost:9092"),
+            Map.entry(DATABASE + "PORT", "5432"), Map.entry("KAFKA.*PORT", "9092"),
+            Map.entry("^((HTTP|APP|SERVER)_)?PORT$", "8080"),
+            Map.entry("^((HTTP|APP|SERVER|KAFKA)_|" + DATABASE + ")?HOST$", "localhost"),
+            Map.entry(DATABASE + "DRIVER", "org.postgresql.Driver"),
+            Map.entry(DATABASE + "(USER|PASS|NAME|DB$|DATABASE$)", "app"), Map.entry("SECRET", SECRET));
+    private static final List<Map.Entry<String, String>> BY_TYPE = List.of(
+            Map.entry("_PORT$", "8080"), Map.entry("(NR|COUNT|SIZE|THREADS|CONNECTIONS)$", "3"),
+            Map.entry("(TIMEOUT|INTERVAL|DELAY|TTL)$", "10s"), Map.entry("ENABLED?$", "false"));
+
+    /** The text of the project's Compose files, Kubernetes manifests and sample environment files. */
+    private final String deployments;
+
+    VariableGuesses(BuiltModule module) throws IOException {
+        deployments = module.text(".*\\.ya?ml|\\.env\\.(example|sample|template)");
+    }
+
+    static boolean isEssential(String name) {
+        return first(ESSENTIAL, name).isPresent();
+    }
+
+    /** Returns the value with which the project deploys the service, or else one that fits the name. */
+    String valueOf(String name) {
+        // A deployment's host names belong to single nodes.
+        return HOST.matcher(name).find() ? "localhost"
+                : deployed(name).or(() -> first(ESSENTIAL, name)).or(() -> first(BY_TYPE, name)).orElse("app");
+    }
+
+    /** Finds {@code NAME=VALUE}, {@code NAME: VALUE} or Kubernetes' two lines, without placeholders and secrets. */
+    private Optional<String> deployed(String name) {
+        return Pattern.compile("(?m)^[\\h\"'-]*(?:name: |export )?" + Pattern.quote(name)
+                + "(?:=|:\\h+|\\s+value:\\h+)[\"']?([^\\s\"'$<{]+)[\"']?\\h*(?:#.*)?$")
+                .matcher(deployments).results().map(found -> Secrets.mask(found.group(1))).findFirst()
+                .filter(any -> !CREDENTIAL.matcher(name).find());
+    }
+
+    private static Optional<String> first(List<Map.Entry<String, String>> guesses, String name) {
+        return guesses.stream().filter(guess -> Pattern.compile(guess.getKey()).matcher(name).find())
+                .map(Map.Entry::getValue).findFirst();
+    }
+}
