@@ -52,6 +52,7 @@ class TextIsOutputTest {
             entry("LibraryLog", "the log lines of Akka and Kafka"),
             entry("MainClass", "the user's source code"),
             entry("PlatformEngine", "the errors of the JDK's service loader"),
+            entry("ProcessHealth", "the stack traces that the application logs"),
             entry("SecretScanner", "the application's values"),
             entry("Segment", "HTTP"),
             entry("ShortForms", "HTTP, and the application's messages"),
@@ -60,6 +61,7 @@ class TextIsOutputTest {
             entry("StableText", "the exceptions of the JVM"),
             entry("StaleReads", "SQL"),
             entry("TestFailure", "the messages of assertion libraries"),
+            entry("VariableGuesses", "the deployment files of the user"),
             entry("TestRunner", "the stack traces of other Maven plugins"),
             // The other classes parse the keywords of Heddle's formats, which are not messages.
             entry("Corrupt", "schedule files"),
