@@ -16,6 +16,8 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -81,6 +83,9 @@ final class Conversation implements Wiretap {
                     .parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(frame)).request.data();
             byCorrelationId.put(header.correlationId(), new OpenRequest(header, request));
             note(() -> words.request(request));
+            if (request instanceof FetchRequestData fetch) {
+                note(Note.Kind.LOSS, "", () -> words.skip(header.clientId(), fetch));
+            }
             if (notes.areWanted() && (key == ApiKeys.OFFSET_COMMIT.id || key == ApiKeys.END_TXN.id
                     || request instanceof ProduceRequestData produce && produce.acks() != 0)) {
                 notes.expect(this, request, Clause.of("never gets a response to its %s request", header.apiKey().name),
@@ -101,6 +106,8 @@ final class Conversation implements Wiretap {
         note(Note.Kind.CHANGE, Note.ASSIGNMENT, () -> words.assignment(open.request, response.data()));
         if (open.request instanceof ProduceRequestData request) {
             produced(request, (ProduceResponseData) response.data());
+        } else if (response.data() instanceof OffsetFetchResponseData offsets) {
+            words.lookedUp(open.header.clientId(), offsets);
         } else if (open.request instanceof EndTxnRequestData end
                 && ((EndTxnResponseData) response.data()).errorCode() == 0) {
             List<KafkaRecord> records = acknowledged.ended(end);

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
@@ -18,9 +19,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
@@ -45,9 +48,15 @@ final class ProtocolWords {
     private final String broker;
     /** The last commit of each group member. Automatic commits repeat it. */
     private final Map<String, List<Clause>> lastCommits = new HashMap<>();
+    private final Set<Reader> withoutOffset;
 
+    /** A client that reads a partition. */
+    record Reader(String clientId, TopicPartition partition) {}
+
+    /** @param withoutOffset the readers that found no committed offset and have not fetched since; shared by brokers */
     ProtocolWords(Function<Uuid, String> topicNames,
-            Function<String, List<KafkaRecord>> acknowledged, String broker) {
+            Function<String, List<KafkaRecord>> acknowledged, String broker, Set<Reader> withoutOffset) {
+        this.withoutOffset = withoutOffset;
         this.topicNames = topicNames;
         this.acknowledged = acknowledged;
         this.broker = broker;
@@ -106,6 +115,34 @@ final class ProtocolWords {
                 .max(Comparator.comparingLong(KafkaRecord::offset))
                 .map(last -> Clause.of(" (after %s)", quoted(last))).orElse(Clause.NONE);
         return offset == 0 ? Stream.empty() : Stream.of(Clause.of("offset %s of %s%s", offset, place, after));
+    }
+
+    /** Records the partitions for which a client has found no committed offset. Versions before 8 have no groups. */
+    void lookedUp(String clientId, OffsetFetchResponseData offsets) {
+        offsets.topics().forEach(topic -> topic.partitions().forEach(one -> lookedUp(
+                new Reader(clientId, new TopicPartition(topic.name(), one.partitionIndex())), one.committedOffset())));
+        offsets.groups().forEach(group -> group.topics().forEach(topic -> topic.partitions().forEach(one -> lookedUp(
+                new Reader(clientId, partition(topic.name(), topic.topicId(), one.partitionIndex())),
+                one.committedOffset()))));
+    }
+
+    private void lookedUp(Reader reader, long offset) {
+        withoutOffset.remove(reader);
+        if (offset < 0) {
+            withoutOffset.add(reader);
+        }
+    }
+
+    /** Describes a client's first fetch if it passes over records, as with {@code auto.offset.reset=latest}. */
+    Clause skip(String clientId, FetchRequestData fetch) {
+        List<Clause> offsets = new ArrayList<>();
+        fetch.topics().forEach(topic -> topic.partitions().forEach(one -> {
+            TopicPartition place = partition(topic.topic(), topic.topicId(), one.partition());
+            if (withoutOffset.remove(new Reader(clientId, place))) {
+                offset(place, one.fetchOffset()).forEach(offsets::add);
+            }
+        }));
+        return clause("finds no committed offset, and skips to %s", offsets);
     }
 
     Clause acknowledgement(List<KafkaRecord> records) {
