@@ -12,6 +12,7 @@ final class LibraryLog {
     private static final int MAX_LENGTH = 240;
     private static final int MIN_QUOTE = 30;
     private static final Set<String> VERBOSE_LEVELS = Set.of("DEBUG", "TRACE", LogLine.STACK);
+    private static final Pattern PRINTED_AS_VERBOSE = Pattern.compile(".{0,80}?\\b(DEBUG|TRACE)\\b");
     private static final Pattern KAFKA_CLIENT = Pattern.compile("\\[(Consumer|Producer) ");
 
     private LibraryLog() {}
@@ -19,6 +20,7 @@ final class LibraryLog {
     /** Returns true for a line that explains nothing, or only repeats what other notes say. */
     static boolean isNoise(Note line) {
         return VERBOSE_LEVELS.contains(line.about()) || line.site().callee().equals("poll")
+                || PRINTED_AS_VERBOSE.matcher(line.value()).lookingAt() && line.about().matches("OUT|ERR")
                 || line.about().equals("INFO") && KAFKA_CLIENT.matcher(line.value()).lookingAt()
                 || Stream.of("No default snapshot store", "Using the Java serializer")
                         .anyMatch(line.value()::startsWith);

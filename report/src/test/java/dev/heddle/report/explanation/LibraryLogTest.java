@@ -1,0 +1,20 @@
+package dev.heddle.report.explanation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.log.Note;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LibraryLogTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            OUT  | 00:00:00.789 [main] DEBUG SqlScript - Executing SQL | true
+            OUT  | 00:00:00.789 [main] WARN Pool - connection is broken | false
+            WARN | cannot enable DEBUG                                  | false
+            """)
+    void aDebugLineIsNoiseEvenIfABackendHasPrintedIt(String level, String text, boolean noise) {
+        assertEquals(noise, LibraryLog.isNoise(new Note(Note.Kind.LOG, Clause.value(text), level, Note.Site.NONE)));
+    }
+}
