@@ -2,7 +2,7 @@ package dev.heddle.harness.schedule;
 
 import java.util.regex.Pattern;
 
-/** A filter that strips identity hashes and lambda numbers from an object's text, because they differ between runs. */
+/** A filter that strips the parts that differ between runs, such as identity hashes, from an object's text. */
 public final class StableText {
     /** Matches a long hash after any name, and a short one only after a class name, so that {@code key@17} stays. */
     private static final Pattern IDENTITY_HASH = Pattern.compile(
@@ -15,6 +15,9 @@ public final class StableText {
     /** Matches the hash of a class loader in the JVM's own messages: {@code loader 'app' @49d1f1f1}. */
     private static final Pattern LOADER_HASH = Pattern.compile("(loader (?:'[^']*'|[\\w.$]+)) @[0-9a-f]{1,8}\\b");
     private static final Pattern LAMBDA_NUMBER = Pattern.compile("\\$\\$Lambda[$/0-9a-zA-Z]*");
+
+    /** Matches one of the jars that Typesafe Config lists, with its path on this machine, if a setting is missing. */
+    private static final Pattern CONFIG_JAR = Pattern.compile(",reference\\.conf @ jar:\\S+/reference\\.conf: [\\d-]+");
 
     private StableText() {}
 
@@ -39,6 +42,9 @@ public final class StableText {
         }
         if (stable.indexOf('@') < 0) {
             return stable;
+        }
+        if (stable.contains("reference.conf")) {
+            stable = CONFIG_JAR.matcher(stable).replaceAll("");
         }
         if (stable.contains("loader ")) {
             stable = LOADER_HASH.matcher(stable).replaceAll("$1");

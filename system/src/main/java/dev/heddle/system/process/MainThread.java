@@ -8,6 +8,7 @@ import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.host.AppVersion;
+import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Remark;
@@ -236,8 +237,13 @@ final class MainThread {
         ExpectedPeers.of(host.process()).denyMissing();
         if (!port.refusals().isEmpty()) {
             UncontrolledBehavior last = port.refusals().get(port.refusals().size() - 1);
-            port.uncontrolled(new UncontrolledBehavior(last.what() + ", which was blocked; then its startup " + failure,
-                    last.remedy(), thrown == null ? last.culprit() : thrown));
+            // Libraries probe their machine, and continue if they cannot. The failure may have another cause.
+            boolean proven = thrown != null && UncontrolledBehavior.isRefusal(thrown);
+            String causes = thrown == null ? "" : CauseChain.causes(thrown, StableText::of);
+            port.uncontrolled(new UncontrolledBehavior(
+                    last.what() + ", which was blocked; then its startup " + failure + causes,
+                    proven ? last.remedy() : "correct that error or, if the blocked call caused it, " + last.remedy(),
+                    thrown == null ? last.culprit() : thrown));
             throw new ProcessEnded();
         }
     }

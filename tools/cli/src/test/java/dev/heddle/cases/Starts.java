@@ -111,6 +111,13 @@ final class Starts {
         return of(() -> new Thread(() -> ConfigFactory.empty().getInt("port")).start());
     }
 
+    Scenario probesItsMachineAndLacksASetting() {
+        return of(() -> {
+            assertThrows(Exception.class, () -> new ProcessBuilder("tput").start());
+            ConfigFactory.load().getInt("port");
+        });
+    }
+
     Scenario lingers() {
         return of(() -> {
             LoggerFactory.getLogger("app").error("cannot bind");

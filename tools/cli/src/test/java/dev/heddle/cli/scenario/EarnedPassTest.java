@@ -67,10 +67,18 @@ class EarnedPassTest {
     }
 
     @Test
-    void aLibrarysExceptionIsShownAtTheLineOfTheApplication() {
-        String out = CliRun.fuzzCase("Starts#lacksASetting", this.out, "--no-minimize --executions 5").out();
+    void aBlockedCallIsNotBlamedForAnUnrelatedError() {
+        CliRun run = CliRun.fuzzCase("Starts#probesItsMachineAndLacksASetting", out, "--executions 1");
 
-        assertTrue(out.matches("(?s).*throws ConfigException.Missing +Starts.java:\\d+.*"), out);
+        assertTrue(run.out().contains("merge of system properties: No configuration setting found for key 'port'\n"
+                + "  fix: correct that error or, if the blocked call caused it, "), run::toString);
+    }
+
+    @Test
+    void aLibrarysExceptionIsShownAtTheLineOfTheApplication() {
+        CliRun run = CliRun.fuzzCase("Starts#lacksASetting", out, "--no-minimize --executions 5");
+
+        assertTrue(run.out().matches("(?s).*throws ConfigException.Missing +Starts.java:\\d+.*"), run::toString);
     }
 
     @ParameterizedTest
