@@ -61,7 +61,7 @@ final class InitCommand extends Subcommand {
         FirstScenario scenario = new FirstScenario(main, module);
         write(scenario);
         ScenarioFile file = scenario.file();
-        List<String> flags = module.moduleOptions();
+        List<String> flags = module.jdkOptions();
         int exit = noRun ? ExitCode.OK : run(file, file.compile(build, module, output()::note), flags, build.output());
         String search = (flags.isEmpty() ? "" : "HEDDLE_JAVA_OPTIONS=" + Launch.quoted(String.join(" ", flags)) + " ")
                 + Launch.commandLine(List.of("fuzz", file.path().toString()));

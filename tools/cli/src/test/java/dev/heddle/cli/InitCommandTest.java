@@ -140,6 +140,32 @@ class InitCommandTest {
     }
 
     @Test
+    void theConfigurationMayBeOutsideTheClassPath() throws IOException {
+        application("");
+        write("chart/dev.conf", "{{ a template }}");
+        write("chart/kafka-local.conf", "kafka.brokers = \"kafka:9092\"");
+        assertHas(scenario("", "kafka-clients-3.8.0.jar"), "\"config.file\", \"chart/kafka-local.conf\"",
+                "Kafka.at(\"kafka:9092\")");
+    }
+
+    @Test
+    void migrationsAreScriptsUnlessTheServiceRunsThem() throws IOException {
+        write("db/V1__tables.sql", "CREATE TABLE a ()");
+        String[] jars = {"postgresql-42.7.jar", "flyway-core-11.1.0.jar"};
+        application("");
+        assertHas(scenario("url = ${JDBC_URL}", jars), ".script(\"db/V1__tables.sql\")");
+        application("/* Flyway.configure() */");
+        assertFalse(scenario("url = ${JDBC_URL}", jars).contains(".script("));
+    }
+
+    @Test
+    void heddlesJvmGetsTheOptionsThatUnlockTheJdk() {
+        List<String> options = List.of("-Xmx1g", "--enable-preview", "--add-opens", "java.base/java.io=ALL-UNNAMED");
+        assertEquals(List.of("--enable-preview", "--add-opens=java.base/java.io=ALL-UNNAMED"),
+                new BuiltModule(project, Path.of(""), List.of(), options).jdkOptions());
+    }
+
+    @Test
     void aPortMayBeNamedAfterItsResource() throws IOException {
         application("/* path(\"wallet\") */");
         assertHas(scenario("services { bet.port = 9000, wallet.port = 9001 }"), "GET :9001/wallet");

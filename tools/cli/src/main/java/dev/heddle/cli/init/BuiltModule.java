@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -24,16 +25,29 @@ import java.util.stream.Stream;
  * @param jvmOptions the options with which the build starts the application
  */
 public record BuiltModule(Path project, Path directory, List<Path> classPath, List<String> jvmOptions) {
-    private static final Pattern MODULE_OPTION = Pattern.compile("(--add-(?:opens|exports|modules))[= ]([\\w./=,-]+)");
+    static final String PREVIEW = "--enable-preview";
+
+    private static final Pattern JDK_OPTION =
+            Pattern.compile("--add-(opens|exports|modules)[= ][\\w./=,-]+|" + PREVIEW);
     private static final Pattern IGNORED_DIRECTORY = Pattern.compile("\\..+|target|build|node_modules|heddle|test|it");
 
-    /** Returns the options that open the JDK's modules. Heddle's own JVM needs them, as it runs the application. */
-    public List<String> moduleOptions() {
-        return MODULE_OPTION.matcher(String.join(" ", jvmOptions)).results()
-                .map(option -> option.group(1) + "=" + option.group(2)).distinct().toList();
+    /** Returns the options that unlock parts of the JDK. Heddle's own JVM needs them, as it runs the application. */
+    public List<String> jdkOptions() {
+        return JDK_OPTION.matcher(String.join(" ", jvmOptions)).results()
+                .map(option -> option.group().replace(' ', '=')).distinct().toList();
     }
 
-    BuiltModule withOption(String option) {
+    /** Returns the resource or file that replaces {@code application.conf}. */
+    Optional<String> configuration() {
+        return Stream.of("config.resource", "config.file").map(systemProperties()::get).filter(Objects::nonNull)
+                .findFirst();
+    }
+
+    /** Returns this module with another {@link #configuration}, which is one of the project's {@link #files}. */
+    BuiltModule configuredBy(Path file) {
+        boolean isResource = classPath.stream().anyMatch(entry -> Files.exists(entry.resolve(file.getFileName())));
+        String option = isResource ? "-Dconfig.resource=" + file.getFileName()
+                : "-Dconfig.file=" + project.relativize(file);
         return new BuiltModule(project, directory, classPath,
                 Stream.concat(jvmOptions.stream(), Stream.of(option)).toList());
     }

@@ -96,11 +96,15 @@ public final class FirstScenario {
     private void addServers() throws IOException {
         service.kafka().ifPresent(address -> addServer("kafka", "Kafka", address, List.of()));
         if (service.postgres().isPresent()) {
+            List<String> scripts = service.schema();
             addServer("database", "Postgres", service.postgres().get(),
-                    service.schema().stream().map(script -> call("script", script)).toList());
-        } else if (service.lacksPostgres()) {
-            findings.add("a PostgreSQL driver, but no address; if you use it, add Postgres.at(URL) to the scenario");
+                    scripts.stream().map(script -> call("script", script)).toList());
+            if (!scripts.isEmpty()) {
+                findings.add("its tables in " + String.join(", ", scripts));
+            }
         }
+        service.missingServers().forEach(type -> findings.add(
+                "a client library for " + type + ", but no address; if you use it, add " + type + ".at(ADDRESS)"));
     }
 
     private void addServer(String variable, String type, String address, List<String> calls) {
@@ -118,9 +122,7 @@ public final class FirstScenario {
             properties.putAll(Map.of("play.server.pidfile.path", "/dev/null",
                     "play.http.secret.key", VariableGuesses.SECRET, "play.filters.hosts.allowed.0", "."));
         }
-        if (properties.containsKey("config.resource")) {
-            findings.add("the configuration " + properties.get("config.resource"));
-        }
+        service.module.configuration().ifPresent(name -> findings.add("the configuration " + name));
         if (service.hasEvolutions()) {
             properties.put("play.evolutions.autoApply", "true");
         }

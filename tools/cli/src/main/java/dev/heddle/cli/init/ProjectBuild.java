@@ -16,9 +16,10 @@ import java.util.stream.Stream;
 /** A user's build, which compiles a module and reports its classpath. Scenarios may need test libraries, such as H2. */
 public record ProjectBuild(Path project, BuildTool tool) {
     private static final int SHOWN_LINES = 20;
-    /** Matches the JVM options of a POM's plugins that run the application, and any that open a module. */
+    /** Matches the JVM options of a POM's plugins that run the application, and any that unlock a part of the JDK. */
     private static final Pattern OPTIONS_IN_POM =
-            Pattern.compile("(?<=<(?:argument|jvmArg|jvmArguments|commandlineArgs)>)[^<]*|--add-\\w+[= ][^\\s<]+");
+            Pattern.compile("(?<=<(?:argument|jvmArg|jvmArguments|commandlineArgs)>)[^<]*|--add-\\w+[= ][^\\s<]+|"
+                    + BuiltModule.PREVIEW);
     private static final String GRADLE_SCRIPT = """
             allprojects {
                 if (projectDir == gradle.startParameter.currentDir) {

@@ -63,6 +63,9 @@ public record ScenarioFile(Path path) {
                 .filter(jar -> module.uses("kafka-clients") && Files.exists(jar)).forEach(classPath::add);
 
         List<String> command = new ArrayList<>(scala ? scalac(module, build) : List.of(jdk("javac"), "-proc:none"));
+        if (!scala && module.jdkOptions().contains(BuiltModule.PREVIEW)) {
+            command.addAll(List.of(BuiltModule.PREVIEW, "--source", Integer.toString(Runtime.version().feature())));
+        }
         command.addAll(List.of("-d", classes.toString(), "-classpath",
                 join(classPath) + File.pathSeparator + join(Launch.classPath())));
         try (Stream<Path> siblings = Files.walk(build.project().resolve(module()).resolve(DIRECTORY))) {

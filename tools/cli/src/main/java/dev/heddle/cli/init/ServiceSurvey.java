@@ -1,10 +1,12 @@
 package dev.heddle.cli.init;
 
+import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
 /** The servers, cluster and HTTP interface of a service, as its configuration, libraries and sources suggest. */
 final class ServiceSurvey {
     private static final String POSTGRES_DRIVER = ".*postgres.*|vertx-pg-client|skunk-core";
+    private static final String KAFKA_CLIENT = "kafka-clients";
     /** Matches a PostgreSQL URL. The group omits the credentials and the parameters. */
     private static final Pattern POSTGRES = Pattern.compile(
             "postgres(?:ql)?://(?:[^\\s@/\"]*@)?([\\w.-]+(?::\\d+)?/[\\w-]*)");
@@ -20,6 +23,7 @@ final class ServiceSurvey {
     private static final Pattern ROUTE = Pattern.compile(
             "(?:path|pathPrefix|createContext|@GetMapping|@Path|\\.in)\\(\\s*\"([\\w/-]+)\"\\s*[,)]");
     private static final Pattern OTHER_DATABASE = Pattern.compile("(?i)mysql|maria|h2|oracle|sqlserver|mssql|yugabyte");
+    private static final Pattern MIGRATION = Pattern.compile("(?i)flyway|fly4s|liquibase");
     private static final Pattern CREATES_TABLE = Pattern.compile("(?i)(create|alter)\\s+table");
 
     final ApplicationConfig config;
@@ -36,25 +40,30 @@ final class ServiceSurvey {
                 String.join("\n", config.variables().values()), module.text("application\\.ya?ml"), sources);
     }
 
-    /** Surveys a module. If its configuration lacks the database, a complete one for local runs may take its place. */
+    /** Surveys a module. If its configuration lacks a server's address, a more complete one may take its place. */
     static ServiceSurvey of(BuiltModule module) throws IOException {
         ServiceSurvey standard = new ServiceSurvey(module);
-        if (!standard.lacksPostgres() || module.jvmOptions().stream().anyMatch(flag -> flag.startsWith("-Dconfig."))) {
+        if (standard.missingServers().isEmpty() || module.configuration().isPresent()) {
             return standard;
         }
-        for (Path file : module.files(".*(local|dev).*\\.conf")) {
-            ServiceSurvey local = new ServiceSurvey(module.withOption("-Dconfig.resource=" + file.getFileName()));
-            if (!local.lacksPostgres()
-                    && local.config.values().keySet().containsAll(standard.config.values().keySet())) {
-                return local;
+        for (Path file : module.files("(.*(local|dev).*|application)\\.conf")) {
+            try {
+                ServiceSurvey other = new ServiceSurvey(module.configuredBy(file));
+                if (other.missingServers().size() < standard.missingServers().size()
+                        && other.config.values().keySet().containsAll(standard.config.values().keySet())) {
+                    return other;
+                }
+            } catch (UsageException notHocon) {
+                // The file belongs to another program, or is a template.
             }
         }
         return standard;
     }
 
-    /** Returns true if the service has a PostgreSQL driver, but the address of its database is unknown. */
-    boolean lacksPostgres() {
-        return module.uses(POSTGRES_DRIVER) && postgres().isEmpty();
+    /** Returns the servers for which the service has a client library, but no known address. */
+    List<String> missingServers() {
+        return Stream.of(module.uses(POSTGRES_DRIVER) && postgres().isEmpty() ? "Postgres" : null,
+                module.uses(KAFKA_CLIENT) && kafka().isEmpty() ? "Kafka" : null).filter(Objects::nonNull).toList();
     }
 
     boolean isCluster() {
@@ -78,7 +87,10 @@ final class ServiceSurvey {
 
     /** Returns the SQL files and resources that create the tables, unless the service seems to run them itself. */
     List<String> schema() throws IOException {
-        if (module.uses("flyway-core|liquibase-core") || evolutions() > 0) {
+        // A service may have such a library only for its tests, or for a task of its build.
+        boolean migrates = module.uses("flyway-core|liquibase-core") && (MIGRATION.matcher(sources).find()
+                || module.uses("flyway-play|play-liquibase|spring-boot|(micronaut|quarkus|dropwizard)-.*"));
+        if (migrates || evolutions() > 0) {
             return List.of();
         }
         List<String> scripts = new ArrayList<>();
@@ -109,7 +121,7 @@ final class ServiceSurvey {
     /** Returns the address of the service's first Kafka broker. */
     Optional<String> kafka() {
         return config.first(".*(bootstrap.?servers?|brokers)\"?").map(list -> list.replaceAll("\\[|[,\\]].*", ""))
-                .or(() -> matches(BROKER, addresses).findFirst()).filter(any -> module.uses("kafka-clients"));
+                .or(() -> matches(BROKER, addresses).findFirst()).filter(any -> module.uses(KAFKA_CLIENT));
     }
 
     /** Returns the port of the service's own HTTP server, if it is configured. */
