@@ -14,6 +14,7 @@ import dev.heddle.postgres.WireMessage.MessageStream;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,6 +33,7 @@ final class SqlNotes {
                     + " isolation level (serializable|\\w+ \\w+)");
     private static final Pattern QUERY = Pattern.compile("select|insert|update|delete|merge");
     private static final Pattern NO_ROW = Pattern.compile("(INSERT|UPDATE|DELETE|MERGE).* 0");
+    private static final Pattern SOME_ROWS = Pattern.compile("(INSERT|UPDATE|DELETE|MERGE).* [1-9]\\d*");
 
     /** The name of the connection in explanations. */
     final String client;
@@ -60,6 +62,8 @@ final class SqlNotes {
     private String reply;
     /** The subject of the last write. The commit's note has the same subject, so that later reads link to that note. */
     private String written = "";
+    /** The tables that the open transaction has changed. They tell one commit from another. */
+    private final Set<String> changedTables = new LinkedHashSet<>();
 
     SqlNotes(SqlRequests requests, ServiceProcess host, String client, StaleReads staleReads) {
         this.requests = requests;
@@ -102,6 +106,7 @@ final class SqlNotes {
                 if (!inTransaction && notes.areWanted()) {
                     reader.committed();
                     level = sessionLevel;
+                    changedTables.clear();
                 }
             }
             default -> {}
@@ -144,6 +149,11 @@ final class SqlNotes {
             boolean reads = tag.startsWith("SELECT") && !commits && !table(statement).isEmpty();
             Clause clause = Clause.of(Clause.Type.SQL_STATEMENT, commits ? "commits %s%s" : "runs %s%s",
                     forClient(statement), outcome(summary, tag));
+            if (SOME_ROWS.matcher(tag).matches()) {
+                SqlText.table(statement.parsed().sql).ifPresent(changedTables::add);
+            } else if (tag.equals("COMMIT") || tag.equals("ROLLBACK")) {
+                changedTables.clear();
+            }
             unconfirmed.add(() -> note(reads ? Note.Kind.READ : Note.Kind.ACTION, clause, statement));
             unconfirmed.add(() -> reader.ran(
                     statement.parsed().sql, !NO_ROW.matcher(tag).matches(), forClient(statement), statement.site()));
@@ -178,6 +188,8 @@ final class SqlNotes {
                     rowCount > MAX_ROWS ? Clause.of(" and " + Quantity.of(rowCount - MAX_ROWS, "more row")) : "");
         } else if (summary.equals("commit") && tag.equals("ROLLBACK")) {
             return Clause.of(", which rolls back the failed transaction");
+        } else if (tag.equals("COMMIT") && !changedTables.isEmpty()) {
+            return Clause.of(", which saves its changes to %s", Clause.join(" and ", List.copyOf(changedTables)));
         }
         return NO_ROW.matcher(tag).matches() ? Clause.of(", which affects no rows") : Clause.NONE;
     }
