@@ -34,8 +34,9 @@ public final class AccessNotes {
     private static final int MAX_OBJECTS = 100;
     /** The number of different calls that are noted for each collection in a step, besides the last change. */
     private static final int MAX_CALLS = 8;
-    /** Matches the fields in which Scala records that a lazy value is initialized. */
-    private static final Pattern LAZY_FLAG = Pattern.compile("bitmap\\$|\\$lzy");
+    /** Matches the flags of Scala's lazy values, and the caches in classes that are generated from Protobuf. */
+    private static final Pattern GENERATED = Pattern.compile("bitmap\\$|\\$lzy|\\.__serializedSize"
+            + "|Proto\\$\\.|\\.memoized(IsInitialized|Size|SerializedSize|HashCode)$");
 
     /** Matches Scala's options and strict immutable collections, which change by assignment. */
     private static final Pattern SCALA_VALUE = Pattern.compile(
@@ -133,7 +134,7 @@ public final class AccessNotes {
         String about = variable + "#" + number(variable, access.target());
         if (access instanceof Access.OfCall call) {
             call(call, about, writes, location);
-        } else if (!LAZY_FLAG.matcher(variable).find()) {
+        } else if (!GENERATED.matcher(variable).find()) {
             boolean ofScala = location.contains(".scala:") && (writes || !noted.contains(about));
             add(about, "", writes, ofScala ? accessorCallers.apply(variable).orElse(location) : location,
                     () -> clause(access));

@@ -13,6 +13,8 @@ final class LibraryLog {
     private static final int MIN_QUOTE = 30;
     private static final Set<String> VERBOSE_LEVELS = Set.of("DEBUG", "TRACE", LogLine.STACK);
     private static final Pattern PRINTED_AS_VERBOSE = Pattern.compile(".{0,80}?\\b(DEBUG|TRACE)\\b");
+    /** Matches a line in Logstash's format. The group is its message. */
+    private static final Pattern IN_JSON = Pattern.compile("^\\{.*?\"message\":\"((?:[^\"\\\\]++|\\\\.)*+)\".*");
     private static final Pattern KAFKA_CLIENT = Pattern.compile("\\[(Consumer|Producer) ");
 
     private LibraryLog() {}
@@ -38,7 +40,8 @@ final class LibraryLog {
 
     /** Returns the first clauses of a line. A stack trace is left out, as its lines depend on the JDK. */
     static String excerpt(Note line) {
-        String message = line.value().replaceFirst("(?s)\\R(\\V*\\R)?\\tat .*", "");
+        String message = IN_JSON.matcher(line.value()).replaceFirst("$1")
+                .replaceFirst("(?s)\\R(\\V*\\R)?\\tat .*", "");
         String plain = ShortForms.plain(message).replaceFirst("^Cluster Node \\[\\S+\\] - ", "");
         String[] parts = plain.split("(?<=.{60})\\. |(?<=.{70}), (?=all |full )|\\.$", 2);
         return Excerpt.of(parts[0] + (parts.length > 1 && !parts[1].isBlank() ? "…" : ""), MAX_LENGTH);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,6 +16,17 @@ class LibraryLogTest {
             WARN | cannot enable DEBUG                                  | false
             """)
     void aDebugLineIsNoiseEvenIfABackendHasPrintedIt(String level, String text, boolean noise) {
-        assertEquals(noise, LibraryLog.isNoise(new Note(Note.Kind.LOG, Clause.value(text), level, Note.Site.NONE)));
+        assertEquals(noise, LibraryLog.isNoise(line(level, text)));
+    }
+
+    @Test
+    void onlyTheMessageOfAJsonLineIsShown() {
+        assertEquals("pool is empty",
+                LibraryLog
+                        .excerpt(line("OUT", "{\"@version\":\"1\",\"message\":\"pool is empty\",\"level\":\"WARN\"}")));
+    }
+
+    private static Note line(String level, String text) {
+        return new Note(Note.Kind.LOG, Clause.value(text), level, Note.Site.NONE);
     }
 }
