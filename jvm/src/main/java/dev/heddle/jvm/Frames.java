@@ -73,6 +73,13 @@ final class Frames {
                 .toList();
     }
 
+    /** Returns the application's line at which a suspended thread waits, or else the thread's name. */
+    static String lineOfWait(SimulatedThread thread) {
+        return elementsOfApplication(thread.carrier.thread)
+                .filter(frame -> thread.process.isApplication(frame.getClassName())).findFirst()
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber()).orElse(thread.name);
+    }
+
     /** Returns the frames of {@link #ofApplication} as stack trace elements. */
     static Stream<StackTraceElement> elementsOfApplication(Thread thread) {
         return own(thread.getStackTrace());

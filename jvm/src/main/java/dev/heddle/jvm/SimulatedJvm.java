@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -284,10 +285,11 @@ public final class SimulatedJvm {
         }
     }
 
-    /** Returns true while a {@link Pool} job or a shutdown hook is waiting without a timeout. */
-    public boolean isStuck() {
-        return suspended.stream().filter(SimulatedThread::waitsForever).anyMatch(
-                thread -> thread.pool != null || thread.process.shutdownHooks().contains(thread.carrier.thread));
+    /** Returns the source line or the name of a {@link Pool} job or a shutdown hook that waits without a timeout. */
+    public Optional<String> stuckHandler() {
+        return suspended.stream().filter(SimulatedThread::waitsForever).filter(
+                thread -> thread.pool != null || thread.process.shutdownHooks().contains(thread.carrier.thread))
+                .findFirst().map(Frames::lineOfWait);
     }
 
     /** Returns true while a thread is preempted. */

@@ -146,8 +146,14 @@ public record SearchStatistics(
                 ? ""
                 : " (" + time(shortestMillis) + " to " + time(longestMillis) + ")";
         return "simulated time: " + time(meanMillis()) + " per execution" + range + ends.entrySet().stream()
-                .map(count -> "; " + Quantity.of(count.getValue()) + " " + count.getKey().words())
+                .map(count -> "; " + Quantity.of(count.getValue()) + " " + count.getKey().words()
+                        + (count.getKey() == ExecutionEnd.STUCK ? stuckHandlers() : ""))
                 .collect(Collectors.joining());
+    }
+
+    private String stuckHandlers() {
+        List<String> handlers = texts(Remark.Topic.STUCK);
+        return handlers.isEmpty() ? "" : " (" + String.join(", ", handlers) + ")";
     }
 
     private static String time(long millis) {

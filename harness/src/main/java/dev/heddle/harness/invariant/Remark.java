@@ -39,6 +39,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         FAULT,
         /** A blocked call, with its caller. */
         REFUSED,
+        /** The source line or the name of a handler that was blocked indefinitely. */
+        STUCK,
         /** An application plugin that Heddle replaced. */
         REPLACED,
         /**

@@ -12,6 +12,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Leftover;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.strategy.Outcome;
@@ -167,12 +168,19 @@ public final class Coordinator implements AutoCloseable {
             }
             action = strategy.choose(world);
             stuck = action == null && world.ready().isEmpty() && !world.network().hasServiceTraffic()
-                    && system.isStuck();
+                    && reportsStuckHandler();
             if (action == null && (strategy.completed() || stuck || end() == ExecutionEnd.IDLE)) {
                 // Threads terminate when the loop exits, so count them now.
                 leftovers = world.census().isEnabled() ? world.census().leftovers() : null;
             }
             return action == null ? roundEnded() : null;
+        }
+
+        /** Returns true, and records a remark, if a handler waits forever. */
+        private boolean reportsStuckHandler() {
+            Optional<String> handler = system.stuckHandler();
+            handler.ifPresent(at -> world.port().remark(new Remark(Remark.Topic.STUCK, at)));
+            return handler.isPresent();
         }
 
         /** Runs the final checks. If they pass and the execution continues, chooses the next action. */

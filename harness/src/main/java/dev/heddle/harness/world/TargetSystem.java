@@ -7,6 +7,7 @@ import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.StableText;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The actor system under test. Each coordinator has one.
@@ -25,9 +26,9 @@ public interface TargetSystem extends AutoCloseable {
         return false;
     }
 
-    /** Returns true while a handler or a task waits without a timeout. */
-    default boolean isStuck() {
-        return false;
+    /** Returns the source line or the name of a handler that waits without a timeout, if there is one. */
+    default Optional<String> stuckHandler() {
+        return Optional.empty();
     }
 
     /** Returns true while code is preempted, so that the state of its node may be partially updated. */

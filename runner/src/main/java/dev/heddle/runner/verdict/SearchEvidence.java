@@ -157,7 +157,7 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     }
 
     private boolean isSeldomChecked(Invariant invariant) {
-        return invariant.appliesToEachExecution() && !wasNeverTried(invariant)
+        return (invariant.appliesToEachExecution() || soughtInVain(invariant).isPresent()) && !wasNeverTried(invariant)
                 && isAtLeastHalf(tally.executions() - count(Topic.CHECKED, invariant));
     }
 

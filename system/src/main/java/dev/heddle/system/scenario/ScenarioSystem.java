@@ -14,6 +14,7 @@ import dev.heddle.jvm.StaticState;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.reflection.Hooks;
 import dev.heddle.system.service.ServiceCalls;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** A system under test with the commands that a scenario's clients send to it. */
@@ -64,8 +65,8 @@ public abstract class ScenarioSystem implements TargetSystem {
     }
 
     @Override
-    public final boolean isStuck() {
-        return jvm.isStuck();
+    public final Optional<String> stuckHandler() {
+        return jvm.stuckHandler();
     }
 
     @Override

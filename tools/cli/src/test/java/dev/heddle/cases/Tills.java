@@ -150,6 +150,12 @@ final class Tills {
         return Scenario.of(till, rare).clientsSend(till, rng -> "pay").always("rare-rests", s -> !s.of(rare).busy);
     }
 
+    Scenario rareReplies() {
+        return Scenario.of(till).clientsSend(till, rng -> rng.between(1, 10) == 1 ? "pay" : "list").maxCommands(2)
+                .eventually("refunds", Duration.ofSeconds(1),
+                        s -> s.replies(Receipt.class).stream().allMatch(receipt -> receipt.total() < 0));
+    }
+
     Scenario hangsAfterTheDamage() {
         return Scenario.of(till, high).clientsSend(till, rng -> "pay").clientsSend(high, rng -> "wait")
                 .never("busy", s -> s.of(high).busy);

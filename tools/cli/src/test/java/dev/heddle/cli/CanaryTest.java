@@ -91,7 +91,7 @@ class CanaryTest {
     @Test
     void theSummaryTellsThatAHandlerNeverReturned() {
         CliRun run = heddle("fuzz", "Waits", "--executions", "20", "--seed", "1", "--out", out.toString());
-        assertTrue(run.out().contains("ended with a handler blocked indefinitely"), run.toString());
+        assertTrue(run.out().contains("ended with a handler blocked indefinitely (Waits.java:"), run.toString());
     }
 
     @Test

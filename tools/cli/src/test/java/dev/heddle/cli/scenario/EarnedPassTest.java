@@ -121,6 +121,7 @@ class EarnedPassTest {
             blocked               |  2 | the application handled none of
             withoutAnswers        |  0 | no violation
             seldomUp              |  2 | rare-rests was checked in only
+            rareReplies           |  0 | refunds was checked in only
             hangsAfterTheDamage   |  2 | was in a handler most of the time
             livelock              |  2 | rests is undecided in
             needsACrash           |  2 | state-survives-restart was never checked
