@@ -109,8 +109,8 @@ check_sbt_guide() {
     expect 1 'sbt heddleTest' 'flaky: GreetingSuite#races' 'It passes if' '2 tests, .*1 passed' '1 test, .*: 1 passed'
     expect 1 "$(printed_sbt_command heddleTest)" 'fails in its saved schedule'
     ! grep -q 'cannot find' "$log" || complain 'the replay has run in another project too'
-    expect 0 "sbt 'heddleTest -Dheddle.executions=1 -- *settings*' tagged/heddleInit" \
-        '1 test, in the default schedule: 1 passed' 'wrote tagged/src/heddle/AppScenario.scala' 'the service starts'
+    expect 0 "sbt 'heddleTest -Dheddle.executions=1 -- *settings*' heddleInit" \
+        '1 test, in the default schedule: 1 passed' 'wrote empty/src/heddle/AppScenario.scala' 'the service starts'
     expect 1 "sbt 'heddleTest SlowSuite'" 'error. no test was checked'
     expect 1 "sbt 'heddleFuzz NotesScenario --seed 1 --executions 200'" 'client-assertions violated.*note is gone' \
         'n1 crashes'

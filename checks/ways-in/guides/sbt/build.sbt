@@ -15,6 +15,6 @@ lazy val tagged = project.settings(
   libraryDependencies += "org.scalatest" %% "scalatest-funsuite" % "3.2.19" % Test,
   Test / testOptions ++= Seq(Tests.Argument("-l", "Docker"), Tests.Filter(!_.startsWith("Manual"))))
 
-// A project without tests does not fail a build in which other tests run.
-lazy val empty = project
+// A project without tests does not fail a build in which other tests run. This one only packages the service.
+lazy val empty = project.dependsOn(tagged).settings(scalaVersion := "3.3.7", Compile / mainClass := Some("notes"))
 lazy val root = project.in(file(".")).aggregate(empty, tagged)

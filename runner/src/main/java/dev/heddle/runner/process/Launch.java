@@ -6,6 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +29,13 @@ public final class Launch {
     public static String commandLine(List<String> arguments) {
         return program() + arguments.stream().map(a -> " " + quoted(Secrets.maskArgument(a)))
                 .collect(Collectors.joining());
+    }
+
+    /** Like {@link #commandLine(List)}, with options for the JVM. */
+    public static String commandLine(List<String> jvmOptions, List<String> arguments) {
+        String variable = isJar() ? "JDK_JAVA_OPTIONS=" : "HEDDLE_JAVA_OPTIONS=";
+        return (jvmOptions.isEmpty() ? "" : variable + quoted(String.join(" ", jvmOptions)) + " ")
+                + commandLine(arguments);
     }
 
     /** Returns the command that replays a schedule: the build tool's, if one started this JVM. */
@@ -56,12 +64,14 @@ public final class Launch {
     }
 
     private static String program() {
-        if (FreshJvm.SCRIPT != null) {
-            return quoted(FreshJvm.SCRIPT);
-        }
-        return FreshJvm.CLASS_PATH.endsWith(".jar") && !FreshJvm.CLASS_PATH.contains(File.pathSeparator)
-                ? "java -jar " + quoted(FreshJvm.CLASS_PATH)
-                : "./heddle";
+        return isJar() ? "java -jar " + quoted(FreshJvm.CLASS_PATH)
+                : quoted(Objects.requireNonNullElse(FreshJvm.SCRIPT, "./heddle"));
+    }
+
+    /** Returns true if the user has started the jar directly, without the script. */
+    private static boolean isJar() {
+        return FreshJvm.SCRIPT == null && FreshJvm.CLASS_PATH.endsWith(".jar")
+                && !FreshJvm.CLASS_PATH.contains(File.pathSeparator);
     }
 
     /** Quotes a word for a shell, if that is needed. */

@@ -63,8 +63,7 @@ final class InitCommand extends Subcommand {
         ScenarioFile file = scenario.file();
         List<String> flags = module.jdkOptions();
         int exit = noRun ? ExitCode.OK : run(file, file.compile(build, module, output()::note), flags, build.output());
-        String search = (flags.isEmpty() ? "" : "HEDDLE_JAVA_OPTIONS=" + Launch.quoted(String.join(" ", flags)) + " ")
-                + Launch.commandLine(List.of("fuzz", file.path().toString()));
+        String search = Launch.commandLine(flags, List.of("fuzz", file.path().toString()));
         if (exit == ExitCode.OK) {
             output().detail("search for failures with");
             output().verbatim(search);

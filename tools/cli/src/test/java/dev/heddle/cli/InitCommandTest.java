@@ -176,6 +176,7 @@ class InitCommandTest {
         application("");
         assertHas(scenario("db { serverName = pg,  databaseName = shop }", "postgresql-42.7.jar"),
                 "jdbc:postgresql://pg:5432/shop");
+        assertHas(scenario("url = \"jdbc:postgresql:shop\"", "postgresql-42.7.jar"), "//localhost:5432/shop");
     }
 
     @Test

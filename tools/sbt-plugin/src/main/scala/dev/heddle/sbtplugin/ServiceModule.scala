@@ -11,6 +11,10 @@ private final case class ServiceModule(jvm: HeddleJvm, classpath: Seq[File], mai
     jvm.log.info("search for failures with: " + jvm.command("heddleFuzz --time 5m"))
   }
 
+  /** Returns true if this project depends on another one, and runs the same main class. */
+  private def wraps(other: ServiceModule): Boolean =
+    mains == other.mains && other.classpath.headOption.exists(classpath.drop(1).contains)
+
   private def init(entries: Seq[File], more: Seq[String]): Unit =
     HeddleJvm.requirePass(Seq(jvm.run(
       Seq("init", mains.head, "--module", jvm.path("")) ++ options.map("--jvm-option=" + _) ++ more,
@@ -21,7 +25,8 @@ private object ServiceModule {
 
   /** Returns the project with the wanted main class, or with the only one. */
   def choose(all: Seq[ServiceModule], wanted: Seq[String]): ServiceModule = {
-    val services = all.flatMap(module => module.mains.map(main => module.copy(mains = Seq(main))))
+    val candidates = all.flatMap(module => module.mains.map(main => module.copy(mains = Seq(main))))
+    val services = candidates.filterNot(part => candidates.exists(_.wraps(part)))
     services.filter(service => wanted.forall(name => ("." + service.mains.head).endsWith("." + name))) match {
       case Seq(only) => only
       case Seq() if all.size == 1 && wanted.nonEmpty => all.head.copy(mains = wanted)

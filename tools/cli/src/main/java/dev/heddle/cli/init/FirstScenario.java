@@ -65,6 +65,9 @@ public final class FirstScenario {
             function = loader.getResource(file + ".tasty") != null && loader.getResource(file + "$.class") == null;
         }
         findings.add(main.isPlay() ? "a Play application" : "the main class " + main.name());
+        if (module.scalaVersion().startsWith("2.12") && !module.files(".*\\.scala").isEmpty()) {
+            findings.add("Scala 2.12, for which Heddle has only its Java API");
+        }
         addServers();
         addNodes(service.module.systemProperties());
         addScenario();

@@ -18,6 +18,8 @@ final class ServiceSurvey {
     /** Matches a PostgreSQL URL. The group omits the credentials and the parameters. */
     private static final Pattern POSTGRES = Pattern.compile(
             "postgres(?:ql)?://(?:[^\\s@/\"]*@)?([\\w.-]+(?::\\d+)?/[\\w-]*)");
+    /** Matches a URL without a host, which means this machine. The group is the database. */
+    private static final Pattern LOCAL_POSTGRES = Pattern.compile("jdbc:postgresql:([\\w-]+)");
     private static final Pattern BROKER = Pattern.compile("([\\w.-]+:[12]?909\\d)\\b");
     private static final Pattern PLAY_ROUTE = Pattern.compile("(?m)^GET\\h+(/[\\w./-]*)\\h+[^\\s(]+(?:\\(\\))?\\h*$");
     private static final Pattern ROUTE = Pattern.compile(
@@ -81,6 +83,7 @@ final class ServiceSurvey {
                 config.first(parent + "port(Number)?").orElse("5432"),
                 config.first(parent + "((database|db)-?(name)?|name)").orElse("postgres")));
         return Stream.concat(matches(POSTGRES, addresses), inParts).findFirst()
+                .or(() -> matches(LOCAL_POSTGRES, addresses).map("localhost:5432/"::concat).findFirst())
                 .filter(any -> module.uses(POSTGRES_DRIVER))
                 .map("jdbc:postgresql://"::concat);
     }
