@@ -36,28 +36,30 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
     static ApplicationConfig read(BuiltModule module, String sources) throws IOException {
         ApplicationConfig read = new ApplicationConfig(new TreeMap<>(), new TreeMap<>());
         VariableGuesses guesses = new VariableGuesses(module);
-        UnaryOperator<String> require = name -> {
-            String value = guesses.valueOf(name);
-            // Other names are system properties. Each simulated process has its own host name.
-            if (name.matches("[A-Z\\d_]+") && !name.equals("HOSTNAME")) {
-                read.variables.put(name, value);
-            }
-            return value;
-        };
-        REQUIRED_BY_CODE.matcher(sources).results().forEach(found -> require.apply(found.group(1)));
+        REQUIRED_BY_CODE.matcher(sources).results().forEach(found -> read.require(found.group(1), guesses));
         try (URLClassLoader loader = module.resources()) {
             ConfigParseOptions options = ConfigParseOptions.defaults().setClassLoader(loader);
             Config own = parse(module, options);
             Config all = own.withFallback(ConfigFactory.parseResources("reference.conf", options));
-            withoutDefault(own, resolve(all, name -> null)).forEach(require::apply);
+            withoutDefault(own, resolve(all, name -> null)).forEach(name -> read.require(name, guesses));
             // The first pass removes the optional substitutions.
-            resolve(resolve(all, read.variables::get), require)
+            resolve(resolve(all, read.variables::get), name -> read.require(name, guesses))
                     .entrySet().stream().filter(setting -> !isDefault(setting.getValue()))
                     .forEach(setting -> read.values.put(setting.getKey(), setting.getValue().unwrapped().toString()));
         } catch (ConfigException e) {
             throw new UsageException("cannot read the application's configuration: " + e.getMessage(), e);
         }
         return read;
+    }
+
+    /** Records that the application needs a variable, and returns its value. */
+    private String require(String name, VariableGuesses guesses) {
+        String value = guesses.valueOf(name);
+        // Other names are system properties. Each simulated process has its own host name.
+        if (name.matches("[A-Z\\d_]+") && !name.equals("HOSTNAME")) {
+            variables.put(name, value);
+        }
+        return value;
     }
 
     private static Config parse(BuiltModule module, ConfigParseOptions options) {
