@@ -105,6 +105,9 @@
   <profiles>
     <profile>
       <id>checks</id>
+      <properties>
+        <invoker.skip>${skipTests}</invoker.skip>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -112,7 +115,6 @@
             <version>3.9.1</version>
             <configuration>
               <scope>test</scope>
-              <skipInvocation>${skipTests}</skipInvocation>
               <projectsDirectory>src/it</projectsDirectory>
               <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
               <localRepositoryPath>${project.build.directory}/local-repo</localRepositoryPath>
