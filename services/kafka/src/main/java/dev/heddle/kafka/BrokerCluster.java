@@ -7,11 +7,9 @@ import dev.heddle.jvm.SimulatedProcess;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,7 +33,7 @@ public final class BrokerCluster implements KafkaBrokers {
     private final Map<String, List<PartitionLog>> logs = new HashMap<>();
     private final Map<Uuid, String> topicNames = new HashMap<>();
     private final AcknowledgedRecords acknowledgements = new AcknowledgedRecords();
-    private final Set<ProtocolWords.Reader> withoutOffset = new HashSet<>();
+    private final OffsetResets resets = new OffsetResets();
     private boolean hasTopics;
 
     public BrokerCluster(Layout layout) {
@@ -46,7 +44,7 @@ public final class BrokerCluster implements KafkaBrokers {
     @Override
     public void run(int broker) throws Exception {
         SimulatedProcess process = SimulatedProcess.current();
-        var words = new ProtocolWords(this::nameOf, this::acknowledged, process.node().name(), withoutOffset);
+        var words = new ProtocolWords(this::nameOf, this::acknowledged, process.node().name(), resets);
         if (layout.tlsHosts().isEmpty()) {
             process.jvm().tcp().tap(process.node(), () -> new Conversation(process.jvm(), acknowledgements, words));
         }

@@ -17,6 +17,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -84,7 +86,7 @@ final class Conversation implements Wiretap {
             byCorrelationId.put(header.correlationId(), new OpenRequest(header, request));
             note(() -> words.request(request));
             if (request instanceof FetchRequestData fetch) {
-                note(Note.Kind.LOSS, "", () -> words.skip(header.clientId(), fetch));
+                note(Note.Kind.LOSS, "", () -> words.reset(header.clientId(), fetch));
             }
             if (notes.areWanted() && (key == ApiKeys.OFFSET_COMMIT.id || key == ApiKeys.END_TXN.id
                     || request instanceof ProduceRequestData produce && produce.acks() != 0)) {
@@ -107,7 +109,9 @@ final class Conversation implements Wiretap {
         if (open.request instanceof ProduceRequestData request) {
             produced(request, (ProduceResponseData) response.data());
         } else if (response.data() instanceof OffsetFetchResponseData offsets) {
-            words.lookedUp(open.header.clientId(), offsets);
+            words.foundCommitted(open.header.clientId(), offsets);
+        } else if (open.request instanceof ListOffsetsRequestData list) {
+            words.foundLatest(open.header.clientId(), list, (ListOffsetsResponseData) response.data());
         } else if (open.request instanceof EndTxnRequestData end
                 && ((EndTxnResponseData) response.data()).errorCode() == 0) {
             List<KafkaRecord> records = acknowledged.ended(end);

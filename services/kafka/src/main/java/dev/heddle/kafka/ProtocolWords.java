@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
@@ -22,6 +21,8 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -35,6 +36,7 @@ import org.apache.kafka.common.record.RecordBatch;
 import org.apache.kafka.common.record.Records;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 /**
  * The explanation clauses that describe a client's requests to one broker, and the broker's responses. Routine traffic
@@ -48,15 +50,11 @@ final class ProtocolWords {
     private final String broker;
     /** The last commit of each group member. Automatic commits repeat it. */
     private final Map<String, List<Clause>> lastCommits = new HashMap<>();
-    private final Set<Reader> withoutOffset;
+    private final OffsetResets resets;
 
-    /** A client that reads a partition. */
-    record Reader(String clientId, TopicPartition partition) {}
-
-    /** @param withoutOffset the readers that found no committed offset and have not fetched since; shared by brokers */
     ProtocolWords(Function<Uuid, String> topicNames,
-            Function<String, List<KafkaRecord>> acknowledged, String broker, Set<Reader> withoutOffset) {
-        this.withoutOffset = withoutOffset;
+            Function<String, List<KafkaRecord>> acknowledged, String broker, OffsetResets resets) {
+        this.resets = resets;
         this.topicNames = topicNames;
         this.acknowledged = acknowledged;
         this.broker = broker;
@@ -117,32 +115,34 @@ final class ProtocolWords {
         return offset == 0 ? Stream.empty() : Stream.of(Clause.of("offset %s of %s%s", offset, place, after));
     }
 
-    /** Records the partitions for which a client has found no committed offset. Versions before 8 have no groups. */
-    void lookedUp(String clientId, OffsetFetchResponseData offsets) {
-        offsets.topics().forEach(topic -> topic.partitions().forEach(one -> lookedUp(
-                new Reader(clientId, new TopicPartition(topic.name(), one.partitionIndex())), one.committedOffset())));
-        offsets.groups().forEach(group -> group.topics().forEach(topic -> topic.partitions().forEach(one -> lookedUp(
-                new Reader(clientId, partition(topic.name(), topic.topicId(), one.partitionIndex())),
-                one.committedOffset()))));
+    /** Records a client's committed offsets. A response lists topics directly before version 8, and by group since. */
+    void foundCommitted(String clientId, OffsetFetchResponseData offsets) {
+        offsets.topics().forEach(topic -> topic.partitions().forEach(one -> resets.foundCommitted(
+                clientId, new TopicPartition(topic.name(), one.partitionIndex()), one.committedOffset())));
+        offsets.groups().forEach(group -> group.topics().forEach(topic -> topic.partitions().forEach(
+                one -> resets.foundCommitted(clientId, partition(topic.name(), topic.topicId(), one.partitionIndex()),
+                        one.committedOffset()))));
     }
 
-    private void lookedUp(Reader reader, long offset) {
-        withoutOffset.remove(reader);
-        if (offset < 0) {
-            withoutOffset.add(reader);
+    /** Records the offsets in a response, if the client has asked only for the latest ones. */
+    void foundLatest(String clientId, ListOffsetsRequestData request, ListOffsetsResponseData offsets) {
+        if (request.topics().stream().flatMap(topic -> topic.partitions().stream())
+                .allMatch(one -> one.timestamp() == ListOffsetsRequest.LATEST_TIMESTAMP)) {
+            offsets.topics().forEach(topic -> topic.partitions().forEach(one -> resets.foundLatest(
+                    clientId, new TopicPartition(topic.name(), one.partitionIndex()), one.offset())));
         }
     }
 
-    /** Describes a client's first fetch if it passes over records, as with {@code auto.offset.reset=latest}. */
-    Clause skip(String clientId, FetchRequestData fetch) {
+    /** Describes a fetch that completes an {@linkplain OffsetResets offset reset}, unless the partition is empty. */
+    Clause reset(String clientId, FetchRequestData fetch) {
         List<Clause> offsets = new ArrayList<>();
         fetch.topics().forEach(topic -> topic.partitions().forEach(one -> {
             TopicPartition place = partition(topic.topic(), topic.topicId(), one.partition());
-            if (withoutOffset.remove(new Reader(clientId, place))) {
+            if (resets.fetches(clientId, place, one.fetchOffset())) {
                 offset(place, one.fetchOffset()).forEach(offsets::add);
             }
         }));
-        return clause("finds no committed offset, and skips to %s", offsets);
+        return clause("has no committed offset, and reads from the end of the log: %s", offsets);
     }
 
     Clause acknowledgement(List<KafkaRecord> records) {

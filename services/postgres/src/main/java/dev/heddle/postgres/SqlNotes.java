@@ -33,6 +33,9 @@ final class SqlNotes {
                     + " isolation level (serializable|\\w+ \\w+)");
     private static final Pattern QUERY = Pattern.compile("select|insert|update|delete|merge");
     private static final Pattern NO_ROW = Pattern.compile("(INSERT|UPDATE|DELETE|MERGE).* 0");
+    /** Matches the start of a statement that changes the first table that it names. */
+    private static final Pattern PLAIN_WRITE =
+            Pattern.compile("(?i)\\s*(insert|update|delete\\s+from|merge)\\s++(?!only\\b)");
     private static final Pattern SOME_ROWS = Pattern.compile("(INSERT|UPDATE|DELETE|MERGE).* [1-9]\\d*");
 
     /** The name of the connection in explanations. */
@@ -62,7 +65,7 @@ final class SqlNotes {
     private String reply;
     /** The subject of the last write. The commit's note has the same subject, so that later reads link to that note. */
     private String written = "";
-    /** The tables that the open transaction has changed. They tell one commit from another. */
+    /** The tables that the open transaction is known to have changed, for its commit's note. */
     private final Set<String> changedTables = new LinkedHashSet<>();
 
     SqlNotes(SqlRequests requests, ServiceProcess host, String client, StaleReads staleReads) {
@@ -149,7 +152,7 @@ final class SqlNotes {
             boolean reads = tag.startsWith("SELECT") && !commits && !table(statement).isEmpty();
             Clause clause = Clause.of(Clause.Type.SQL_STATEMENT, commits ? "commits %s%s" : "runs %s%s",
                     forClient(statement), outcome(summary, tag));
-            if (SOME_ROWS.matcher(tag).matches()) {
+            if (SOME_ROWS.matcher(tag).matches() && PLAIN_WRITE.matcher(statement.parsed().sql).lookingAt()) {
                 SqlText.table(statement.parsed().sql).ifPresent(changedTables::add);
             } else if (tag.equals("COMMIT") || tag.equals("ROLLBACK")) {
                 changedTables.clear();
@@ -189,7 +192,7 @@ final class SqlNotes {
         } else if (summary.equals("commit") && tag.equals("ROLLBACK")) {
             return Clause.of(", which rolls back the failed transaction");
         } else if (tag.equals("COMMIT") && !changedTables.isEmpty()) {
-            return Clause.of(", which saves its changes to %s", Clause.join(" and ", List.copyOf(changedTables)));
+            return Clause.of(", which saves its changes to %s", Excerpt.ofValue(String.join(", ", changedTables)));
         }
         return NO_ROW.matcher(tag).matches() ? Clause.of(", which affects no rows") : Clause.NONE;
     }
