@@ -107,10 +107,16 @@ class InitCommandTest {
     @Test
     void variablesGetTheValuesOfTheProjectsDeployment() throws IOException {
         application("/* sys.env(\"REGION\") */");
-        write("docker-compose.yml", "- REGION=eu # or us\n  API_TOKEN: hunter2\n  NODE_IP: seed\n  POOL_SIZE: ${SIZE}");
-        write("k8s/shop.yaml", "- name: QUORUM\n  value: \"2\"");
+        write("docker-compose.yml", """
+                - REGION=eu # or us
+                API_TOKEN: hunter2
+                HOOK: https://chat/hunter2
+                NODE_IP: seed
+                POOL_SIZE: ${SIZE}
+                """);
+        write("k8s/shop.yaml", "kind: Secret\nPIN: hunter2\n---\n- name: QUORUM\n  value: \"2\"");
 
-        String text = scenario("a = ${QUORUM}, b = ${API_TOKEN}, c = ${NODE_IP}, d = ${POOL_SIZE}");
+        String text = scenario("all = [${QUORUM}, ${API_TOKEN}, ${HOOK}, ${PIN}, ${NODE_IP}, ${POOL_SIZE}]");
 
         assertHas(text, "\"REGION\", \"eu\"", "\"QUORUM\", \"2\"", "\"NODE_IP\", \"localhost\"",
                 "\"POOL_SIZE\", \"3\"");
@@ -120,11 +126,12 @@ class InitCommandTest {
     @Test
     void anOptionalVariableIsRequiredIfItsSettingHasNoDefault() throws IOException {
         application("");
-        String text = scenario("db { url = ${?DB_URL}, user = ann, user = ${?DB_USER} }, dsn = ${?SENTRY_DSN}",
+        String text = scenario("db { url = ${?DB_URL}, user = ann, user = ${?DB_USER} }, dsn = ${?SENTRY_DSN}"
+                + ", documents = ${?MONGODB_URI}",
                 "postgresql-42.7.jar");
 
         assertHas(text, ".env(\"DB_URL\", ", "Postgres.at(\"jdbc:postgresql://localhost:5432/app\")");
-        assertFalse(text.matches("(?s).*(DB_USER|SENTRY).*"), text);
+        assertFalse(text.matches("(?s).*(DB_USER|SENTRY|MONGO).*"), text);
     }
 
     @Test
@@ -154,7 +161,7 @@ class InitCommandTest {
         String[] jars = {"postgresql-42.7.jar", "flyway-core-11.1.0.jar"};
         application("");
         assertHas(scenario("url = ${JDBC_URL}", jars), ".script(\"db/V1__tables.sql\")");
-        application("/* Flyway.configure() */");
+        write("db/src/main/scala/Tables.scala", "import org.flywaydb.core.Flyway");
         assertFalse(scenario("url = ${JDBC_URL}", jars).contains(".script("));
     }
 
@@ -163,6 +170,14 @@ class InitCommandTest {
         List<String> options = List.of("-Xmx1g", "--enable-preview", "--add-opens", "java.base/java.io=ALL-UNNAMED");
         assertEquals(List.of("--enable-preview", "--add-opens=java.base/java.io=ALL-UNNAMED"),
                 new BuiltModule(project, Path.of(""), List.of(), options).jdkOptions());
+    }
+
+    @Test
+    void aSettingMayExtendABlockOfALibrary() throws IOException {
+        application("");
+        write("classes/reference.conf", "library.postgres { host = localhost, port = 5432 }");
+        assertHas(scenario("db = ${library.postgres}, db { host = pg, user = ${DB_USER} }", "postgresql-42.7.jar"),
+                "jdbc:postgresql://pg:5432/");
     }
 
     @Test

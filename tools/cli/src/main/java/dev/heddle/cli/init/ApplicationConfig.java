@@ -14,12 +14,10 @@ import java.net.URLClassLoader;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,11 +37,9 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
         REQUIRED_BY_CODE.matcher(sources).results().forEach(found -> read.require(found.group(1), guesses));
         try (URLClassLoader loader = module.resources()) {
             ConfigParseOptions options = ConfigParseOptions.defaults().setClassLoader(loader);
-            Config own = parse(module, options);
-            Config all = own.withFallback(ConfigFactory.parseResources("reference.conf", options));
-            withoutDefault(own, resolve(all, name -> null)).forEach(name -> read.require(name, guesses));
-            // The first pass removes the optional substitutions.
-            resolve(resolve(all, read.variables::get), name -> read.require(name, guesses))
+            Config all = parse(module, options).withFallback(ConfigFactory.parseResources("reference.conf", options));
+            withoutDefault(all).forEach(name -> read.require(name, guesses));
+            resolve(all, read.variables::get, name -> read.require(name, guesses))
                     .entrySet().stream().filter(setting -> !isDefault(setting.getValue()))
                     .forEach(setting -> read.values.put(setting.getKey(), setting.getValue().unwrapped().toString()));
         } catch (ConfigException e) {
@@ -52,7 +48,7 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
         return read;
     }
 
-    /** Records that the application needs a variable, and returns its value. */
+    /** Returns a value for a missing substitution, and records it if the scenario must set it as a variable. */
     private String require(String name, VariableGuesses guesses) {
         String value = guesses.valueOf(name);
         // Other names are system properties. Each simulated process has its own host name.
@@ -72,18 +68,25 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
     }
 
     /** Returns the essential variables that look optional, but are the only source of a setting. */
-    private static Stream<String> withoutDefault(Config own, Config withoutVariables) {
-        Set<String> known = withoutVariables.entrySet().stream().map(Map.Entry::getKey).collect(Collectors.toSet());
-        return resolve(own, name -> VariableGuesses.isEssential(name) ? name : null).entrySet().stream()
-                .filter(setting -> !known.contains(setting.getKey()))
-                .map(setting -> setting.getValue().origin().description()).filter(VariableGuesses::isEssential)
-                .filter(name -> name.matches("\\w+"));
+    private static Stream<String> withoutDefault(Config all) {
+        Config without = resolve(all, name -> null, name -> "");
+        // Each variable gets its own name as its value, which then appears in the settings that it adds.
+        return resolve(all, name -> VariableGuesses.isEssential(name) ? name : null, name -> "").entrySet().stream()
+                .filter(setting -> !without.hasPath(setting.getKey()))
+                .map(setting -> setting.getValue().unwrapped().toString())
+                .filter(name -> name.matches("\\w+") && VariableGuesses.isEssential(name));
     }
 
-    /** @param variables returns the value of a variable, or null to leave it unset */
-    private static Config resolve(Config config, UnaryOperator<String> variables) {
-        return config.resolve(
-                ConfigResolveOptions.noSystem().setAllowUnresolved(true).appendResolver(new Resolver(variables)));
+    /**
+     * Replaces all substitutions that the configuration does not define itself.
+     *
+     * @param known returns the value of a variable, or null if it is unset
+     * @param required returns a value for an unset variable that is not optional
+     */
+    private static Config resolve(Config config, UnaryOperator<String> known, UnaryOperator<String> required) {
+        ConfigResolveOptions options = ConfigResolveOptions.noSystem();
+        return config.resolve(options.setAllowUnresolved(true).appendResolver(new Resolver(known)))
+                .resolve(options.appendResolver(new Resolver(required)));
     }
 
     private static boolean isDefault(ConfigValue value) {
@@ -99,12 +102,11 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
         return paths(pattern).map(values::get).filter(value -> !value.isEmpty()).findFirst();
     }
 
-    /** A source of values whose origin is the name of their variable. */
     private record Resolver(UnaryOperator<String> variables) implements ConfigResolver {
         @Override
         public ConfigValue lookup(String name) {
             String value = variables.apply(name);
-            return value == null ? null : ConfigValueFactory.fromAnyRef(value, name);
+            return value == null ? null : ConfigValueFactory.fromAnyRef(value);
         }
 
         @Override

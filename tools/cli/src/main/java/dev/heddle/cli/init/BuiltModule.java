@@ -44,12 +44,21 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
     }
 
     /** Returns this module with another {@link #configuration}, which is one of the project's {@link #files}. */
-    BuiltModule configuredBy(Path file) {
-        boolean isResource = classPath.stream().anyMatch(entry -> Files.exists(entry.resolve(file.getFileName())));
+    BuiltModule configuredBy(Path file) throws IOException {
+        boolean isResource = false;
+        for (Path entry : classPath) {
+            Path copy = entry.resolve(file.getFileName());
+            isResource |= Files.exists(copy) && Files.mismatch(copy, file) < 0;
+        }
         String option = isResource ? "-Dconfig.resource=" + file.getFileName()
                 : "-Dconfig.file=" + project.relativize(file);
         return new BuiltModule(project, directory, classPath,
                 Stream.concat(jvmOptions.stream(), Stream.of(option)).toList());
+    }
+
+    /** Returns the module in the project's own directory, whose {@link #files} include those of all modules. */
+    BuiltModule root() {
+        return new BuiltModule(project, Path.of(""), classPath, jvmOptions);
     }
 
     Map<String, String> systemProperties() {

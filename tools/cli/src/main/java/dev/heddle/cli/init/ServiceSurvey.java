@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 /** The servers, cluster and HTTP interface of a service, as its configuration, libraries and sources suggest. */
 final class ServiceSurvey {
     private static final String POSTGRES_DRIVER = ".*postgres.*|vertx-pg-client|skunk-core";
+    private static final String SOURCE = ".*\\.(java|scala|kt)";
     private static final String KAFKA_CLIENT = "kafka-clients";
     /** Matches a PostgreSQL URL. The group omits the credentials and the parameters. */
     private static final Pattern POSTGRES = Pattern.compile(
@@ -25,7 +26,7 @@ final class ServiceSurvey {
     private static final Pattern ROUTE = Pattern.compile(
             "(?:path|pathPrefix|createContext|@GetMapping|@Path|\\.in)\\(\\s*\"([\\w/-]+)\"\\s*[,)]");
     private static final Pattern OTHER_DATABASE = Pattern.compile("(?i)mysql|maria|h2|oracle|sqlserver|mssql|yugabyte");
-    private static final Pattern MIGRATION = Pattern.compile("(?i)flyway|fly4s|liquibase");
+    private static final Pattern MIGRATION = Pattern.compile("flywaydb\\.core|fly4s\\.|liquibase\\.\\S");
     private static final Pattern CREATES_TABLE = Pattern.compile("(?i)(create|alter)\\s+table");
 
     final ApplicationConfig config;
@@ -36,13 +37,16 @@ final class ServiceSurvey {
 
     private ServiceSurvey(BuiltModule module) throws IOException {
         this.module = module;
-        sources = module.text(".*\\.(java|scala|kt)");
+        sources = module.text(SOURCE);
         config = ApplicationConfig.read(module, sources);
         addresses = String.join("\n", String.join("\n", config.values().values()),
                 String.join("\n", config.variables().values()), module.text("application\\.ya?ml"), sources);
     }
 
-    /** Surveys a module. If its configuration lacks a server's address, a more complete one may take its place. */
+    /**
+     * Surveys a module. If its configuration lacks a server's address, uses the first other configuration file that has
+     * the same settings and that address.
+     */
     static ServiceSurvey of(BuiltModule module) throws IOException {
         ServiceSurvey standard = new ServiceSurvey(module);
         if (standard.missingServers().isEmpty() || module.configuration().isPresent()) {
@@ -91,8 +95,9 @@ final class ServiceSurvey {
     /** Returns the SQL files and resources that create the tables, unless the service seems to run them itself. */
     List<String> schema() throws IOException {
         // A service may have such a library only for its tests, or for a task of its build.
-        boolean migrates = module.uses("flyway-core|liquibase-core") && (MIGRATION.matcher(sources).find()
-                || module.uses("flyway-play|play-liquibase|spring-boot|(micronaut|quarkus|dropwizard)-.*"));
+        boolean migrates = module.uses("flyway-core|liquibase-core")
+                && (MIGRATION.matcher(module.root().text(SOURCE)).find()
+                        || module.uses("flyway-play|play-liquibase|spring-boot|(micronaut|quarkus|dropwizard)-.*"));
         if (migrates || evolutions() > 0) {
             return List.of();
         }

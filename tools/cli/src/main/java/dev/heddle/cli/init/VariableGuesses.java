@@ -2,36 +2,47 @@ package dev.heddle.cli.init;
 
 import dev.heddle.harness.secret.Secrets;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Values for a service's environment variables. The real environment is never read, as it may hold secrets. */
 final class VariableGuesses {
     static final String SECRET = "only-for-simulation-0123456789-abcdefghijklmnopqrstuvwxyz-ABCDEFGHIJ";
 
-    private static final String DATABASE = "(DB|DATABASE|POSTGRES|PG|JDBC).*";
+    private static final String DATABASE = "(^|_)(DB|DATABASE|POSTGRES|PG|JDBC).*";
     private static final Pattern HOST = Pattern.compile("(HOST|HOSTNAME|INTERFACE|_IP)$");
-    private static final Pattern CREDENTIAL = Pattern.compile("PASS|PWD|SECRET|TOKEN|KEY");
+    private static final Pattern CREDENTIAL = Pattern.compile("PASS|PWD|SECRET|TOKEN|KEY|CREDENTIAL|AUTH|JWT|SALT");
+    /** Matches the values that are copied: a number or a word, a list of addresses, or a PostgreSQL URL. */
+    private static final Pattern HARMLESS =
+            Pattern.compile("[\\w.-]{1,20}|([\\w.-]+:\\d+,?)+|(\\w+:)?postgres(ql)?://.*");
+    private static final Pattern SECRET_MANIFEST = Pattern.compile("kind:\\s*Secret");
     /** The variables that a service rarely runs without. The first pattern that occurs in a name applies. */
     private static final List<Map.Entry<String, String>> ESSENTIAL = List.of(
             Map.entry(DATABASE + "UR[LI]", "jdbc:postgresql://localhost:5432/app"),
-            Map.entry("BOOTSTRAP|BROKERS|KAFKA.*(SERVER|URL)", "localhost:9092"),
+            Map.entry("BOOTSTRAP_?SERVER|BROKERS|KAFKA.*(BOOTSTRAP|SERVER|URL)", "localhost:9092"),
             Map.entry(DATABASE + "PORT", "5432"), Map.entry("KAFKA.*PORT", "9092"),
             Map.entry("^((HTTP|APP|SERVER)_)?PORT$", "8080"),
-            Map.entry("^((HTTP|APP|SERVER|KAFKA)_|" + DATABASE + ")?HOST$", "localhost"),
+            Map.entry("(^(HTTP_|APP_|SERVER_|KAFKA_)?|" + DATABASE + ")HOST$", "localhost"),
             Map.entry(DATABASE + "DRIVER", "org.postgresql.Driver"),
             Map.entry(DATABASE + "(USER|PASS|NAME|DB$|DATABASE$)", "app"), Map.entry("SECRET", SECRET));
     private static final List<Map.Entry<String, String>> BY_TYPE = List.of(
             Map.entry("_PORT$", "8080"), Map.entry("(NR|COUNT|SIZE|THREADS|CONNECTIONS)$", "3"),
             Map.entry("(TIMEOUT|INTERVAL|DELAY|TTL)$", "10s"), Map.entry("ENABLED?$", "false"));
 
-    /** The text of the project's Compose files, Kubernetes manifests and sample environment files. */
-    private final String deployments;
+    /** The text of the YAML files, such as Compose files and Kubernetes manifests, and of sample environment files. */
+    private final StringBuilder deployments = new StringBuilder();
 
     VariableGuesses(BuiltModule module) throws IOException {
-        deployments = module.text(".*\\.ya?ml|\\.env\\.(example|sample|template)");
+        for (BuiltModule part : List.of(module, module.root())) {
+            for (Path file : part.files(".*\\.ya?ml|\\.env\\.(example|sample|template)")) {
+                Stream.of(BuiltModule.read(file).split("(?m)^---")).filter(SECRET_MANIFEST.asPredicate().negate())
+                        .forEach(document -> deployments.append(document).append('\n'));
+            }
+        }
     }
 
     static boolean isEssential(String name) {
@@ -49,8 +60,9 @@ final class VariableGuesses {
     private Optional<String> deployed(String name) {
         return Pattern.compile("(?m)^[\\h\"'-]*(?:name: |export )?" + Pattern.quote(name)
                 + "(?:=|:\\h+|\\s+value:\\h+)[\"']?([^\\s\"'$<{]+)[\"']?\\h*(?:#.*)?$")
-                .matcher(deployments).results().map(found -> Secrets.mask(found.group(1))).findFirst()
-                .filter(any -> !CREDENTIAL.matcher(name).find());
+                .matcher(deployments).results().map(found -> found.group(1)).filter(HARMLESS.asMatchPredicate())
+                .filter(value -> !CREDENTIAL.matcher(name).find() && !Secrets.isSecret(name, value))
+                .map(Secrets::mask).findFirst();
     }
 
     private static Optional<String> first(List<Map.Entry<String, String>> guesses, String name) {
