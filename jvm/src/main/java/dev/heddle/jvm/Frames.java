@@ -75,9 +75,8 @@ final class Frames {
 
     /** Returns the application's line at which a suspended thread waits, or else the thread's name. */
     static String lineOfWait(SimulatedThread thread) {
-        return elementsOfApplication(thread.carrier.thread)
-                .filter(frame -> thread.process.isApplication(frame.getClassName())).findFirst()
-                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber()).orElse(thread.name);
+        return siteIn(thread.carrier.thread.getStackTrace(), thread.process::isApplication).map(Note.Site::location)
+                .orElse(thread.name);
     }
 
     /** Returns the frames of {@link #ofApplication} as stack trace elements. */
@@ -211,7 +210,10 @@ final class Frames {
 
     /** Returns the innermost application line in an exception's stack trace. */
     static Optional<Note.Site> siteOf(Throwable thrown, Predicate<String> isApplication) {
-        StackTraceElement[] stack = SimulatedJvm.withoutEffect(thrown::getStackTrace);
+        return siteIn(SimulatedJvm.withoutEffect(thrown::getStackTrace), isApplication);
+    }
+
+    private static Optional<Note.Site> siteIn(StackTraceElement[] stack, Predicate<String> isApplication) {
         return SimulatedJvm.outside(() -> Stream.ofNullable(stack).flatMap(Frames::own)
                 .filter(frame -> frame.getLineNumber() > 0 && isApplication.test(frame.getClassName())).findFirst()
                 .map(frame -> new Note.Site(frame.getFileName() + ":" + frame.getLineNumber(), "")));

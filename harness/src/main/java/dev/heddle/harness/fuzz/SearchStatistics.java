@@ -6,6 +6,7 @@ import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionEnd;
+import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.sweep.Matrix;
 import dev.heddle.harness.world.Port;
@@ -153,7 +154,7 @@ public record SearchStatistics(
 
     private String stuckHandlers() {
         List<String> handlers = texts(Remark.Topic.STUCK);
-        return handlers.isEmpty() ? "" : " (" + String.join(", ", handlers) + ")";
+        return handlers.isEmpty() ? "" : " (" + Excerpt.ofValue(String.join(", ", handlers)) + ")";
     }
 
     private static String time(long millis) {

@@ -167,20 +167,17 @@ public final class Coordinator implements AutoCloseable {
                 return ended(strategy);
             }
             action = strategy.choose(world);
-            stuck = action == null && world.ready().isEmpty() && !world.network().hasServiceTraffic()
-                    && reportsStuckHandler();
+            boolean idle = action == null && world.ready().isEmpty() && !world.network().hasServiceTraffic();
+            String handler = idle ? system.stuckHandler().orElse(null) : null;
+            stuck = handler != null;
+            if (stuck) {
+                world.port().remark(new Remark(Remark.Topic.STUCK, handler));
+            }
             if (action == null && (strategy.completed() || stuck || end() == ExecutionEnd.IDLE)) {
                 // Threads terminate when the loop exits, so count them now.
                 leftovers = world.census().isEnabled() ? world.census().leftovers() : null;
             }
             return action == null ? roundEnded() : null;
-        }
-
-        /** Returns true, and records a remark, if a handler waits forever. */
-        private boolean reportsStuckHandler() {
-            Optional<String> handler = system.stuckHandler();
-            handler.ifPresent(at -> world.port().remark(new Remark(Remark.Topic.STUCK, at)));
-            return handler.isPresent();
         }
 
         /** Runs the final checks. If they pass and the execution continues, chooses the next action. */

@@ -36,7 +36,8 @@ public final class AccessNotes {
     private static final int MAX_CALLS = 8;
     /** Matches the flags of Scala's lazy values, and the caches in classes that are generated from Protobuf. */
     private static final Pattern GENERATED = Pattern.compile("bitmap\\$|\\$lzy|\\.__serializedSize"
-            + "|Proto\\$\\.|\\.memoized(IsInitialized|Size|SerializedSize|HashCode)$");
+            + "|Proto\\$\\.(ProtoBytes|dependencies|messagesCompanions|(scala|java)Descriptor)$"
+            + "|\\.memoized(IsInitialized|Size|SerializedSize|HashCode)$");
 
     /** Matches Scala's options and strict immutable collections, which change by assignment. */
     private static final Pattern SCALA_VALUE = Pattern.compile(

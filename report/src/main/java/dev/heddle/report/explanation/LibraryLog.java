@@ -12,9 +12,12 @@ final class LibraryLog {
     private static final int MAX_LENGTH = 240;
     private static final int MIN_QUOTE = 30;
     private static final Set<String> VERBOSE_LEVELS = Set.of("DEBUG", "TRACE", LogLine.STACK);
-    private static final Pattern PRINTED_AS_VERBOSE = Pattern.compile(".{0,80}?\\b(DEBUG|TRACE)\\b");
+    /** Matches a printed line whose first level is a verbose one. */
+    private static final Pattern PRINTED_AS_VERBOSE =
+            Pattern.compile("(?:(?!INFO|WARN|ERROR).){0,80}?\\b(DEBUG|TRACE)\\b|\\{.*\"level\":\"(DEBUG|TRACE)\"");
     /** Matches a line in Logstash's format. The group is its message. */
-    private static final Pattern IN_JSON = Pattern.compile("^\\{.*?\"message\":\"((?:[^\"\\\\]++|\\\\.)*+)\".*");
+    private static final Pattern IN_JSON =
+            Pattern.compile("^\\{(?=.*\"level\":).*?\"message\":\"((?:[^\"\\\\]++|\\\\.)*+)\".*");
     private static final Pattern KAFKA_CLIENT = Pattern.compile("\\[(Consumer|Producer) ");
 
     private LibraryLog() {}

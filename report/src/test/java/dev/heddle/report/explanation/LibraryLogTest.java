@@ -13,6 +13,7 @@ class LibraryLogTest {
     @CsvSource(delimiter = '|', textBlock = """
             OUT  | 00:00:00.789 [main] DEBUG SqlScript - Executing SQL | true
             OUT  | 00:00:00.789 [main] WARN Pool - connection is broken | false
+            OUT  | 00:00:00.789 ERROR Router - TRACE is not allowed     | false
             WARN | cannot enable DEBUG                                  | false
             """)
     void aDebugLineIsNoiseEvenIfABackendHasPrintedIt(String level, String text, boolean noise) {

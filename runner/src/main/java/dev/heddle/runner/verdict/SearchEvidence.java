@@ -157,7 +157,8 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     }
 
     private boolean isSeldomChecked(Invariant invariant) {
-        return (invariant.appliesToEachExecution() || soughtInVain(invariant).isPresent()) && !wasNeverTried(invariant)
+        boolean lackedSubjects = !invariant.isSituation() && soughtInVain(invariant).isPresent();
+        return (invariant.appliesToEachExecution() || lackedSubjects) && !wasNeverTried(invariant)
                 && isAtLeastHalf(tally.executions() - count(Topic.CHECKED, invariant));
     }
 

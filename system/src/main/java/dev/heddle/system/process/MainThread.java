@@ -242,7 +242,8 @@ final class MainThread {
             String causes = thrown == null ? "" : CauseChain.causes(thrown, StableText::of);
             port.uncontrolled(new UncontrolledBehavior(
                     last.what() + ", which was blocked; then its startup " + failure + causes,
-                    proven ? last.remedy() : "correct that error or, if the blocked call caused it, " + last.remedy(),
+                    proven ? last.remedy()
+                            : "correct the startup or, if the blocked call made it fail, " + last.remedy(),
                     thrown == null ? last.culprit() : thrown));
             throw new ProcessEnded();
         }

@@ -61,8 +61,8 @@ class TextIsOutputTest {
             entry("StableText", "the exceptions of the JVM"),
             entry("StaleReads", "SQL"),
             entry("TestFailure", "the messages of assertion libraries"),
-            entry("VariableGuesses", "the deployment files of the user"),
             entry("TestRunner", "the stack traces of other Maven plugins"),
+            entry("VariableGuesses", "the user's deployment files"),
             // The other classes parse the keywords of Heddle's formats, which are not messages.
             entry("Corrupt", "schedule files"),
             entry("Crash", "schedule files"),

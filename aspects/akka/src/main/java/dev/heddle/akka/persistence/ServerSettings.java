@@ -46,6 +46,7 @@ public final class ServerSettings {
 
     /** Returns true if an actor system uses Cluster Bootstrap with a discovery method that queries such a server. */
     public static boolean discoverByServer(Config all) {
+        // The build for Pekko would translate a whole path as if it were the name of a package.
         Config library = all.getConfig("akka");
         String ofBootstrap = "management.cluster.bootstrap.contact-point-discovery.discovery-method";
         if (!library.hasPath(ofBootstrap)) {

@@ -119,7 +119,8 @@ final class NodeHost extends RemotingHost
 
     /** Returns true if Heddle finds the other nodes for an actor system, in place of Cluster Bootstrap. */
     boolean simulatesDiscovery(Config config) {
-        return environment.isMember(node()) && new RemotingSettings(config).seedNodes().isEmpty()
+        RemotingSettings settings = new RemotingSettings(config);
+        return environment.isMember(node()) && settings.isClustered() && settings.seedNodes().isEmpty()
                 && !ServerSettings.discoverByServer(config);
     }
 

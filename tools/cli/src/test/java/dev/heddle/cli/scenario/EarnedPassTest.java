@@ -71,7 +71,7 @@ class EarnedPassTest {
         CliRun run = CliRun.fuzzCase("Starts#probesItsMachineAndLacksASetting", out, "--executions 1");
 
         assertTrue(run.out().contains("merge of system properties: No configuration setting found for key 'port'\n"
-                + "  fix: correct that error or, if the blocked call caused it, "), run::toString);
+                + "  fix: correct the startup or, if the blocked call made it fail, "), run::toString);
     }
 
     @Test
