@@ -120,6 +120,7 @@ class InitCommandTest {
 
         assertHas(text, "\"REGION\", \"eu\"", "\"QUORUM\", \"2\"", "\"NODE_IP\", \"localhost\"",
                 "\"POOL_SIZE\", \"3\"");
+        assertHas(text, "\"API_TOKEN\", \"api-token\"");
         assertFalse(text.contains("hunter2"), text);
     }
 

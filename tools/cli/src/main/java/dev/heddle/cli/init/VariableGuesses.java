@@ -4,6 +4,7 @@ import dev.heddle.harness.secret.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -53,7 +54,8 @@ final class VariableGuesses {
     String valueOf(String name) {
         // A deployment's host names belong to single nodes.
         return HOST.matcher(name).find() ? "localhost"
-                : deployed(name).or(() -> first(ESSENTIAL, name)).or(() -> first(BY_TYPE, name)).orElse("app");
+                : deployed(name).or(() -> first(ESSENTIAL, name)).or(() -> first(BY_TYPE, name))
+                        .orElse(name.toLowerCase(Locale.ROOT).replace('_', '-'));
     }
 
     /** Finds {@code NAME=VALUE}, {@code NAME: VALUE} or Kubernetes' two lines, without placeholders and secrets. */
