@@ -29,4 +29,4 @@ jobs:
           name: nightly-reports
           path: |
             **/target/surefire-reports
-            checks/scoreboard/target/runs
+            /tmp/heddle-nightly.*/copy/checks/scoreboard/target/runs

@@ -120,6 +120,8 @@
               <localRepositoryPath>${project.build.directory}/local-repo</localRepositoryPath>
               <settingsFile>src/it/settings.xml</settingsFile>
               <postBuildHookScript>verify</postBuildHookScript>
+              <!-- Otherwise maven.test.failure.ignore hides a failed build, which is in no report of Surefire. -->
+              <ignoreFailures>false</ignoreFailures>
               <streamLogs>false</streamLogs>
               <showErrors>false</showErrors>
               <parallelThreads>2</parallelThreads>
