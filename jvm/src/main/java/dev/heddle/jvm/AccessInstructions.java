@@ -178,11 +178,19 @@ public final class AccessInstructions {
         } else {
             if (ConcurrentObjects.contains(receiver)) {
                 accesses.synchronize(thread, receiver, owner, !Handlers.onlyReads(method), location);
+                accesses.noteCall(thread, receiver, method, key, location);
             } else {
                 accesses.safeAccess(thread, receiver, owner, CallEffect.mayChange(method), location);
             }
             accesses.noteOperation(thread, location);
-            accesses.noteConcurrentCall(thread, receiver, method, key, location);
+        }
+    }
+
+    /** Called before a call to a thread-safe object that holds data. This is not a preemption point. */
+    public static void noteCall(Object receiver, Object key, String method, String location) {
+        SimulatedThread thread = SharedAccesses.watching == 0 || receiver == null ? null : SimulatedThread.current();
+        if (thread != null) {
+            thread.process.jvm.accesses.noteCall(thread, receiver, method, key, location);
         }
     }
 

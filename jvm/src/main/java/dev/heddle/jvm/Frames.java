@@ -265,6 +265,7 @@ final class Frames {
         }
         return frame.getClassName().equals(WaitCalls.class.getName())
                 ? frame.getMethodName().replace("await", "Object.wait").replace("signal", "Object.notify")
+                        .replace("yieldProcessor", "yield")
                 : frame.getMethodName();
     }
 }

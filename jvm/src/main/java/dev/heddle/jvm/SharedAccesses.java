@@ -9,7 +9,6 @@ import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.Preemptions.Sharing;
 import dev.heddle.jvm.race.Access;
 import dev.heddle.jvm.race.AccessNotes;
-import dev.heddle.jvm.race.CallEffect;
 import dev.heddle.jvm.race.ConcurrentObjects;
 import dev.heddle.jvm.race.NearMisses;
 import dev.heddle.jvm.race.UnsafeObjects;
@@ -186,11 +185,10 @@ final class SharedAccesses {
         }
     }
 
-    /** Records a call for explanations if its receiver is a concurrent collection. */
-    void noteConcurrentCall(SimulatedThread thread, Object receiver, String method, Object key, String location) {
-        if (isNoted(thread) && isConcurrent(receiver) && !(receiver instanceof Iterator)) {
-            SimulatedJvm.runOutside(() -> notes.access(new Access.OfCall(receiver, receiver, method, key),
-                    receiver.getClass().getName(), CallEffect.mayChange(method), location));
+    /** Records a call to a thread-safe collection, a field handle or a thread-local variable for explanations. */
+    void noteCall(SimulatedThread thread, Object receiver, String method, Object key, String location) {
+        if (isNoted(thread) && !(receiver instanceof Iterator)) {
+            SimulatedJvm.runOutside(() -> notes.threadSafeCall(receiver, method, key, location));
         }
     }
 
@@ -206,10 +204,6 @@ final class SharedAccesses {
                 nearMisses.record(target.getClass().getName(), target, user(thread), true, location);
             }
         }
-    }
-
-    private static boolean isConcurrent(Object object) {
-        return object != null && object.getClass().getName().startsWith("java.util.concurrent.");
     }
 
     /** Called before any other operation at which a thread can be preempted. */

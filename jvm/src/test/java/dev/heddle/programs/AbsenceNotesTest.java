@@ -16,6 +16,9 @@ import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import java.io.IOException;
 import java.io.StringReader;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +28,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -124,7 +128,9 @@ class AbsenceNotesTest {
         assertNotes(new Simulation(() -> {
             assertFalse(Files.exists(Path.of("pages")));
             assertTrue(Files.isDirectory(Files.createDirectory(Path.of("pages"))));
-        }), "finds that pages does not exist", "creates the directory pages", "finds that pages exists");
+            assertFalse(Files.createFile(Path.of("lock")).toFile().createNewFile());
+        }), "finds that pages does not exist", "creates the directory pages", "finds that pages exists",
+                "finds that lock exists");
     }
 
     @Test
@@ -209,6 +215,36 @@ class AbsenceNotesTest {
         final Queue<String> jobs = new ConcurrentLinkedQueue<>();
         final AtomicBoolean open = new AtomicBoolean();
         int stock;
+        InetSocketAddress supplier;
+    }
+
+    @Test
+    void callsAreNotedIfTheDeclaredTypeIsThreadSafe() {
+        assertNotes(new Simulation(() -> {
+            ConcurrentHashMap<String, Integer> prices = new ConcurrentHashMap<>();
+            prices.put("tin", 2);
+            ArrayBlockingQueue<Integer> jobs = new ArrayBlockingQueue<>(1);
+            jobs.offer(7);
+            Properties settings = new Properties();
+            settings.getProperty("color");
+            VarHandle stock = MethodHandles.lookup().findVarHandle(Shop.class, "stock", int.class);
+            stock.setVolatile(new Shop(), 1);
+        }), "WRITE calls put(\"tin\") on prices, which lacks the key", "WRITE calls offer(7) on jobs",
+                "READ calls getProperty(\"color\") on settings", "WRITE calls setVolatile on stock");
+    }
+
+    @Test
+    void aThreadLocalIsNamedWithoutItsValue() {
+        assertNotes(new Simulation(() -> {
+            ThreadLocal<String> user = new ThreadLocal<>();
+            user.set("hunter2");
+        }), "WRITE calls set on user, which has a separate value in each thread");
+    }
+
+    @Test
+    void aStoredAddressShowsThatItIsResolved() {
+        assertNotes(new Simulation(() -> new Shop().supplier = new InetSocketAddress("localhost", 80)),
+                "sets supplier to localhost/127.0.0.1:80");
     }
 
     @Test

@@ -17,6 +17,9 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
     /** The id prefix for database tables. */
     public static final String TABLE = "<table>";
 
+    /** The id prefix for thread-local variables. */
+    public static final String THREAD_LOCAL = "<thread-local>";
+
     /** The id of the {@link Kind#LINE} note that marks the position of a reply to a client. */
     public static final String REPLY = "<reply>";
 

@@ -95,7 +95,8 @@ public record Location(Directory directory, String name, Inode inode) {
     /** Records the outcome of a lookup by which the application tests whether a file exists. */
     void noteIfTested() {
         StepNotes notes = StepNotes.current();
-        if (notes != null && notes.site().callee().matches("exists|notExists|is(Directory|RegularFile|File)")) {
+        if (notes != null && (notes.site().callee().matches("exists|notExists|is(Directory|RegularFile|File)")
+                || inode != null && notes.site().callee().equals("createNewFile"))) {
             note(inode == null ? "finds that %s does not exist" : "finds that %s exists");
         }
     }

@@ -108,7 +108,7 @@ public sealed interface Access {
     }
 
     /**
-     * A call to an object that is not thread-safe.
+     * A call to a mutable object. It can race only if the object is not thread-safe.
      *
      * @param receiver the target, or one of its views or iterators
      * @param key the first argument if it is an object, or else null
@@ -139,7 +139,8 @@ public sealed interface Access {
         @Override
         public String subject() {
             Class<?> type = (receiver instanceof HashSet || receiver instanceof TreeSet ? receiver : target).getClass();
-            String name = UnsafeObjects.libraryClass(type).getName().replaceAll(".*\\.|\\$.*", "");
+            String name = UnsafeObjects.libraryClass(type).getName().replaceAll(".*\\.|\\$.*", "")
+                    .replaceFirst(".*VarHandle.*", "VarHandle");
             return ("AEIOU".indexOf(name.charAt(0)) < 0 ? "a " : "an ") + name;
         }
 

@@ -6,9 +6,13 @@ import dev.heddle.harness.log.StepNotes;
 import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.ObjectText;
 import dev.heddle.harness.secret.Secrets;
+import java.lang.invoke.VarHandle;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,6 +42,10 @@ public final class AccessNotes {
     private static final Pattern GENERATED = Pattern.compile("bitmap\\$|\\$lzy|\\.__serializedSize"
             + "|Proto\\$\\.(ProtoBytes|dependencies|messagesCompanions|(scala|java)Descriptor)$"
             + "|\\.memoized(IsInitialized|Size|SerializedSize|HashCode)$");
+
+    /** Matches the methods that change a thread-safe object, besides those that {@link CallEffect} knows. */
+    private static final Pattern UPDATING =
+            Pattern.compile("^(set|lazySet|put|add|remove|replace|compute|take|drain|increment|decrement|reset)|And");
 
     /** Matches Scala's options and strict immutable collections, which change by assignment. */
     private static final Pattern SCALA_VALUE = Pattern.compile(
@@ -140,6 +148,18 @@ public final class AccessNotes {
             add(about, "", writes, ofScala ? accessorCallers.apply(variable).orElse(location) : location,
                     () -> clause(access));
         }
+    }
+
+    /** Like {@link #access}, for a call that cannot race. Only a collection's first argument is shown. */
+    public void threadSafeCall(Object receiver, String method, Object first, String location) {
+        String type = receiver instanceof ThreadLocal ? Note.THREAD_LOCAL : receiver.getClass().getName();
+        String variable = type + "#" + number(type, receiver);
+        boolean takesHolder = receiver instanceof VarHandle handle ? !handle.coordinateTypes().isEmpty()
+                : type.contains("FieldUpdater");
+        Object key = receiver instanceof Map || receiver instanceof Collection ? first : null;
+        call(new Access.OfCall(receiver, receiver, method, key),
+                takesHolder ? variable + "#" + number(variable, first) : variable,
+                CallEffect.mayChange(method) || UPDATING.matcher(method).find(), location);
     }
 
     private void call(Access.OfCall call, String about, boolean writes, String location) {
@@ -282,6 +302,8 @@ public final class AccessNotes {
             return Optional.of(words.words());
         } else if (value instanceof Enum<?> constant) {
             return Optional.of(constant.name());
+        } else if (value instanceof InetSocketAddress || value instanceof InetAddress) {
+            return Optional.of(value.toString());
         }
         boolean plain = value instanceof Boolean || value instanceof Number && value.getClass().getModule().isNamed();
         return Optional.ofNullable(value == Void.class ? "null" : plain ? ObjectText.of(value) : null);

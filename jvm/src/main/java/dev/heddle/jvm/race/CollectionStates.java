@@ -47,6 +47,8 @@ final class CollectionStates {
             boolean present = receiver instanceof Map<?, ?> map ? map.containsKey(key)
                     : ((Set<?>) receiver).contains(key);
             return present ? "%s, which contains the key" : "%s, which lacks the key";
+        } else if (receiver instanceof ThreadLocal) {
+            return "%s, which has a separate value in each thread";
         } else if (call.method().equals("size") && receiver instanceof Collection<?> elements
                 && (QUEUES.contains(receiver.getClass()) || receiver.getClass() == ArrayList.class)) {
             return "%s, whose size is " + elements.size();

@@ -60,6 +60,7 @@ public final class Handlers {
         POLL_MOCK("pollMock"),
         CALL_MOCK("callMock"),
         USE("use"),
+        NOTE_CALL("noteCall"),
         CREATED("created");
 
         private final String method;

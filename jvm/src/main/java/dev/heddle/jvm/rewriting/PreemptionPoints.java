@@ -32,6 +32,9 @@ final class PreemptionPoints implements Opcodes {
     private static final Pattern MUTABLE = Pattern.compile("java/util/\\w*(Map|Set|List|Queue|Deque|Collection|Iterator"
             + "|Calendar)|java/lang/(Iterable|StringBuilder|Appendable)|java/text/\\w*Format|java/util/regex/Matcher"
             + "|java/security/MessageDigest|scala/collection/(mutable/.*|Iterator|Iterable\\w*|(Map|Set|Seq)(Ops)?)");
+    /** Among the types with {@link SyncOperation}s, those that hold data. Explanations show the calls to them. */
+    private static final Pattern HOLDS_DATA = Pattern.compile(
+            "java/.*(Map|Set|SetView|List|Queue|Deque|Properties|Hashtable|Vector|Stack|Adder|Array|Handle|Updater)");
     /** The thread-safe methods that never wait, and so would let no other thread run without a preemption point. */
     private static final Pattern NON_BLOCKING = Pattern.compile(
             "java/util/concurrent/(atomic/|Concurrent|CopyOnWrite).*\\.\\w+|java/lang/Thread\\.(start|interrupt)");
@@ -218,7 +221,13 @@ final class PreemptionPoints implements Opcodes {
         }
         SyncOperation operation = SyncOperation.of(call, classes.provider(call));
         if (operation != null) {
-            return report(operation);
+            InsnList code = report(operation);
+            if (HOLDS_DATA.matcher(call.owner).matches() && !operation.variable().equals(Handlers.MONITOR)) {
+                code.add(note(call));
+            }
+            return code;
+        } else if (call.owner.matches("java/lang/(Inheritable)?ThreadLocal")) {
+            return note(call);
         }
         Scope scope = classes.scope(call.owner);
         if (scope == Scope.FRAMEWORK) {
@@ -256,12 +265,21 @@ final class PreemptionPoints implements Opcodes {
      * @param values the types on the stack, beginning with the object that is used
      */
     private InsnList use(String owner, String name, List<Type> values) {
-        InsnList use = call(Handlers.Fixed.USE, new LdcInsnNode(owner), new LdcInsnNode(name));
+        return withReceiverAndKey(values, call(Handlers.Fixed.USE, new LdcInsnNode(owner), new LdcInsnNode(name)));
+    }
+
+    private InsnList note(MethodInsnNode call) {
+        return !Code.isVirtual(call) ? Code.of() : withReceiverAndKey(Code.values(call.owner, call.desc, false),
+                call(Handlers.Fixed.NOTE_CALL, new LdcInsnNode(call.name)));
+    }
+
+    /** Passes a handler the receiver of a call, and its first argument if that is an object, or else null. */
+    private InsnList withReceiverAndKey(List<Type> values, InsnList handler) {
         boolean hasKey = values.size() > 1 && values.get(1).getSort() == Type.OBJECT;
         if (!hasKey) {
-            use.insert(new InsnNode(ACONST_NULL));
+            handler.insert(new InsnNode(ACONST_NULL));
         }
-        return Code.withCopies(method, values, hasKey ? 2 : 1, use);
+        return Code.withCopies(method, values, hasKey ? 2 : 1, handler);
     }
 
     private static InsnNode flag(boolean value) {
