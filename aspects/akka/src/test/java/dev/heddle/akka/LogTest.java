@@ -72,11 +72,11 @@ class LogTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             typed-absences | set set cancel | replaces the pending timer tick; cancels the timer tick
-            typed-absences | set fail | loses the periodic timer tick .set at .*; is restarted .*Exception: no
+            typed-absences | set fail | loses the periodic timer tick .set at .*; is being restarted .*Exception: no
             typed-absences | a unstash b    | never unstashes b
             absences       | ask            | never gets a reply to its ask; never handles the stashed question
             absences       | ask unstash    | ''
-            absences       | fail           | is restarted by its supervisor because of .*IllegalStateException: no
+            absences       | fail           | is being restarted by its supervisor .*IllegalStateException: no
             """)
     void setbacksAndUnmetExpectationsAreNoted(String caseName, String commands, String expected) {
         Script script = Script.start();

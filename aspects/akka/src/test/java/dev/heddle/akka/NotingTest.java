@@ -28,6 +28,7 @@ class NotingTest {
             keep-typed | keeper gets Order.* stashes Order.*Losses.java
             dismiss    | clerk .*stops
             dismiss    | Order.number=7.*dead letter
+            close      | stops its children before itself
             unknown    | no handler for unknown
             ask        | clerk .*replies Order.number=8
             watch      | watches clerk
@@ -37,6 +38,22 @@ class NotingTest {
             """)
     void followsACommandToItsEnd(String command, String fact) throws IOException {
         assertTells(fact, "desk", Losses::desk, "at 1s command c1 -> desk " + command + "\nat 2s settle 5s\n");
+    }
+
+    @Test
+    void namesTheStashedMessageThatIsHandled() throws IOException {
+        assertTells("desk gets release(?!.*keep-longer from).*takes keep from its stash", "desk", Losses::desk, """
+                at 1s command c1 -> desk keep-longer
+                at 1s command c1 -> desk keep
+                at 1s command c1 -> desk release
+                at 2s settle 5s
+                """);
+    }
+
+    @Test
+    void anAskThatHasTimedOutDoesNotGetItsReply() throws IOException {
+        assertTells("has already ended, so Order.number=9. is lost",
+                assertThrows(AssertionError.class, () -> Heddle.settings().fuzz(Losses::caller)));
     }
 
     @Test
@@ -82,8 +99,10 @@ class NotingTest {
                 timing: simulated
 
                 """.formatted(Losses.class.getName(), method) + events);
-        String explanation = assertThrows(AssertionError.class,
-                () -> Heddle.settings().schedule(file).fuzz(scenario)).getMessage();
-        assertTrue(Pattern.compile(fact).matcher(explanation).find(), explanation);
+        assertTells(fact, assertThrows(AssertionError.class, () -> Heddle.settings().schedule(file).fuzz(scenario)));
+    }
+
+    private static void assertTells(String fact, AssertionError failure) {
+        assertTrue(Pattern.compile(fact).matcher(failure.getMessage()).find(), failure.getMessage());
     }
 }

@@ -41,6 +41,9 @@ public record Clause(Type type, String template, List<Object> arguments) {
         /** A database runs a statement. */
         SQL_STATEMENT,
         REPLY,
+        /** A message enters or leaves a stash. The argument is its text. */
+        STASH,
+        UNSTASH,
         DEAD_LETTER,
         FILE_WRITE,
         /** A persistent actor loads its snapshot or its events. */

@@ -136,14 +136,15 @@ public final class StepNotes {
         }
     }
 
-    /** Completes the oldest unmet {@linkplain #expect expectation} with these objects, if there is one. */
-    public void complete(Object holder, Object subject) {
+    /** Completes the oldest unmet {@linkplain #expect expectation} with these objects. Returns true if found. */
+    public boolean complete(Object holder, Object subject) {
         for (int i = 0; i < unmet.size(); i++) {
             if (unmet.get(i).holder == holder && unmet.get(i).subject == subject) {
                 add(Note.Kind.COMPLETION, Clause.NONE, unmet.remove(i).id, Note.Site.NONE);
-                return;
+                return true;
             }
         }
+        return false;
     }
 
     /** Returns the application line that the calling thread is executing, if notes are enabled. */

@@ -81,6 +81,8 @@ public record Relay(List<String> nodes, long limit, int factor, String unit) imp
                 world.port().respond(new Response(to(), from(), Response.NO_OPERATION, new Reply("sum of " + factor)));
             } else if (text.startsWith("publish")) {
                 world.log().notes().add(Note.Kind.EVENT, Clause.of("produces %s", ((long[]) node.handle())[0]), "");
+            } else if (text.startsWith("lose")) {
+                world.log().notes().add(Note.Kind.FAILED_CALL, Clause.NONE, "");
             } else if (text.startsWith("version")) {
                 world.log().notes().add(Note.Kind.EVENT, Clause.of("starts version %s", factor), Note.VERSION);
             } else if (text.startsWith("later")) {

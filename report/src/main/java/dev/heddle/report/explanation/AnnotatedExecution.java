@@ -353,9 +353,17 @@ final class AnnotatedExecution implements StepListener {
     boolean isIntervention(int step) {
         Event event = event(step);
         boolean heals = event instanceof Settle && step > 0 && !step(step - 1).cuts().isEmpty();
-        return event instanceof Event.External && (!event.last() || heals) && !(event instanceof SpuriousWakeup)
-                && !(event instanceof Settle.NextRound || event instanceof Boot)
-                && !(event instanceof Preempt || event instanceof Postpone);
+        return event instanceof Event.External && (!event.last() || heals) && !isAnnouncement(event)
+                && !(event instanceof Settle.NextRound || event instanceof Boot);
+    }
+
+    /** Returns the steps other than those that only announce a change to a later step. */
+    IntStream performed() {
+        return IntStream.range(0, size()).filter(step -> !isAnnouncement(event(step)));
+    }
+
+    private static boolean isAnnouncement(Event event) {
+        return event instanceof Preempt || event instanceof Postpone || event instanceof SpuriousWakeup;
     }
 
     /** Returns true if a step delivers a message or a call that was sent over a second ago. */

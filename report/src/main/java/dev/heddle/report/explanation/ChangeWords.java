@@ -77,12 +77,14 @@ final class ChangeWords {
         Difference difference = Difference.of(change);
         String lost = Excerpt.ofValue(String.join(", ", difference.removed));
         String gained = Excerpt.ofValue(String.join(", ", difference.added));
+        // A map's value may have changed in place, even just before its removal.
+        boolean isMap = change.before().startsWith("{");
         if (difference.added.isEmpty()) {
             return difference.removed.isEmpty() ? Clause.of("reorders %s", name)
-                    : Clause.of("removes %s from %s", lost, name);
+                    : Clause.of(isMap ? "no longer has %s in %s" : "removes %s from %s", lost, name);
         }
         return difference.removed.isEmpty() ? Clause.of("adds %s to %s", gained, name)
-                : Clause.of("replaces %s with %s in %s", lost, gained, name);
+                : Clause.of(isMap ? "changes %s to %s in %s" : "replaces %s with %s in %s", lost, gained, name);
     }
 
     private static Clause replacement(Clause name, String before, String after) {

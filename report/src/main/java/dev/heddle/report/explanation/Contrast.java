@@ -4,9 +4,11 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
+import dev.heddle.harness.run.StepRecord;
 import dev.heddle.harness.schedule.Event;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -86,11 +88,23 @@ final class Contrast {
         if (missing.isEmpty()) {
             return List.of();
         }
-        String parting = "The nearest passing execution differs from step " + (common + 1) + " on, and has:";
+        String parting = "The nearest passing execution differs from step " + (partingStep() + 1) + " on, and has:";
         return Stream
                 .concat(Stream.of(parting), missing.stream().map(new Lines(passing, new TreeSet<>(), missing)::line)
                         .map(line -> "- " + (line.margin().isEmpty() ? "" : line.margin() + ": ") + line.text()))
                 .toList();
+    }
+
+    /** Returns the first step that differs. A test's schedule announces its preemptions long before they happen. */
+    private int partingStep() {
+        Iterator<StepRecord> others = passing.execution().performed().mapToObj(passing.execution()::step).iterator();
+        return failing.execution().performed()
+                .filter(step -> !others.hasNext() || differ(failing.execution().step(step), others.next()))
+                .findFirst().orElse(failing.execution().size() - 1);
+    }
+
+    private static boolean differ(StepRecord one, StepRecord other) {
+        return !one.scheduled().equals(other.scheduled()) || !one.output().sent().equals(other.output().sent());
     }
 
     /** Returns the missing steps, and the steps of the passing execution that correspond to told ones. */

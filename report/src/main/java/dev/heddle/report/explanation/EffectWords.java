@@ -4,9 +4,11 @@ import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.log.Clause.Type;
 import dev.heddle.harness.log.Note;
 import dev.heddle.harness.log.Note.Kind;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Set;
 /** The wording of a step's effects as one sentence. */
 final class EffectWords {
     private static final Set<Type> SENDS = EnumSet.of(Type.SEND, Type.SERVICE_REQUEST, Type.SQL_REQUEST);
+    private static final Set<Type> COUNTED = EnumSet.of(Type.OTHER, Type.FILE_WRITE);
     static final int MAX_EFFECTS = 4;
     private static final int MAX_MERGED_LENGTH = 116;
     private static final int WORDING_PER_VALUE = 4;
@@ -38,7 +41,8 @@ final class EffectWords {
         // One log line is enough, preferably a warning.
         Note logged = done.stream().filter(EffectWords::isLog).min(Comparator.comparing(Note::kind))
                 .filter(line -> done.stream().noneMatch(other -> LibraryLog.repeats(line, other))).orElse(null);
-        for (Note effect : done) {
+        for (Deque<Note> rest = withoutRestashing(done); !rest.isEmpty();) {
+            Note effect = takeCounted(rest);
             Note last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
             boolean mayRepeat = effect.kind() == Kind.CHANGE || SENDS.contains(effect.clause().type())
                     || effect.kind() == Kind.ACTION && !effect.equals(last);
@@ -58,6 +62,32 @@ final class EffectWords {
         return kept;
     }
 
+    /** Omits the messages that go straight back into their stash. */
+    private static Deque<Note> withoutRestashing(List<Note> done) {
+        Deque<Note> kept = new ArrayDeque<>();
+        for (Note effect : done) {
+            if (effect.clause().is(Type.STASH) && !kept.isEmpty() && kept.getLast().clause().is(Type.UNSTASH)
+                    && kept.getLast().value().equals(effect.value())) {
+                kept.removeLast();
+            } else {
+                kept.add(effect);
+            }
+        }
+        return kept;
+    }
+
+    /** Removes the first effect and, if it is a plain action, its immediate repeats. Returns it with their count. */
+    private static Note takeCounted(Deque<Note> effects) {
+        Note first = effects.remove();
+        int count = 1;
+        while (first.kind() == Kind.ACTION && COUNTED.contains(first.clause().type()) && first.equals(effects.peek())) {
+            effects.remove();
+            count++;
+        }
+        return count == 1 ? first : new Note(first.kind(), Clause.of("%s (%s times)", first.clause(), count),
+                first.about(), first.site());
+    }
+
     /** Estimates a clause's length from its values, so that rewording does not change which effects are shown. */
     private static int width(Clause clause) {
         return clause.values().stream().mapToInt(value -> value.length() + WORDING_PER_VALUE).sum();
@@ -69,6 +99,10 @@ final class EffectWords {
 
     static boolean isLog(Note effect) {
         return effect.clause().is(Type.LOG);
+    }
+
+    static boolean isWarning(Note effect) {
+        return isLog(effect) && effect.kind() == Kind.EVENT;
     }
 
     /**

@@ -229,7 +229,7 @@ final class Relevance {
                     .toList());
             sentences.alike(best).stream()
                     .filter(step -> !execution.isFault(step) || execution.event(step).equals(execution.event(best)))
-                    .filter(step -> sentences.alike(best).size() >= ROUTINE || !isCrashBetween(step, best))
+                    .filter(step -> sentences.alike(best).size() >= ROUTINE || !mayBeRetry(step, best))
                     .forEach(step -> scores.computeIfPresent(step, (any, score) -> Math.max(score / penalty,
                             isRareVariant(step, best) ? Math.min(score, THRESHOLD) : 0)));
             // The last of many polls shows where they got stuck.
@@ -248,9 +248,10 @@ final class Relevance {
                 && !sentences.of(step).text().equals(sentences.of(shown).text());
     }
 
-    private boolean isCrashBetween(int one, int other) {
-        return IntStream.range(Math.min(one, other) + 1, Math.max(one, other)).mapToObj(execution::event)
-                .anyMatch(Crash.class::isInstance);
+    /** Returns true if a node crashes or a call fails between two steps. */
+    private boolean mayBeRetry(int one, int other) {
+        return IntStream.range(Math.min(one, other) + 1, Math.max(one, other))
+                .anyMatch(step -> execution.event(step) instanceof Crash || execution.has(step, Kind.FAILED_CALL));
     }
 
     /** @param starting true before the first command or fault */
@@ -259,9 +260,9 @@ final class Relevance {
         boolean automatic = !execution.step(step).chosen();
         boolean routine = automatic && sentences.alike(step).size() >= ROUTINE && !isFirstAbsence(step);
         boolean setup = automatic && starting && (sentence.location().isEmpty() || sentence.effects().isEmpty());
-        // A library's message counts in full if no code of the application could explain the step that it causes.
+        // A library's message counts in full if it causes a warning, or if there is no application code.
         boolean protocol = sentence.weight() == Sentences.MINOR && execution.event(step) instanceof Deliver
-                && !sentences.runsApplication();
+                && (!sentences.runsApplication() || sentence.effects().stream().anyMatch(EffectWords::isWarning));
         return (protocol ? 1 : sentence.weight()) * (routine ? BACKGROUND : 1) * (setup ? THRESHOLD : 1);
     }
 }

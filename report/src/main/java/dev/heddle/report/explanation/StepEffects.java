@@ -86,6 +86,10 @@ final class StepEffects {
                     String name = execution.step(step).nodeName();
                     variables.add(note, step, execution.task(step) < 0 ? execution.owner(step) : execution.task(step),
                             name + " " + lastCrashes.get(name));
+                    boolean preempted = execution.step(step).output().resumption() != null;
+                    if (note.kind() == Kind.WRITE && (preempted || note.about().startsWith(Note.THREAD_LOCAL))) {
+                        variables.markChanged(note);
+                    }
                 }
             }
         }
@@ -188,8 +192,9 @@ final class StepEffects {
         boolean placed = !note.location().isEmpty();
         if (isRedundant(note, step)) {
             return null;
-        } else if (note.clause().is(Type.DEAD_LETTER) && note.clause().values().get(1).endsWith("/ask")
-                && execution.owner(step).endsWith("/ask")) {
+        } else if (note.clause().is(Type.DEAD_LETTER) && execution.owner(step).endsWith("/ask")
+                && (note.clause().values().contains(execution.owner(step))
+                        || execution.event(step) instanceof Deliver got && got.message().text().equals(note.value()))) {
             return with(note, Kind.LOSS, Clause.of(Type.DEAD_LETTER, "has already ended, so %s is lost", note.value()));
         } else if (note.clause().is(Type.CANCEL_TIMER) && execution.has(step, Kind.CHANGE)) {
             // The change of state is the main effect, and the cancellation is probably part of it.

@@ -25,13 +25,18 @@ final class Variables {
             users.computeIfAbsent(used, any -> new HashSet<>()).add(user);
         }
         if (access.kind() == Kind.WRITE && isReused(access)) {
-            changed.add(access.about());
+            markChanged(access);
         }
         processes.putIfAbsent(access.about(), process);
         if (isShared(access)) {
             Map<String, Integer> numbers = namesakes.computeIfAbsent(name(access), any -> new HashMap<>());
             numbers.putIfAbsent(access.about(), numbers.size() + 1);
         }
+    }
+
+    /** Counts a write as a change. By default, the writes in a variable's first step only initialize it. */
+    void markChanged(Note write) {
+        changed.add(write.about());
     }
 
     boolean isShared(Note access) {

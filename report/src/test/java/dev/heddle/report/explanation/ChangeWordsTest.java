@@ -16,6 +16,8 @@ class ChangeWordsTest {
             | [job] | sets x to [job]
             [] | [job] | adds job to x
             [a, b{c, d}] | [a] | removes b{c, d} from x
+            {1=[a]} | {1=[a, b]} | changes 1=[a] to 1=[a, b] in x
+            {1=[a]} | {} | no longer has 1=[a] in x
             [a, b] | [b, a] | reorders x
             [n1 Up, n2 Up] | [n1 Up, n2 Leaving] | replaces n2 Up with n2 Leaving in x
             """)

@@ -16,10 +16,11 @@ class EffectWordsTest {
     }
 
     @Test
-    void anActionIsRepeatedAfterAnotherOne() {
+    void consecutiveRepeatsOfAnActionAreCounted() {
         Note force = new Note(Note.Kind.ACTION, Clause.of("forces data"), "", Note.Site.NONE);
         Note rename = new Note(Note.Kind.ACTION, Clause.of("renames a to b"), "", Note.Site.NONE);
-        assertEquals(List.of(force, rename, force), EffectWords.kept(List.of(force, force, rename, force)));
+        assertEquals(List.of("forces data (2 times)", "renames a to b", "forces data"),
+                EffectWords.kept(List.of(force, force, rename, force)).stream().map(EffectWords::words).toList());
     }
 
     @Test

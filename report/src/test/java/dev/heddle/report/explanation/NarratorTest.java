@@ -115,6 +115,13 @@ class NarratorTest {
     }
 
     @Test
+    void doesNotFoldARetryIntoItsFirstAttempt() {
+        String[] noise = IntStream.rangeClosed(1, 11).mapToObj(n -> "add 1" + "x".repeat(n)).toArray(String[]::new);
+        String retry = commands("publish 1", "lose", "publish 2", "add 1a", "add 1b", "add 1c");
+        assertTells(explanation(Relay.of(2, 14), BOOT + commands(noise) + retry), "gets publish 1", "gets publish 2");
+    }
+
+    @Test
     void tellsWhatOnlyThePassingExecutionDoes() {
         assertTells(blaming("crash n1", BOOT + commands("add 44") + "crash n1\nrecover n1\n" + commands("publish")),
                 "differs from step 5 on, and has:\n  - n1 gets publish.*produces 44");
@@ -170,7 +177,7 @@ class NarratorTest {
     void passesWithoutAPreemption() {
         Explanation explanation = explanation(new Racy(), LOST_UPDATE);
         assertTells(explanation, "4\\. n1 gets add.*preempted.*Racy.java:7", "5\\. .*count from 0 to 1",
-                "6\\. n1 resumes");
+                "6\\. n1 resumes", "differs from step 4 on");
         assertPassesIf("n1 is not preempted at Racy.java:7", explanation);
     }
 

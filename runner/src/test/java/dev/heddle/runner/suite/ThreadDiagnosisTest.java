@@ -43,6 +43,11 @@ class ThreadDiagnosisTest {
     }
 
     @Test
+    void aReadOfAHalfFilledMapIsShown() throws ClassNotFoundException {
+        assertExplained("HalfFilled", "expectsAllEntriesOrNone", "is preempted.*in yield, calls size on prices");
+    }
+
+    @Test
     void aFileCanBeSeenBeforeItIsWritten() throws ClassNotFoundException {
         assertExplained("HalfWritten", "expectsTheOldOrTheNewText", "flaky.*writer.*is preempted");
     }

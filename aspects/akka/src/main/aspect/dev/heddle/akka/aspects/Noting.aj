@@ -46,9 +46,9 @@ public aspect Noting {
     }
 
     @Advises(value = "akka.actor.dungeon.FaultHandling", method = "terminate", optional = true)
-    before() : execution(void akka.actor.dungeon.FaultHandling.terminate())
+    before(Object cell) : execution(void akka.actor.dungeon.FaultHandling.terminate()) && this(cell)
             && within(akka.actor.dungeon.FaultHandling) {
-        ExplanationAdvice.stops();
+        ExplanationAdvice.stops(cell);
     }
 
     @Advises(value = "akka.actor.ActorCell", method = "become", optional = true)

@@ -6,6 +6,7 @@ import akka.actor.AllDeadLetters;
 import akka.actor.Dropped;
 import akka.actor.UnhandledMessage;
 import akka.actor.typed.scaladsl.StashBuffer;
+import akka.dispatch.Envelope;
 import akka.pattern.PromiseActorRef;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
@@ -22,6 +23,7 @@ import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -79,7 +81,7 @@ public final class ExplanationAdvice {
             return Clause.of("drops %s (%s)", message, dropped.reason());
         }
         return receiver.endsWith("deadLetters")
-                ? Clause.send(message, Clause.of("dead letters"))
+                ? Clause.of(Clause.Type.DEAD_LETTER, "sends %s to dead letters", message)
                 : Clause.of(Clause.Type.DEAD_LETTER, "loses %s as a dead letter to %s", message, receiver);
     }
 
@@ -111,14 +113,17 @@ public final class ExplanationAdvice {
     public static void stashes() {
         ActorCell cell = isInApplication() ? Activity.current().actor().cell() : null;
         if (cell != null && cell.currentMessage() != null) {
-            stashes(cell, cell.currentMessage().message(), "never handles the stashed %s");
+            stashes(cell, cell.currentMessage(), "never handles the stashed %s");
         }
     }
 
     /** Called before an actor handles a message, which may come from a classic stash. */
     static void receives(ActorCell cell) {
         if (StepNotes.current() != null && cell.currentMessage() != null) {
-            StepNotes.current().complete(cell, cell.currentMessage().message());
+            if (StepNotes.current().complete(cell, cell.currentMessage())) {
+                stashedText(cell.currentMessage())
+                        .ifPresent(text -> does(Clause.Type.UNSTASH, "takes %s from its stash", Excerpt.ofValue(text)));
+            }
             long last = PersistenceMessages.lastRecovered(cell.currentMessage().message());
             if (last > 0) {
                 does(Clause.Type.RECOVERY, "recovers up to event %s of its journal", last);
@@ -133,16 +138,19 @@ public final class ExplanationAdvice {
         }
     }
 
-    private static void stashes(Object stash, Object message, String ifForever) {
-        Object command = SimulatedJvm.withoutEffect(() -> PersistenceMessages.command(message));
-        if (Texts.isOwn(command)) {
-            Texts texts = ActorHost.current().texts();
-            String text = SimulatedJvm.withoutEffect(() -> texts.text(texts.state(command)));
-            does(Clause.Type.OTHER, "stashes %s", Excerpt.ofValue(text));
-            StepNotes.current().expect(stash, message, Clause.of(ifForever, text), StepNotes.current().site());
-        } else {
-            does(Clause.Type.OTHER, "stashes a message");
-        }
+    private static void stashes(Object stash, Object entry, String ifForever) {
+        stashedText(entry).ifPresentOrElse(text -> {
+            does(Clause.Type.STASH, "stashes %s", Excerpt.ofValue(text));
+            StepNotes.current().expect(stash, entry, Clause.of(ifForever, text), StepNotes.current().site());
+        }, () -> does(Clause.Type.OTHER, "stashes a message"));
+    }
+
+    /** Returns the text of a stash entry if it is the application's message. A classic stash holds envelopes. */
+    private static Optional<String> stashedText(Object entry) {
+        Object message = entry instanceof Envelope envelope ? envelope.message() : entry;
+        Texts texts = ActorHost.current().texts();
+        return SimulatedJvm.withoutEffect(() -> Optional.ofNullable(PersistenceMessages.command(message))
+                .filter(Texts::isOwn).map(command -> texts.text(texts.state(command))));
     }
 
     /** Called before a typed stash gives up its first message. */
@@ -157,7 +165,7 @@ public final class ExplanationAdvice {
     public static void restarts(Throwable cause) {
         if (isInApplication()) {
             note(Note.Kind.SETBACK, texts -> Clause.of(Clause.Type.RESTART,
-                    "is restarted by its supervisor because of %s",
+                    "is being restarted by its supervisor because of %s",
                     Excerpt.ofValue(texts.normalize(StableText.of(cause)))));
         }
     }
@@ -184,8 +192,12 @@ public final class ExplanationAdvice {
         }
     }
 
-    public static void stops() {
-        does(Clause.Type.STOP, "stops");
+    /** Called before an actor terminates. A parent first waits for its children. */
+    public static void stops(Object cell) {
+        if (isInApplication()) {
+            boolean waits = SimulatedJvm.withoutEffect(() -> ((ActorCell) cell).getChildren().iterator().hasNext());
+            does(Clause.Type.STOP, waits ? "stops its children before itself" : "stops");
+        }
     }
 
     /** Records an action that matters only if the running actor belongs to the application. */

@@ -2,6 +2,7 @@ package dev.heddle.scenarios.apps;
 
 import static dev.heddle.api.akka.Actors.node;
 
+import akka.actor.AbstractActor;
 import akka.actor.AbstractActorWithStash;
 import akka.actor.AbstractActorWithTimers;
 import akka.actor.ActorRef;
@@ -41,12 +42,25 @@ public final class Losses {
         public Receive createReceive() {
             return receiveBuilder()
                     .matchEquals("keep", command -> stash())
+                    .matchEquals("release", command -> {
+                        unstashAll();
+                        getContext().become(receiveBuilder().matchEquals("keep", kept -> clerk())
+                                .matchAny(other -> stash()).build());
+                    })
+                    .matchEquals("keep-longer", command -> stash())
+                    .match(Integer.class, number -> getContext().getSystem().scheduler().scheduleOnce(
+                            Duration.ofSeconds(2), getSender(), new Order(number), getContext().getDispatcher(),
+                            getSelf()))
                     .matchEquals("keep-typed",
                             command -> Adapter.spawn(getContext(), keeper(), "keeper").tell(new Order(7)))
                     .matchEquals("dismiss", command -> {
                         ActorRef clerk = clerk();
                         clerk.tell(PoisonPill.getInstance(), getSelf());
                         clerk.tell(new Order(7), getSelf());
+                    })
+                    .matchEquals("close", command -> {
+                        clerk();
+                        getContext().stop(getSelf());
                     })
                     .matchEquals("watch", command -> getContext().watch(clerk()))
                     .matchEquals("plan", command -> alarm = getContext().getSystem().scheduler()
@@ -61,6 +75,20 @@ public final class Losses {
 
         private ActorRef clerk() {
             return getContext().actorOf(Props.create(Desk.class, Desk::new), "clerk");
+        }
+    }
+
+    /** An actor whose asks time out before a desk replies. */
+    static class Caller extends AbstractActor {
+        private final ActorRef desk;
+
+        Caller(ActorRef desk) {
+            this.desk = desk;
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder().matchAny(command -> Patterns.ask(desk, 9, Duration.ofSeconds(1))).build();
         }
     }
 
@@ -91,9 +119,15 @@ public final class Losses {
 
     public static Scenario desk() {
         var desk = node("desk", n -> new Desk());
-        List<String> commands =
-                List.of("keep", "keep-typed", "dismiss", "ask", "flood", "unknown", "watch", "become", "plan");
+        List<String> commands = List.of("keep", "keep-typed", "keep-longer", "release", "dismiss", "close", "ask",
+                "flood", "unknown", "watch", "become", "plan");
         return Scenario.of(desk).clientsSend(desk, rng -> commands.get(rng.between(0, commands.size() - 1)))
+                .check(Property.repliesToEachCommand(Duration.ofSeconds(5)));
+    }
+
+    public static Scenario caller() {
+        var caller = node("caller", n -> new Caller(n.ref("desk")));
+        return Scenario.of(node("desk", n -> new Desk()), caller).clientsSend(caller, rng -> "ask")
                 .check(Property.repliesToEachCommand(Duration.ofSeconds(5)));
     }
 
