@@ -110,12 +110,14 @@ final class EffectWords {
      * helper.
      */
     private static String location(Note effect, String location) {
-        String file = file(location);
+        String own = effect.location();
+        if (own.isEmpty() || own.equals(location)) {
+            return "";
+        } else if (!location.isEmpty() && file(own).equals(file(location))) {
+            return " (line " + own.substring(file(own).length()) + ")";
+        }
         boolean mayBeInHelper = SENDS.contains(effect.clause().type()) || effect.clause().is(Type.SET_TIMER);
-        return effect.location().isEmpty() || effect.location().equals(location)
-                || !effect.location().startsWith(file) && mayBeInHelper
-                        ? ""
-                        : " (" + effect.location().replace(file, file.isEmpty() ? "" : "line ") + ")";
+        return mayBeInHelper && !location.isEmpty() ? "" : " (" + own + ")";
     }
 
     /** Returns the wording for an effect that follows another clause. */

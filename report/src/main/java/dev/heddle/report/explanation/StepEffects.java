@@ -199,6 +199,9 @@ final class StepEffects {
         } else if (note.clause().is(Type.CANCEL_TIMER) && execution.has(step, Kind.CHANGE)) {
             // The change of state is the main effect, and the cancellation is probably part of it.
             return with(note, Kind.ACTION, note.clause());
+        } else if (note.clause().is(Type.UNSTASH)) {
+            // The effects of the message matter more.
+            return with(note, Kind.CREATION, note.clause());
         }
         return switch (note.kind()) {
             case LOSS -> !note.about().equals(LogLine.DISK) ? note

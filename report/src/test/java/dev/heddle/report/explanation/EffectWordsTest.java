@@ -24,6 +24,12 @@ class EffectWordsTest {
     }
 
     @Test
+    void aFileIsNamedEvenIfItsNameEndsWithThatOfTheSentence() {
+        Note save = new Note(Note.Kind.ACTION, Clause.of("saves"), "", new Note.Site("ClassicCart.java:45", ""));
+        assertEquals("cart saves (ClassicCart.java:45)", EffectWords.join("cart", "", List.of(save), "Cart.java:22"));
+    }
+
+    @Test
     void theWordingDoesNotDecideWhichEffectsAreKept() {
         assertEquals(keptValues("changes %s"), keptValues("really ".repeat(20) + "changes %s"));
     }
