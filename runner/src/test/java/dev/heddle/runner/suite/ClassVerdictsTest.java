@@ -55,7 +55,7 @@ class ClassVerdictsTest {
         InterleavingPlan plan = new InterleavingPlan(1, null, 1, InterleavingPlan.UNTIMED);
         SuiteOptions options = new SuiteOptions(TestClasses.of(getClass()), plan, List.of(), AcceptedFailures.NONE,
                 directory, Path::toString);
-        TestSelection tests = TestSelection.parse("dev.heddle.awkward.DeadlocksInVector");
+        TestSelection tests = TestSelection.parse("dev.heddle.awkward.threads.DeadlocksInVector");
         ClassSearch search = new ClassSearch(tests, options, () -> false);
         try (TestExecutor executor = new TestExecutor(options.classes(), () -> false)) {
             search.run(executor, 0);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class ThreadDiagnosisTest {
     private void assertExplained(String className, String test, String pattern) throws ClassNotFoundException {
-        Class<?> type = Class.forName("dev.heddle.awkward." + className, false, getClass().getClassLoader());
+        Class<?> type = Class.forName("dev.heddle.awkward.threads." + className, false, getClass().getClassLoader());
         String text = String.join("\n", EmbeddedSuite.simulate(type, List.of(test), 20, key -> null).get(0).lines());
         assertTrue(Pattern.compile(pattern, Pattern.DOTALL).matcher(text).find(), text);
     }
@@ -34,7 +34,7 @@ class ThreadDiagnosisTest {
 
     @Test
     void waitsWakeSpuriouslyOnlyOnRequest() throws ClassNotFoundException {
-        Class<?> type = Class.forName("dev.heddle.awkward.UnguardedWait");
+        Class<?> type = Class.forName("dev.heddle.awkward.threads.UnguardedWait");
         for (String allowed : List.of("true", "false")) {
             String text = String.join("\n", EmbeddedSuite.simulate(type, List.of("expectsAReply"), 10,
                     Map.of("heddle.spuriousWakeups", allowed, "heddle.seed", "1")::get).get(0).lines());

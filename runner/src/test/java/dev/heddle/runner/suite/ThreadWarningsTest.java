@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The warnings for threads that die or stay blocked. */
 class ThreadWarningsTest {
-    private static final String CLASS = "dev.heddle.awkward.FailingThreads";
+    private static final String CLASS = "dev.heddle.awkward.threads.FailingThreads";
 
     private static List<TestVerdict> verdicts;
 

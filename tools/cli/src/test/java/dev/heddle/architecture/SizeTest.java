@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Lines are short, and type names are unique. */
+/** Lines are short, packages are small, and type names are unique. */
 class SizeTest {
     private static final int MAX_COLUMNS = 120;
     private static final int MAX_CLASSES = 30;
@@ -34,7 +34,6 @@ class SizeTest {
     void noPackageHasMoreThan30Classes() {
         Map<Path, Long> sizes = SourceTree.sources().stream()
                 .map(SourceTree.root()::relativize)
-                .filter(file -> file.toString().contains("main"))
                 .collect(Collectors.groupingBy(Path::getParent, Collectors.counting()));
         sizes.values().removeIf(classes -> classes <= MAX_CLASSES);
         assertEquals(Map.of(), sizes, "divide them by subject");

@@ -1,4 +1,4 @@
-package dev.heddle.awkward;
+package dev.heddle.awkward.threads;
 
 import java.util.List;
 import java.util.Vector;

@@ -1,4 +1,4 @@
-package dev.heddle.awkward;
+package dev.heddle.awkward.threads;
 
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 

@@ -1,4 +1,4 @@
-package dev.heddle.awkward;
+package dev.heddle.awkward.threads;
 
 import java.util.Random;
 import java.util.concurrent.Callable;
