@@ -13,9 +13,11 @@ import dev.heddle.harness.strategy.FuzzSettings;
 import dev.heddle.harness.strategy.RandomStrategy;
 import dev.heddle.harness.strategy.Strategy;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,16 +28,25 @@ class GrowthTest {
     private static final long SLACK_BYTES = 3 << 20;
     private static final int SLACK_CLASSES = 60;
 
+    /** The serial collector removes all dead objects only in every fourth full collection. */
+    private static final int COLLECTIONS = 4;
+
     /** The JVM's resource usage after garbage collection. */
     private record Holdings(long heapBytes, int threads, int classes) {
         static Holdings now() {
-            for (int i = 0; i < 3; i++) {
-                System.gc();
-            }
             return new Holdings(
-                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(),
+                    LongStream.generate(Holdings::collectGarbage).limit(COLLECTIONS).min().orElseThrow(),
                     ManagementFactory.getThreadMXBean().getThreadCount(),
                     ManagementFactory.getClassLoadingMXBean().getLoadedClassCount());
+        }
+
+        /** Returns the bytes that survive. The heap's current usage would add megabytes of allocation buffers. */
+        private static long collectGarbage() {
+            System.gc();
+            return ManagementFactory.getMemoryPoolMXBeans().stream()
+                    .filter(pool -> pool.getType() == MemoryType.HEAP)
+                    .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                    .sum();
         }
     }
 
