@@ -31,6 +31,7 @@ import dev.heddle.harness.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the events of a recovery phase, how it is recorded, and when it stops. */
@@ -213,6 +214,7 @@ class SettlingTest {
     }
 
     @Test
+    @Tag("long")
     void someExecutionsGetARecoveryPhaseAndOthersAreUnchanged() {
         int settled = 0;
         try (Coordinator coordinator = new Coordinator(TARGET, List.of(), RunOptions.on(NetworkKind.FIFO))) {

@@ -214,6 +214,7 @@ class EntriesTest {
     @Test
     @SetSystemProperty(key = "heddle.test", value = "true")
     @SetSystemProperty(key = "heddle.acceptUnsupported", value = "true")
+    @Tag("long")
     void theEngineSkipsAnAcceptedTestButNeedsAnother() {
         assertEquals(Map.of("isRejected", "ABORTED", "Heddle", "FAILED"),
                 launch(DiscoverySelectors.selectMethod(InGradle.class, "isRejected")));
@@ -228,6 +229,7 @@ class EntriesTest {
 
     @Test
     @SetSystemProperty(key = "heddle.test", value = "true")
+    @Tag("long")
     void theEngineFailsASelectedTestThatItCannotFind() {
         assertEquals(Map.of("each", "FAILED", "Heddle", "FAILED"),
                 launch(DiscoverySelectors.selectMethod(RealRows.class, "each")));
@@ -280,6 +282,7 @@ class EntriesTest {
 
     @Test
     @SetSystemProperty(key = "heddle.acceptUnsupported", value = "true")
+    @Tag("long")
     void theAnnotationRunsTheSelectedTests() {
         assertEquals(Map.of("passes", "SUCCESSFUL", "races", "FAILED", "isRejected", "SUCCESSFUL"),
                 launch(Annotated.class));
@@ -323,6 +326,7 @@ class EntriesTest {
 
     @Test
     @StdIo
+    @Tag("long")
     void aTaskWarnsAboutASettingOfScenarios(StdErr errors) {
         inTask("passes", "-Dheddle.nodes=3");
         assertTrue(errors.capturedString().contains("heddle.nodes has no effect"), errors::capturedString);
@@ -341,6 +345,7 @@ class EntriesTest {
     }
 
     @Test
+    @Tag("long")
     void anEmptyPartPassesInTask(@TempDir Path project) throws IOException, InterruptedException {
         String emptyPart = new Shard(1, 2).select(List.of(InTask.class.getName())).isEmpty() ? "1/2" : "2/2";
         assertEquals(Map.of(), inTask("passes", "-Dheddle.shard=" + emptyPart));
@@ -355,6 +360,7 @@ class EntriesTest {
     }
 
     @Test
+    @Tag("long")
     void theShardOfAnotherModuleDoesNotStandInForAMissingOne() {
         inTask("passes", "-Dheddle.shard=1/2", "-Dheddle.testCommand=gradle :a:heddleTest");
         inTask("passes", "-Dheddle.shard=2/2", "-Dheddle.testCommand=gradle :b:heddleTest");
@@ -365,6 +371,7 @@ class EntriesTest {
     }
 
     @Test
+    @Tag("long")
     void aTaskSpendsATimeBudgetOnlyOnConcurrentTests() {
         // The number of orders ends this run, and not the time.
         assertEquals(Map.of("passes", PASSED, "races", FAILED),
@@ -376,6 +383,7 @@ class EntriesTest {
     }
 
     @Test
+    @Tag("long")
     void aKnownFlakyTestDoesNotFailInTask() {
         assertEquals(Map.of("races", SKIPPED), inTask(KnownInTask.class, "races"));
     }
