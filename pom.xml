@@ -82,8 +82,8 @@
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.compiler.optimizing>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5 -XX:-OmitStackTraceInFastThrow</test.compiler.optimizing>
     <!-- Flags that a JDK does not know are ignored: 17 has no Unsafe warnings to silence. Classes and their code need
-         much room. Huge pages save the page faults of a new heap, as in the launcher. -->
-    <heddle.test.jvm>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off ${test.compiler} -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=1g -Xms1200m -Xmn400m</heddle.test.jvm>
+         much room. -->
+    <heddle.test.jvm>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+UseSerialGC ${test.compiler} -XX:CompileThresholdScaling=3 -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=1g -Xms1200m -Xmn400m</heddle.test.jvm>
   </properties>
 
   <dependencyManagement>
