@@ -1,7 +1,7 @@
 package dev.heddle.api;
 
-import dev.heddle.harness.schedule.ObjectText;
-import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.support.text.ObjectText;
+import dev.heddle.harness.support.text.StableText;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

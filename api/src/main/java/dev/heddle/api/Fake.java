@@ -1,6 +1,6 @@
 package dev.heddle.api;
 
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.error.HookError;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;

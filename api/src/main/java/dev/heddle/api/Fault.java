@@ -1,7 +1,7 @@
 package dev.heddle.api;
 
-import dev.heddle.harness.fault.FaultKind;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.FaultKind;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.schedule.NetworkKind;
 import java.util.Locale;
 import java.util.Set;

@@ -3,7 +3,7 @@ package dev.heddle.api;
 import com.grack.nanojson.JsonParser;
 import com.grack.nanojson.JsonParserException;
 import com.grack.nanojson.JsonWriter;
-import dev.heddle.harness.schedule.ScalaParts;
+import dev.heddle.harness.support.text.ScalaParts;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;

@@ -2,10 +2,10 @@ package dev.heddle.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.fault.FaultKind;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.FaultKind;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.MoveNames;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.Moves;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -28,6 +28,6 @@ class FaultTest {
     @Test
     void theEngineKnowsEachKindOfEvent() {
         assertEquals(List.of(),
-                Stream.of(EventKind.values()).filter(kind -> !Moves.names().contains(kind.toString())).toList());
+                Stream.of(EventKind.values()).filter(kind -> !MoveNames.all().contains(kind.toString())).toList());
     }
 }

@@ -1,12 +1,11 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.invariant.DataRace;
-import dev.heddle.harness.log.Note;
+import dev.heddle.harness.world.log.Note;
 import dev.heddle.jvm.race.Access;
 import dev.heddle.jvm.race.CallEffect;
 import dev.heddle.jvm.race.ConcurrentObjects;
 import dev.heddle.jvm.rewriting.Handlers;
-import dev.heddle.jvm.rewriting.Memory;
 import java.util.List;
 
 /** The methods that rewritten code invokes at preemption points. They report to {@link SharedAccesses}. */

@@ -1,10 +1,10 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.delivery.NamedTask;
-import dev.heddle.harness.disk.ProcessEnded;
-import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.UnreadableException;
 import dev.heddle.harness.world.Census;
+import dev.heddle.harness.world.delivery.NamedTask;
+import dev.heddle.harness.world.disk.ProcessEnded;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.SimulatedThread.State;
 import java.util.ArrayList;
 import java.util.List;

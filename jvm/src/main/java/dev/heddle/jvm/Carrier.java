@@ -1,9 +1,9 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.log.ApplicationLog;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.world.log.ApplicationLog;
 import dev.heddle.jvm.StaticState.Initialization;
 import dev.heddle.jvm.rewriting.Memory;
 import java.util.function.Supplier;

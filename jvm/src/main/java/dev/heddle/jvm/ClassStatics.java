@@ -1,7 +1,7 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.disk.ProcessEnded;
-import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.harness.support.library.SpecialCase;
+import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.jvm.StaticState.Initialization;
 import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.InitializerLock;

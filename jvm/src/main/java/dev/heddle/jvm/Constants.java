@@ -1,7 +1,7 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.library.SpecialCase;
-import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.support.library.SpecialCase;
+import dev.heddle.harness.support.text.StableText;
 import dev.heddle.jvm.StaticState.Initialization;
 import dev.heddle.jvm.rewriting.Memory;
 import java.lang.reflect.Array;

@@ -1,12 +1,12 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Timer;
-import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Deadlock;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.LogLine;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Timer;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.world.log.LogLine;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MonitorInfo;
 import java.lang.management.ThreadInfo;

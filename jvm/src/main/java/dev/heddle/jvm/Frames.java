@@ -2,9 +2,9 @@ package dev.heddle.jvm;
 
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.DataRace.Side.Context;
-import dev.heddle.harness.library.SpecialCase;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.harness.support.library.ApplicationCode;
+import dev.heddle.harness.support.library.SpecialCase;
+import dev.heddle.harness.world.log.Note;
 import dev.heddle.jvm.lines.Literals;
 import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.StaticFields;

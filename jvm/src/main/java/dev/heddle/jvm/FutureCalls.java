@@ -1,12 +1,12 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.invariant.CauseChain;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
-import dev.heddle.harness.schedule.Excerpt;
-import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.support.text.StableText;
+import dev.heddle.harness.world.disk.ProcessEnded;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.race.ConcurrentObjects;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.net.SocketException;

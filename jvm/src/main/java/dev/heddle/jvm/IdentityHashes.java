@@ -1,7 +1,7 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.library.SpecialCase;
-import dev.heddle.harness.random.Mix64;
+import dev.heddle.harness.support.library.SpecialCase;
+import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.disk.ProcessEnded;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Failure;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
-import dev.heddle.harness.schedule.StableText;
-import dev.heddle.harness.thread.ExecutionThreads;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.StableText;
+import dev.heddle.harness.world.disk.ProcessEnded;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
+import dev.heddle.harness.world.thread.ExecutionThreads;
 import dev.heddle.jvm.race.LockedStateException;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.jvm.rewriting.Variable;

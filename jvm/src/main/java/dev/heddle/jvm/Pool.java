@@ -1,11 +1,11 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.NamedTask;
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.delivery.Task;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.NamedTask;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.Task;
+import dev.heddle.harness.world.log.StepNotes;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

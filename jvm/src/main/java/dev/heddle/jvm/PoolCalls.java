@@ -1,8 +1,8 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.nio.channels.AsynchronousFileChannel;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.thread.ExecutionThreads;
+import dev.heddle.harness.world.thread.ExecutionThreads;
 import dev.heddle.jvm.rewriting.Memory;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,12 +1,12 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.event.Depth;
 import dev.heddle.harness.invariant.DataRace;
-import dev.heddle.harness.schedule.ObjectText;
-import dev.heddle.harness.scheduler.Granularity;
-import dev.heddle.harness.scheduler.Site;
+import dev.heddle.harness.schedule.event.Depth;
+import dev.heddle.harness.support.text.ObjectText;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.Preemptions.Sharing;
+import dev.heddle.harness.world.thread.Granularity;
+import dev.heddle.harness.world.thread.Site;
 import dev.heddle.jvm.race.Access;
 import dev.heddle.jvm.race.AccessNotes;
 import dev.heddle.jvm.race.ConcurrentObjects;

@@ -1,10 +1,10 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.disk.NodeDisk;
-import dev.heddle.harness.log.LogLine;
-import dev.heddle.harness.random.Mix64;
+import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.disk.NodeDisk;
+import dev.heddle.harness.world.log.LogLine;
 import dev.heddle.jvm.files.SimulatedFileSystem;
 import java.lang.management.ManagementFactory;
 import java.util.List;

@@ -1,13 +1,12 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.random.Mix64;
-import dev.heddle.harness.suite.LeftoverWork;
+import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.world.Census;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Scope;
 import java.io.PrintStream;

@@ -1,6 +1,6 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.spin.CaughtExceptions;
 import dev.heddle.jvm.spin.IdleDetector;

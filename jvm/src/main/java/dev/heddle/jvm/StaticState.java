@@ -1,6 +1,6 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.random.Mix64;
+import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.jvm.SimulatedMachine.Region;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Variable;

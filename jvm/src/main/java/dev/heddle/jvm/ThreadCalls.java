@@ -1,8 +1,8 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.disk.ProcessEnded;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.thread.ExecutionThreads;
+import dev.heddle.harness.world.disk.ProcessEnded;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.thread.ExecutionThreads;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.delivery.Deviations;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
-import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.harness.world.delivery.Deviations;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
+import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.jvm.race.LockedStateException;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
@@ -86,8 +86,8 @@ public final class WaitCalls {
 
     private static Clause nameOf(SimulatedThread holder, SimulatedThread waiter) {
         String owner = holder.owner().name();
-        Clause name = TestProgram.isTestThread(owner) ? Clause.of("the test")
-                : Clause.value(owner.replaceFirst("^" + TestProgram.NODE + "/", ""));
+        Clause name = TestNode.isTestThread(owner) ? Clause.of("the test")
+                : Clause.value(owner.replaceFirst("^" + TestNode.NAME + "/", ""));
         return holder.owner() == waiter.owner() ? Clause.of("another task of %s", name) : name;
     }
 

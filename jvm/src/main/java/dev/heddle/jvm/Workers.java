@@ -1,6 +1,6 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Endpoint;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Supplier;

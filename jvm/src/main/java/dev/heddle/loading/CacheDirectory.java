@@ -1,6 +1,6 @@
 package dev.heddle.loading;
 
-import dev.heddle.harness.fuzz.WholeFile;
+import dev.heddle.harness.support.file.WholeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

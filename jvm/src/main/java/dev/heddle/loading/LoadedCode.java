@@ -2,11 +2,11 @@ package dev.heddle.loading;
 
 import static dev.heddle.loading.ClassPath.packageOf;
 
-import dev.heddle.harness.coverage.CodeUnderTest;
-import dev.heddle.harness.coverage.SourceFile;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.library.SpecialCase;
-import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.harness.invariant.coverage.CodeUnderTest;
+import dev.heddle.harness.invariant.coverage.SourceFile;
+import dev.heddle.harness.support.library.ApplicationCode;
+import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.jvm.lines.BranchProbes;
 import dev.heddle.jvm.lines.LineAnalysis;
 import dev.heddle.jvm.lines.SourceLookup;

@@ -1,6 +1,6 @@
 package dev.heddle.loading;
 
-import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.harness.support.library.SpecialCase;
 import java.util.jar.JarFile;
 
 /**

@@ -1,9 +1,9 @@
 package dev.heddle.loading;
 
-import dev.heddle.harness.host.Impairment;
-import dev.heddle.harness.library.ProjectSettings;
-import dev.heddle.harness.library.SpecialCase;
-import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.harness.support.library.ApplicationCode;
+import dev.heddle.harness.support.library.ProjectSettings;
+import dev.heddle.harness.support.library.SpecialCase;
+import dev.heddle.harness.world.host.Impairment;
 import dev.heddle.jvm.rewriting.Scope;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.heddle.loading;
 
-import dev.heddle.harness.coverage.CodeUnderTest;
-import dev.heddle.harness.failure.MissingClass;
-import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.harness.invariant.coverage.CodeUnderTest;
+import dev.heddle.harness.support.library.SpecialCase;
+import dev.heddle.harness.world.error.MissingClass;
 import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.agent.Agent;

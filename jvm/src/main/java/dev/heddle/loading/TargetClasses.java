@@ -1,6 +1,6 @@
 package dev.heddle.loading;
 
-import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.jvm.agent.Agent;
 import dev.heddle.jvm.rewriting.ClassRewriter;
 import java.nio.file.Path;

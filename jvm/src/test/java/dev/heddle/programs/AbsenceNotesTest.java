@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.HttpNotes;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.log.HttpNotes;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.files.Errno;
 import dev.heddle.jvm.testing.Rewritten;

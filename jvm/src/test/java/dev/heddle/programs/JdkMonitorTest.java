@@ -5,7 +5,7 @@ import static dev.heddle.jvm.testing.Simulation.noteTime;
 import static dev.heddle.jvm.testing.Simulation.start;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.fuzz.HangGuard;
+import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import dev.heddle.jvm.testing.Simulation.Program;

@@ -1,7 +1,7 @@
 package dev.heddle.minimizer;
 
-import dev.heddle.harness.event.At;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.At;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;

@@ -1,11 +1,11 @@
 package dev.heddle.minimizer;
 
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.event.Handover;
-import dev.heddle.harness.external.Command;
-import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fault.Move;
+import dev.heddle.harness.inject.Move;
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.Handover;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

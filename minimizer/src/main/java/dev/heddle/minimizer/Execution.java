@@ -2,8 +2,8 @@ package dev.heddle.minimizer;
 
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.support.text.Quantity;
 import java.util.Collections;
 import java.util.List;
 

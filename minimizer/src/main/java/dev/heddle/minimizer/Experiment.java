@@ -1,7 +1,7 @@
 package dev.heddle.minimizer;
 
-import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.world.error.UncontrolledException;
 import java.util.List;
 
 /** A runner that replays candidates. Only the thread that created an experiment uses it. */

@@ -1,10 +1,10 @@
 package dev.heddle.minimizer;
 
-import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.error.UncontrolledException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -152,7 +152,7 @@ public final class LocalSearch {
             return null;
         }
         if (result != null && !Stream.of(original, best.violation()).allMatch(result.violation()::sameSignature)) {
-            otherViolations.putIfAbsent(result.violation().shape(), result);
+            otherViolations.putIfAbsent(result.violation().signature(), result);
             return null;
         } else if (result != null && Size.BY_COUNT.compare(result, best) < 0) {
             best = result;

@@ -1,8 +1,8 @@
 package dev.heddle.minimizer;
 
-import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.search.watchdog.WallClock;
+import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.minimizer.Minimized.Ending;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +98,7 @@ public final class Minimizer {
         String recorded = schedule.header().violation();
         if (!recorded.isEmpty() && !first.violation().sameSignature(recorded)) {
             throw UnreliableException.absent("the schedule shows a violation other than the recorded one (" + recorded
-                    + "): " + first.violation().shape() + ": " + first.violation().detail());
+                    + "): " + first.violation().signature() + ": " + first.violation().detail());
         }
         return first;
     }

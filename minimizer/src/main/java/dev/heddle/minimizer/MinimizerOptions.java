@@ -1,6 +1,6 @@
 package dev.heddle.minimizer;
 
-import dev.heddle.harness.fault.Move;
+import dev.heddle.harness.inject.Move;
 import java.util.Set;
 
 /**

@@ -1,16 +1,16 @@
 package dev.heddle.minimizer;
 
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.event.Postpone;
-import dev.heddle.harness.external.Boot;
-import dev.heddle.harness.external.Settle;
-import dev.heddle.harness.fault.Move;
-import dev.heddle.harness.fault.Reset;
-import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.inject.Move;
+import dev.heddle.harness.inject.fault.Reset;
+import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.lifecycle.NextRound;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.Deliver;
+import dev.heddle.harness.schedule.event.Postpone;
+import dev.heddle.harness.support.random.Rng;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -163,7 +163,7 @@ record Mutations(List<String> cluster, Set<Move> faults, Rng rng) {
     }
 
     private static boolean isFixed(Event event) {
-        return event.last() || At.plain(event) instanceof Settle.NextRound;
+        return event.last() || At.plain(event) instanceof NextRound;
     }
 
     private int micros() {

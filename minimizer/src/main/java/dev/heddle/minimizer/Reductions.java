@@ -1,14 +1,14 @@
 package dev.heddle.minimizer;
 
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.external.Boot;
-import dev.heddle.harness.external.Command;
-import dev.heddle.harness.external.End;
-import dev.heddle.harness.external.Settle;
-import dev.heddle.harness.fault.PartitionFault;
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.fault.PartitionFault;
+import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.lifecycle.End;
+import dev.heddle.harness.inject.lifecycle.NextRound;
+import dev.heddle.harness.run.replay.ScheduleReplay;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.ScheduleReplay;
+import dev.heddle.harness.schedule.event.At;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -66,12 +66,12 @@ final class Reductions {
     /** Removes all rounds before the one that starts at an index, or only the previous round. */
     static Stream<Candidate> rounds(Execution current, int index) {
         List<Event> events = current.events();
-        if (!(At.plain(events.get(index)) instanceof Settle.NextRound)) {
+        if (!(At.plain(events.get(index)) instanceof NextRound)) {
             return Stream.empty();
         }
         long readyNanos = events.stream().filter(event -> ScheduleReplay.needsReadiness(At.plain(event))).findFirst()
                 .orElseThrow().atNanos();
-        return Stream.of(-1, lastBefore(events, index, Settle.NextRound.class::isInstance)).distinct().flatMap(kept -> {
+        return Stream.of(-1, lastBefore(events, index, NextRound.class::isInstance)).distinct().flatMap(kept -> {
             long gap = events.get(index).atNanos() - (kept < 0 ? readyNanos : events.get(kept).atNanos());
             List<Event> left = Edits.without(events, i -> i > kept && i <= index);
             // Whole-second shifts keep most periodic timers in phase, but any shift changes the latencies.
@@ -85,7 +85,7 @@ final class Reductions {
         Event event = At.plain(events.get(index));
         Predicate<Event> alike = event.getClass()::isInstance;
         boolean fault = EventShape.external(event) && !event.last() && !event.isRepair()
-                && !(event instanceof Command || event instanceof Boot || event instanceof Settle.NextRound);
+                && !(event instanceof Command || event instanceof Boot || event instanceof NextRound);
         return fault && lastBefore(events, index, alike) < 0
                 ? removing(current, i -> alike.test(At.plain(events.get(i))), List.of(Matching.FIRST_OF_KIND))
                 : Stream.empty();

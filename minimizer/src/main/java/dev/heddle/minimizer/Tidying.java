@@ -1,8 +1,8 @@
 package dev.heddle.minimizer;
 
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.external.Boot;
+import dev.heddle.harness.inject.lifecycle.Boot;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.At;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

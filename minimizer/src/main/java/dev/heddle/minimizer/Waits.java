@@ -1,11 +1,11 @@
 package dev.heddle.minimizer;
 
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.event.Postpone;
-import dev.heddle.harness.event.Preempt;
-import dev.heddle.harness.event.StepId;
-import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.Postpone;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.schedule.event.StepId;
+import dev.heddle.harness.schedule.event.TaskKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,9 +3,9 @@ package dev.heddle.minimizer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.heddle.harness.fault.Crash;
-import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fault.Reset;
+import dev.heddle.harness.inject.fault.Crash;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.inject.fault.Reset;
 import dev.heddle.harness.schedule.Event;
 import java.util.List;
 import java.util.Map;

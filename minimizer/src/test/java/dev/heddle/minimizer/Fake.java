@@ -1,6 +1,6 @@
 package dev.heddle.minimizer;
 
-import dev.heddle.harness.external.Command;
+import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;

@@ -3,11 +3,11 @@ package dev.heddle.minimizer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fault.Reset;
-import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.inject.fault.Reset;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.support.random.Rng;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -3,14 +3,14 @@ package dev.heddle.minimizer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.event.Postpone;
-import dev.heddle.harness.event.StepId;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.Postpone;
+import dev.heddle.harness.schedule.event.StepId;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

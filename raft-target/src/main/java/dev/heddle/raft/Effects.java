@@ -1,6 +1,6 @@
 package dev.heddle.raft;
 
-import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.client.RequestOutcome;
 import dev.heddle.raft.config.RaftTimer;
 
 /**
@@ -23,5 +23,5 @@ public interface Effects {
      *
      * @param ticket the ticket of the request
      */
-    void answer(long ticket, Answer answer);
+    void answer(long ticket, RequestOutcome answer);
 }

@@ -1,7 +1,7 @@
 package dev.heddle.raft;
 
-import dev.heddle.raft.client.Answer;
 import dev.heddle.raft.client.ChangeMembership;
+import dev.heddle.raft.client.RequestOutcome;
 import dev.heddle.raft.config.RaftTimer;
 import dev.heddle.raft.log.Membership;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ final class MembershipChanges {
     private RaftState append(RaftState leader, CatchUp catchUp, long nowNanos, Effects effects) {
         Membership current = cluster.membership(leader.log().membership());
         Membership first = rules.firstStep(current, catchUp.target());
-        effects.answer(catchUp.ticket(), new Answer.Appended(leader.log().lastIndex() + 1));
+        effects.answer(catchUp.ticket(), new RequestOutcome.Appended(leader.log().lastIndex() + 1));
         return replication.append(leader, first, nowNanos, effects);
     }
 
@@ -94,7 +94,7 @@ final class MembershipChanges {
         if (catchUp == null) {
             return leader;
         }
-        effects.answer(catchUp.ticket(), new Answer.Refused(reason));
+        effects.answer(catchUp.ticket(), new RequestOutcome.Refused(reason));
         return endCatchUp(leader, effects);
     }
 

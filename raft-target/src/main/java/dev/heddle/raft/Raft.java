@@ -1,7 +1,7 @@
 package dev.heddle.raft;
 
-import dev.heddle.raft.client.Answer;
 import dev.heddle.raft.client.ChangeMembership;
+import dev.heddle.raft.client.RequestOutcome;
 import dev.heddle.raft.client.TransferLeadership;
 import dev.heddle.raft.config.RaftTimer;
 import dev.heddle.raft.log.ClientCommand;
@@ -114,7 +114,7 @@ public final class Raft {
     /** Handles a client's read (thesis §6.4), which is answered through {@link Effects#answer} now or later. */
     public RaftState read(RaftState state, long ticket, long nowNanos, Effects effects) {
         if (state.role() != Role.LEADER) {
-            effects.answer(ticket, Answer.Plain.NOT_LEADER);
+            effects.answer(ticket, RequestOutcome.Plain.NOT_LEADER);
             return state;
         }
         return replication.read(state, ticket, nowNanos, effects);
@@ -144,7 +144,8 @@ public final class Raft {
             RaftState state, ChangeMembership change, long ticket, long nowNanos, Effects effects) {
         String refusal = state.role() == Role.LEADER ? refusal(state, change) : null;
         if (refusal != null || !acceptsCommands(state)) {
-            effects.answer(ticket, refusal != null ? new Answer.Refused(refusal) : Answer.Plain.NOT_LEADER);
+            effects.answer(ticket,
+                    refusal != null ? new RequestOutcome.Refused(refusal) : RequestOutcome.Plain.NOT_LEADER);
             return state;
         }
         return changes.begin(state, change, ticket, nowNanos, effects);

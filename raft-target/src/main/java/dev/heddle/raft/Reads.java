@@ -1,7 +1,7 @@
 package dev.heddle.raft;
 
 import dev.heddle.raft.Leadership.Read;
-import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.client.RequestOutcome;
 import dev.heddle.raft.config.RaftFeatures;
 import dev.heddle.raft.quorum.Rounds;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class Reads {
             return leader.withLeadership(leader.leadership().with(new Read(ticket, 0)));
         }
         if (holdsLease(leader, nowNanos)) {
-            effects.answer(ticket, Answer.Plain.READ_NOW);
+            effects.answer(ticket, RequestOutcome.Plain.READ_NOW);
             return leader;
         }
         RaftState begun = nextRound(leader, nowNanos);
@@ -75,7 +75,7 @@ final class Reads {
         List<Read> left = new ArrayList<>();
         for (Read read : leadership.reads()) {
             if (read.round() > 0 && isConfirmed(leader, read.round())) {
-                effects.answer(read.ticket(), Answer.Plain.READ_NOW);
+                effects.answer(read.ticket(), RequestOutcome.Plain.READ_NOW);
             } else {
                 left.add(read);
             }

@@ -1,6 +1,6 @@
 package dev.heddle.raft;
 
-import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.client.RequestOutcome;
 import dev.heddle.raft.config.RaftFeatures;
 import dev.heddle.raft.config.RaftTimer;
 import dev.heddle.raft.quorum.Votes;
@@ -108,11 +108,11 @@ final class Terms {
             effects.cancel(RaftTimer.HEARTBEAT);
             effects.arm(RaftTimer.ELECTION);
             for (Leadership.Read read : state.leadership().reads()) {
-                effects.answer(read.ticket(), Answer.Plain.NOT_LEADER);
+                effects.answer(read.ticket(), RequestOutcome.Plain.NOT_LEADER);
             }
             CatchUp catchUp = state.leadership().catchUp();
             if (catchUp != null) {
-                effects.answer(catchUp.ticket(), Answer.Plain.NOT_LEADER);
+                effects.answer(catchUp.ticket(), RequestOutcome.Plain.NOT_LEADER);
             }
         }
     }

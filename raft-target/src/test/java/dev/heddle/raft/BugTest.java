@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.client.RequestOutcome;
 import dev.heddle.raft.config.Bug;
 import dev.heddle.raft.config.RaftTimer;
 import dev.heddle.raft.log.Entries;
@@ -124,7 +124,7 @@ class BugTest {
         public void cancel(RaftTimer timer) {}
 
         @Override
-        public void answer(long ticket, Answer answer) {}
+        public void answer(long ticket, RequestOutcome answer) {}
     }
 
     @Test

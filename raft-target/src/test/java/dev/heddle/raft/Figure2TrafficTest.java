@@ -2,7 +2,7 @@ package dev.heddle.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.client.RequestOutcome;
 import dev.heddle.raft.config.RaftTimer;
 import dev.heddle.raft.log.ClientCommand;
 import dev.heddle.raft.storage.InMemoryStorage;
@@ -127,7 +127,7 @@ class Figure2TrafficTest {
         }
 
         @Override
-        public void answer(long ticket, Answer answer) {
+        public void answer(long ticket, RequestOutcome answer) {
             note("read");
         }
     }

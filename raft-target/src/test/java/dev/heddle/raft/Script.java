@@ -1,8 +1,8 @@
 package dev.heddle.raft;
 
 import dev.heddle.raft.actor.AppliedState;
-import dev.heddle.raft.client.Answer;
 import dev.heddle.raft.client.ChangeMembership;
+import dev.heddle.raft.client.RequestOutcome;
 import dev.heddle.raft.client.TransferLeadership;
 import dev.heddle.raft.config.RaftFeatures;
 import dev.heddle.raft.config.RaftTimer;
@@ -185,12 +185,12 @@ final class Script {
         public void cancel(RaftTimer timer) {}
 
         @Override
-        public void answer(long ticket, Answer answer) {
-            if (answer == Answer.Plain.READ_NOW) {
+        public void answer(long ticket, RequestOutcome answer) {
+            if (answer == RequestOutcome.Plain.READ_NOW) {
                 confirmed.add(ticket);
-            } else if (answer == Answer.Plain.NOT_LEADER) {
+            } else if (answer == RequestOutcome.Plain.NOT_LEADER) {
                 output.append(name).append(" does not lead: request ").append(ticket).append('\n');
-            } else if (answer instanceof Answer.Refused refused) {
+            } else if (answer instanceof RequestOutcome.Refused refused) {
                 output.append("refused: ").append(refused.reason()).append('\n');
             }
         }

@@ -1,7 +1,7 @@
 package dev.heddle.raft;
 
-import dev.heddle.raft.client.Answer;
 import dev.heddle.raft.client.ChangeMembership;
+import dev.heddle.raft.client.RequestOutcome;
 import dev.heddle.raft.client.TransferLeadership;
 import dev.heddle.raft.config.RaftFeatures;
 import dev.heddle.raft.config.RaftTimer;
@@ -144,9 +144,9 @@ final class Server implements Effects {
     }
 
     @Override
-    public void answer(long ticket, Answer answer) {
-        boolean plain = answer instanceof Answer.Plain;
-        sent.add(plain ? "read " + ticket + (answer == Answer.Plain.READ_NOW ? " confirmed" : " refused")
+    public void answer(long ticket, RequestOutcome answer) {
+        boolean plain = answer instanceof RequestOutcome.Plain;
+        sent.add(plain ? "read " + ticket + (answer == RequestOutcome.Plain.READ_NOW ? " confirmed" : " refused")
                 : "change " + ticket + " " + answer);
     }
 }

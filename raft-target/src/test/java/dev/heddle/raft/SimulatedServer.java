@@ -3,7 +3,7 @@ package dev.heddle.raft;
 import dev.heddle.raft.actor.AppliedState;
 import dev.heddle.raft.actor.Outbox;
 import dev.heddle.raft.actor.RaftActor;
-import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.client.RequestOutcome;
 import dev.heddle.raft.config.RaftTimer;
 import dev.heddle.raft.config.RaftTiming;
 import dev.heddle.raft.log.Entry;
@@ -22,7 +22,7 @@ final class SimulatedServer implements Effects {
     interface Surroundings {
         void sent(SimulatedServer from, String to, RaftMessage message);
 
-        void answered(SimulatedServer server, long ticket, Answer answer);
+        void answered(SimulatedServer server, long ticket, RequestOutcome answer);
 
         /** Returns the microseconds elapsed since the simulation began. */
         long micros();
@@ -191,7 +191,7 @@ final class SimulatedServer implements Effects {
     }
 
     @Override
-    public void answer(long ticket, Answer answer) {
+    public void answer(long ticket, RequestOutcome answer) {
         answers.add(new Outbox.Ticketed(ticket, answer));
     }
 }

@@ -1,7 +1,7 @@
 package dev.heddle.raft;
 
-import dev.heddle.raft.client.Answer;
 import dev.heddle.raft.client.ChangeMembership;
+import dev.heddle.raft.client.RequestOutcome;
 import dev.heddle.raft.client.TransferLeadership;
 import dev.heddle.raft.config.RaftTimer;
 import dev.heddle.raft.log.ClientCommand;
@@ -333,9 +333,9 @@ final class Simulation implements SimulatedServer.Surroundings {
     }
 
     @Override
-    public void answered(SimulatedServer server, long ticket, Answer answer) {
-        if (answer instanceof Answer.Plain) {
-            checks.readEnds(server, ticket, answer == Answer.Plain.READ_NOW);
+    public void answered(SimulatedServer server, long ticket, RequestOutcome answer) {
+        if (answer instanceof RequestOutcome.Plain) {
+            checks.readEnds(server, ticket, answer == RequestOutcome.Plain.READ_NOW);
         }
     }
 

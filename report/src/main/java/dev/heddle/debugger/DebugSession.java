@@ -1,33 +1,33 @@
 package dev.heddle.debugger;
 
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.delivery.SimulatedTime;
-import dev.heddle.harness.event.Arrive;
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.event.Handover;
-import dev.heddle.harness.external.Boot;
-import dev.heddle.harness.external.End;
-import dev.heddle.harness.external.Settle;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.UnknownCommandException;
+import dev.heddle.harness.inject.lifecycle.BeginRecovery;
+import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.lifecycle.End;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.run.Coordinator;
-import dev.heddle.harness.run.ExecutionRecorder;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
-import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.run.trace.ExecutionRecorder;
+import dev.heddle.harness.run.trace.StepRecord;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleOrigin;
-import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.RandomStrategy;
-import dev.heddle.harness.strategy.Round;
-import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.schedule.event.Arrive;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.Handover;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.strategy.RandomStrategy;
+import dev.heddle.harness.search.strategy.Round;
+import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.SimulatedTime;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UnknownCommandException;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import java.util.ArrayList;
 import java.util.List;
@@ -253,9 +253,9 @@ public final class DebugSession {
     }
 
     /** Returns the event that ends all faults. */
-    public Event settle() {
-        int millis = target.settleMillis();
-        return new Settle(millis > 0 ? millis : DEFAULT_RECOVERY_MILLIS);
+    public Event beginRecovery() {
+        int millis = target.recoveryMillis();
+        return new BeginRecovery(millis > 0 ? millis : DEFAULT_RECOVERY_MILLIS);
     }
 
     /** Removes the next events from the script; later events are replayed if they are still possible. */
@@ -364,7 +364,7 @@ public final class DebugSession {
             throw notRepeatable(replay.divergedAt() + 1);
         }
         Violation violation = outcome instanceof Outcome.Violated violated ? violated.violation() : null;
-        return new Schedule(header.withViolation(violation == null ? "" : violation.shape()), events);
+        return new Schedule(header.withViolation(violation == null ? "" : violation.signature()), events);
     }
 
     /**

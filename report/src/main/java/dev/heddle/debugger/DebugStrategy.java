@@ -1,7 +1,7 @@
 package dev.heddle.debugger;
 
-import dev.heddle.harness.run.StepRecord;
-import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.run.Strategy;
+import dev.heddle.harness.run.trace.StepRecord;
 import java.util.List;
 
 /**

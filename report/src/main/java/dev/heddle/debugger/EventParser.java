@@ -1,13 +1,13 @@
 package dev.heddle.debugger;
 
-import dev.heddle.harness.event.Arrive;
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.event.Fire;
-import dev.heddle.harness.event.Run;
-import dev.heddle.harness.external.Command;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Verb;
+import dev.heddle.harness.schedule.event.Arrive;
+import dev.heddle.harness.schedule.event.Deliver;
+import dev.heddle.harness.schedule.event.Fire;
+import dev.heddle.harness.schedule.event.Run;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package dev.heddle.debugger;
 
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.run.Strategy;
+import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;
 
 /** The steps that the debugger lets a fuzzer choose, up to a limit. */

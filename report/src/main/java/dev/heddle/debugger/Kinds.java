@@ -1,10 +1,10 @@
 package dev.heddle.debugger;
 
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.event.Fire;
-import dev.heddle.harness.event.Handover;
-import dev.heddle.harness.event.Run;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.Deliver;
+import dev.heddle.harness.schedule.event.Fire;
+import dev.heddle.harness.schedule.event.Handover;
+import dev.heddle.harness.schedule.event.Run;
 import dev.heddle.minimizer.EventShape;
 
 /** The kinds of messages, timers and tasks. A kind is the first word of the item's text. */

@@ -1,6 +1,6 @@
 package dev.heddle.debugger;
 
-import dev.heddle.harness.event.Handover;
+import dev.heddle.harness.schedule.event.Handover;
 
 /**
  * A pending message, timer or task.

@@ -1,15 +1,15 @@
 package dev.heddle.debugger;
 
-import dev.heddle.harness.delivery.Channel;
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.delivery.SimulatedTime;
-import dev.heddle.harness.delivery.Timer;
-import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.schedule.Form;
+import dev.heddle.harness.schedule.event.Handover;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Channel;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.SimulatedTime;
+import dev.heddle.harness.world.delivery.Timer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.heddle.debugger;
 
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.external.End;
-import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.inject.lifecycle.End;
+import dev.heddle.harness.run.Strategy;
+import dev.heddle.harness.run.replay.ScheduleReplay;
+import dev.heddle.harness.run.trace.StepRecord;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.strategy.ScheduleReplay;
-import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.Comparator;

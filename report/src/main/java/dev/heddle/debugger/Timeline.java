@@ -1,11 +1,11 @@
 package dev.heddle.debugger;
 
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.run.NodeState;
-import dev.heddle.harness.run.StepRecord;
-import dev.heddle.harness.schedule.Escapes;
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.run.trace.NodeState;
+import dev.heddle.harness.run.trace.StepRecord;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.support.text.Escapes;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
 import java.util.HashMap;

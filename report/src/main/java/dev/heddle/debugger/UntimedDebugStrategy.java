@@ -1,12 +1,12 @@
 package dev.heddle.debugger;
 
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.replay.BlockedReason;
-import dev.heddle.harness.replay.ExternalAction;
-import dev.heddle.harness.replay.Match;
-import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.inject.BlockedReason;
+import dev.heddle.harness.inject.ExternalAction;
+import dev.heddle.harness.inject.Match;
+import dev.heddle.harness.run.Strategy;
+import dev.heddle.harness.run.trace.StepRecord;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;

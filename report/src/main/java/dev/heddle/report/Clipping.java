@@ -1,6 +1,6 @@
 package dev.heddle.report;
 
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.support.text.Quantity;
 
 /** Truncates very long strings in exports and on pages. */
 public final class Clipping {

@@ -1,6 +1,6 @@
 package dev.heddle.report;
 
-import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.run.trace.StepRecord;
 import java.util.List;
 
 /**

@@ -2,17 +2,17 @@ package dev.heddle.report;
 
 import static dev.heddle.report.Clipping.clip;
 
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.event.Fire;
-import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.LogLine;
-import dev.heddle.harness.run.NodeChange.FieldChange;
-import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.run.trace.NodeChange.FieldChange;
+import dev.heddle.harness.run.trace.StepRecord;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.event.Deliver;
+import dev.heddle.harness.schedule.event.Fire;
+import dev.heddle.harness.schedule.event.Handover;
+import dev.heddle.harness.world.log.LogLine;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.report.json.Json;
 import java.util.Collection;

@@ -1,16 +1,16 @@
 package dev.heddle.report;
 
-import dev.heddle.harness.event.Arrive;
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.event.Fire;
-import dev.heddle.harness.event.Handover;
-import dev.heddle.harness.event.Preempt;
-import dev.heddle.harness.event.Run;
-import dev.heddle.harness.event.TaskKind;
-import dev.heddle.harness.run.ExecutionRecord;
-import dev.heddle.harness.run.ExecutionRecord.Message;
-import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.run.trace.ExecutionRecord;
+import dev.heddle.harness.run.trace.ExecutionRecord.Message;
+import dev.heddle.harness.run.trace.StepRecord;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.Arrive;
+import dev.heddle.harness.schedule.event.Deliver;
+import dev.heddle.harness.schedule.event.Fire;
+import dev.heddle.harness.schedule.event.Handover;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.schedule.event.Run;
+import dev.heddle.harness.schedule.event.TaskKind;
 import dev.heddle.minimizer.EventShape;
 import java.util.BitSet;
 import java.util.HashMap;

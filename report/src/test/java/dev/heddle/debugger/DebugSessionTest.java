@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Strategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -164,7 +164,7 @@ class DebugSessionTest {
     @Test
     void recoveryPhaseIsFollowedByAutomaticSteps() {
         session.goTo(6);
-        session.perform(List.of(session.settle()));
+        session.perform(List.of(session.beginRecovery()));
         assertEquals(9, session.timeline().size());
         assertFalse(session.timeline().step(8).chosen());
         session.goTo(8);

@@ -1,7 +1,7 @@
 package dev.heddle.debugger;
 
 import dev.heddle.debugger.command.Interpreter;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Event;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.event.Handover;
-import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.run.ExecutionRecord.Message;
-import dev.heddle.harness.run.NodeChange.FieldChange;
-import dev.heddle.harness.run.StepRecord.ClientReply;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.trace.ExecutionRecord.Message;
+import dev.heddle.harness.run.trace.NodeChange.FieldChange;
+import dev.heddle.harness.run.trace.StepRecord.ClientReply;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.event.Handover;
 import dev.heddle.report.SpaceTime.Fate;
 import dev.heddle.report.SpaceTime.Lane;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.heddle.frameworks;
 
-import dev.heddle.harness.suite.TestFramework;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.system.suite.TestFramework;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestSelection;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.heddle.frameworks;
 
-import dev.heddle.harness.schedule.ScalaParts;
-import dev.heddle.harness.suite.TestFramework;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestResult.Status;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.support.text.ScalaParts;
+import dev.heddle.system.suite.TestFramework;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestResult.Status;
+import dev.heddle.system.suite.TestSelection;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
 import org.junit.Test;

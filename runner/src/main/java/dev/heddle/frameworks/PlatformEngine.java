@@ -1,9 +1,9 @@
 package dev.heddle.frameworks;
 
-import dev.heddle.harness.suite.TestFramework;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestResult.Status;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.system.suite.TestFramework;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestResult.Status;
+import dev.heddle.system.suite.TestSelection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package dev.heddle.runner;
 
-import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.run.ExecutionRecord;
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.run.trace.ExecutionRecord;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.Narrator;
 import java.lang.ref.SoftReference;

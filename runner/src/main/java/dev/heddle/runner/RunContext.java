@@ -1,6 +1,6 @@
 package dev.heddle.runner;
 
-import dev.heddle.harness.fuzz.HangGuard;
+import dev.heddle.harness.search.watchdog.HangGuard;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -1,6 +1,6 @@
 package dev.heddle.runner;
 
-import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.search.watchdog.WallClock;
 import java.time.Duration;
 import java.util.Timer;
 import java.util.TimerTask;

@@ -1,6 +1,6 @@
 package dev.heddle.runner;
 
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.Secrets;
 
 /** Invalid input. The message is one line: what is wrong, the value, and the fix. */
 public final class UsageException extends RuntimeException {

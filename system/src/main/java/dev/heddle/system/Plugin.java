@@ -1,6 +1,5 @@
 package dev.heddle.system;
 
-import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedProcess;
@@ -10,6 +9,7 @@ import dev.heddle.system.definition.Definition;
 import dev.heddle.system.process.Deployment;
 import dev.heddle.system.process.ProcessPlugin;
 import dev.heddle.system.scenario.DefinedScenario;
+import dev.heddle.system.suite.TestProgram;
 import java.util.function.Function;
 
 /** An actor library, as a plug-in for the processes under test. The defaults describe processes without one. */

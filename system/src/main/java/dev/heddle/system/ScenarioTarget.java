@@ -1,13 +1,13 @@
 package dev.heddle.system;
 
 import dev.heddle.api.Commands;
-import dev.heddle.harness.fault.FaultKind;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.fault.FaultKind;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.Target;
-import dev.heddle.harness.workload.Workload;
 import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -94,7 +94,7 @@ final class ScenarioTarget implements Target {
     }
 
     @Override
-    public int settleMillis() {
+    public int recoveryMillis() {
         return Math.toIntExact(definition.recoveryPhase().toMillis());
     }
 

@@ -1,8 +1,8 @@
 package dev.heddle.system;
 
 import dev.heddle.api.Commands;
-import dev.heddle.harness.random.Rng;
-import dev.heddle.harness.workload.Workload;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.support.random.Rng;
 import dev.heddle.system.command.ClientCommands;
 import dev.heddle.system.command.SeededSource;
 import dev.heddle.system.reflection.Hooks;

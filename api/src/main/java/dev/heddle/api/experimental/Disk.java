@@ -2,7 +2,7 @@ package dev.heddle.api.experimental;
 
 import dev.heddle.api.Experimental;
 import dev.heddle.api.Fault;
-import dev.heddle.harness.disk.TornRecord;
+import dev.heddle.harness.world.disk.TornRecord;
 import java.io.UncheckedIOException;
 import java.util.List;
 

@@ -7,7 +7,6 @@ import dev.heddle.akka.process.ActorDeployment;
 import dev.heddle.akka.process.ScenarioSettings;
 import dev.heddle.akka.process.TestHost;
 import dev.heddle.akka.shared.SharedSystem;
-import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.SimulatedProcess;
@@ -17,6 +16,7 @@ import dev.heddle.system.codec.Addresses;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.process.Deployment;
 import dev.heddle.system.scenario.DefinedScenario;
+import dev.heddle.system.suite.TestProgram;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

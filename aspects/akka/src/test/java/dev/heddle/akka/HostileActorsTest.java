@@ -2,7 +2,7 @@ package dev.heddle.akka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.search.watchdog.Watchdog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,13 +3,13 @@ package dev.heddle.akka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.LogLine;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.run.ExecutionRecorder;
 import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.trace.ExecutionRecorder;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.log.LogLine;
+import dev.heddle.harness.world.log.Note;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;

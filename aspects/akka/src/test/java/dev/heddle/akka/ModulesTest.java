@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.loading.TargetClassPath;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import akka.actor.Status;
-import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.support.text.ObjectText;
 import org.junit.jupiter.api.Test;
 import scala.MatchError;
 import scala.Option;

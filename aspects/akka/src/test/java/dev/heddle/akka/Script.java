@@ -1,13 +1,13 @@
 package dev.heddle.akka;
 
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.external.Boot;
-import dev.heddle.harness.external.Command;
-import dev.heddle.harness.fault.Crash;
-import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fault.Recover;
-import dev.heddle.harness.replay.Match;
-import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.inject.Match;
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.fault.Crash;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.inject.fault.Recover;
+import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.run.Strategy;
+import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,8 +2,8 @@ package dev.heddle.akka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Timer;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

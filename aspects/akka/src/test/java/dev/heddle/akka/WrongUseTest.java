@@ -2,16 +2,16 @@ package dev.heddle.akka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.RandomStrategy;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.strategy.RandomStrategy;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.error.HookError;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;

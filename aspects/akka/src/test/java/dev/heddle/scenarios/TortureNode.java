@@ -9,7 +9,7 @@ import akka.actor.ReceiveTimeout;
 import akka.actor.Terminated;
 import akka.pattern.Patterns;
 import dev.heddle.api.akka.NodeContext;
-import dev.heddle.harness.disk.TornRecord;
+import dev.heddle.harness.world.disk.TornRecord;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

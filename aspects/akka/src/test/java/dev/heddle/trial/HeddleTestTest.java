@@ -12,7 +12,7 @@ import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.api.fuzz.LatencyProfile;
 import dev.heddle.api.fuzz.TimingModel;
-import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.junit.HeddleTest;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.heddle.aspects;
 
-import dev.heddle.harness.log.QueuedRequests;
+import dev.heddle.harness.world.log.QueuedRequests;
 import dev.heddle.loading.Advises;
 
 /** Advice that records the source lines of statements for the asynchronous PostgreSQL drivers, R2DBC and Vert.x. */

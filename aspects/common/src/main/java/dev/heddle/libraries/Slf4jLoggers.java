@@ -1,6 +1,6 @@
 package dev.heddle.libraries;
 
-import dev.heddle.harness.log.ApplicationLog;
+import dev.heddle.harness.world.log.ApplicationLog;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.loading.TargetClassPath;

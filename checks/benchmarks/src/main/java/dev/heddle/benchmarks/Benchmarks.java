@@ -1,7 +1,7 @@
 package dev.heddle.benchmarks;
 
-import dev.heddle.harness.fuzz.Durations;
-import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.search.watchdog.WallClock;
+import dev.heddle.harness.support.text.Durations;
 import dev.heddle.report.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package dev.heddle.benchmarks;
 
-import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.run.Coordinator;
-import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.RandomStrategy;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.search.strategy.RandomStrategy;
+import dev.heddle.harness.support.random.NodeRandom;
 import java.util.List;
 import java.util.Map;
 

@@ -3,7 +3,7 @@ package dev.heddle.benchmarks;
 import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import com.typesafe.config.ConfigFactory;
-import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.search.watchdog.WallClock;
 import java.util.ArrayDeque;
 import scala.Function0;
 import scala.concurrent.BlockContext;

@@ -1,6 +1,6 @@
 package dev.heddle.benchmarks;
 
-import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.search.watchdog.WallClock;
 import java.util.function.LongSupplier;
 
 /** A workload whose throughput is measured. Its actor systems end with the process. */

@@ -1,6 +1,6 @@
 package dev.heddle.benchmarks;
 
-import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.search.watchdog.WallClock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.heddle.benchmarks;
 
-import dev.heddle.harness.fuzz.Search;
-import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.search.Search;
+import dev.heddle.harness.search.SearchOptions;
 import java.util.stream.Collectors;
 
 /** A probe that counts the deliveries in a whole search of the Raft target. */

@@ -1,9 +1,9 @@
 package dev.heddle.benchmarks;
 
 import dev.heddle.benchmarks.ExecutionProbe.Unit;
-import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.search.watchdog.WallClock;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -2,15 +2,15 @@ package dev.heddle.benchmarks;
 
 import dev.heddle.benchmarks.ExecutionProbe.Unit;
 import dev.heddle.cli.targets.Catalog;
-import dev.heddle.harness.run.Replayer;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.run.replay.Replayer;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.ScenarioSource;
 import dev.heddle.runner.TargetSource;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.heddle.conformance;
 
-import dev.heddle.harness.fuzz.ExecutionQueue;
-import dev.heddle.harness.fuzz.FailingExecution;
-import dev.heddle.harness.fuzz.Search;
-import dev.heddle.harness.fuzz.SearchOptions;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Header;
-import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.search.ExecutionQueue;
+import dev.heddle.harness.search.FailingExecution;
+import dev.heddle.harness.search.Search;
+import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.ScenarioSource;
 import java.util.HashSet;
@@ -152,7 +152,7 @@ final class HeddleRunner implements AutoCloseable {
                 counts.add(reported ? violated.violation().detail() : violated.violation().headline(), 1);
             } else {
                 counts.add((failing.outcome() instanceof Outcome.Unsupported ? "rejected: " : "error: ")
-                        + failing.shape(),
+                        + failing.signature(),
                         1);
             }
         }

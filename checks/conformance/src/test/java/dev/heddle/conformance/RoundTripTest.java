@@ -3,14 +3,14 @@ package dev.heddle.conformance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.cli.targets.Catalog;
-import dev.heddle.harness.audit.RoundTrip;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.strategy.FuzzSettings;
+import dev.heddle.harness.search.determinism.RoundTrip;
+import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.settings.Choices;

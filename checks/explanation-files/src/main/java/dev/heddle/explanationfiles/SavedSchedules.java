@@ -1,11 +1,11 @@
 package dev.heddle.explanationfiles;
 
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
-import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;

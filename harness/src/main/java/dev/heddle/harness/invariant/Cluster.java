@@ -1,6 +1,6 @@
 package dev.heddle.harness.invariant;
 
-import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.support.text.StableText;
 import java.util.List;
 
 /** The state of all nodes between two steps, as invariants see it. */

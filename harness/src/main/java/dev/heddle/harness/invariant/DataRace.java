@@ -1,6 +1,6 @@
 package dev.heddle.harness.invariant;
 
-import dev.heddle.harness.library.ProjectSettings;
+import dev.heddle.harness.support.library.ProjectSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,8 +1,8 @@
 package dev.heddle.harness.invariant;
 
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.schedule.StableText;
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.StableText;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package dev.heddle.harness.invariant;
 
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 
 /**
  * The resources from one origin that a node has acquired since the first command and still holds.

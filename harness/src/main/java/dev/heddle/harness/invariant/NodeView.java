@@ -1,6 +1,6 @@
 package dev.heddle.harness.invariant;
 
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import java.util.List;
 import java.util.function.BiConsumer;
 

@@ -1,6 +1,6 @@
 package dev.heddle.harness.invariant;
 
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.Secrets;
 import java.util.Collection;
 import java.util.List;
 

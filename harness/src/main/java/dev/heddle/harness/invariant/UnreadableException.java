@@ -1,6 +1,6 @@
 package dev.heddle.harness.invariant;
 
-import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.support.text.StableText;
 import java.util.Objects;
 
 /** A replacement for a target exception whose own methods throw, so that its text can always be read. */

@@ -1,8 +1,8 @@
 package dev.heddle.harness.invariant;
 
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.schedule.StableText;
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.StableText;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -94,17 +94,17 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
 
     /** Returns true if the other violation has the same invariant and kind. */
     public boolean sameSignature(Violation other) {
-        return sameSignature(other.shape());
+        return sameSignature(other.signature());
     }
 
-    /** Returns true if this violation matches the given {@link #shape}. */
+    /** Returns true if this violation matches the given {@link #signature}. */
     public boolean sameSignature(String other) {
-        return shape().equals(other) || covers(shape(), other) || covers(other, shape());
+        return signature().equals(other) || covers(signature(), other) || covers(other, signature());
     }
 
-    private static boolean covers(String shape, String other) {
-        return shape.endsWith(NOWHERE)
-                && (other + "@").startsWith(shape.substring(0, shape.length() - NOWHERE.length()) + "@");
+    private static boolean covers(String signature, String other) {
+        return signature.endsWith(NOWHERE)
+                && (other + "@").startsWith(signature.substring(0, signature.length() - NOWHERE.length()) + "@");
     }
 
     /** Returns a one-line summary. */
@@ -116,7 +116,7 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
      * Returns the failure signature: the invariant's id and the kind. Violations with the same signature count as the
      * same bug.
      */
-    public String shape() {
+    public String signature() {
         return kind.isEmpty() ? invariant : invariant + " " + kind;
     }
 }

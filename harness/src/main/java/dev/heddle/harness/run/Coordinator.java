@@ -1,28 +1,24 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.delivery.SimulatedTime;
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.event.Intervention;
-import dev.heddle.harness.external.End;
-import dev.heddle.harness.external.Settle;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.inject.command.WorkloadSample;
+import dev.heddle.harness.inject.lifecycle.End;
+import dev.heddle.harness.inject.lifecycle.NextRound;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Leftover;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.RecoveryPhaseStrategy;
-import dev.heddle.harness.strategy.ScheduleReplay;
-import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.workload.WorkloadSample;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.SimulatedTime;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -196,7 +192,7 @@ public final class Coordinator implements AutoCloseable {
 
         /** Checks the step that has just ended; returns the outcome if the execution ends with it. */
         private Outcome checked() {
-            if (action instanceof Intervention timed && timed.action() instanceof Settle.NextRound) {
+            if (action instanceof Intervention timed && timed.action() instanceof NextRound) {
                 stepsBeforeReady = steps;
                 monitors.nextRound();
             }
@@ -232,7 +228,7 @@ public final class Coordinator implements AutoCloseable {
     private Outcome ended(RecoveryPhaseStrategy strategy) {
         // If the target does not declare a recovery time, the recovery phase between two rounds is only a quiet period.
         boolean afterRecovery = strategy.completed()
-                && (target.settleMillis() > 0 || !world.recoveryPhase().isFollowed() || strategy.missed() != null);
+                && (target.recoveryMillis() > 0 || !world.recoveryPhase().isFollowed() || strategy.missed() != null);
         if (world.recoveryPhase().isRunning() && !strategy.completed()) {
             monitors.cutOff();
         }
@@ -265,10 +261,10 @@ public final class Coordinator implements AutoCloseable {
         return end;
     }
 
-    /** Returns true if the last execution, a replay, ran in full, and all its checks held. */
-    public boolean passed(ScheduleReplay replay) {
+    /** Returns true if the last execution ran in full, and all its checks held. */
+    public boolean passed() {
         return end != ExecutionEnd.FAILURE && end != ExecutionEnd.DELIVERY_LIMIT && undecided().isEmpty()
-                && world.readiness().reached() && !replay.skippedCommandOrFault();
+                && world.readiness().reached();
     }
 
     /** Returns the world of the current execution, or of the last one until the next begins. */
@@ -322,7 +318,7 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Returns the number of steps in the last execution. */
-    long steps() {
+    public long steps() {
         return steps;
     }
 

@@ -1,14 +1,13 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.strategy.Goal;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldView;
+import dev.heddle.harness.world.error.HookError;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,8 +1,6 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.strategy.Limits;
-import dev.heddle.harness.strategy.Moves;
 import java.time.Duration;
 import java.util.Map;
 
@@ -42,9 +40,9 @@ public record Preferences(
         }
         weights = Map.copyOf(weights);
         weights.forEach((move, weight) -> {
-            if (!Moves.names().contains(move)) {
+            if (!MoveNames.all().contains(move)) {
                 throw new IllegalArgumentException("unknown weight '" + move + "' (known weights: "
-                        + String.join(", ", Moves.names()) + ")");
+                        + String.join(", ", MoveNames.all()) + ")");
             } else if (!(weight >= 0 && weight < Double.POSITIVE_INFINITY)) {
                 throw new IllegalArgumentException("the weight of " + move + " must be 0 or more, was " + weight);
             }

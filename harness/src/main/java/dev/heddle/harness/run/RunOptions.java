@@ -3,7 +3,6 @@ package dev.heddle.harness.run;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.strategy.Limits;
 
 /**
  * The options of an execution.

@@ -1,6 +1,6 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.event.Action;
+import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;
 
 /** A listener that is called after each step of an execution. */

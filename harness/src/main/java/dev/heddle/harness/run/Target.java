@@ -1,9 +1,9 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
-import dev.heddle.harness.workload.Workload;
 import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -69,7 +69,7 @@ public interface Target {
      * Returns the simulated time, in milliseconds, within which the target recovers after all faults have ended, or 0
      * if it makes no such claim. Some executions end with a recovery phase of this length.
      */
-    default int settleMillis() {
+    default int recoveryMillis() {
         return 0;
     }
 

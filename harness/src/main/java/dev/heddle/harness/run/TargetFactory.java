@@ -1,9 +1,9 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.coverage.CodeUnderTest;
+import dev.heddle.harness.invariant.coverage.CodeUnderTest;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.secret.SecretOptions;
+import dev.heddle.harness.support.secret.SecretOptions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package dev.heddle.harness.schedule;
 
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.Escapes;
 import java.util.List;
 import java.util.function.UnaryOperator;
 

@@ -1,6 +1,7 @@
 package dev.heddle.harness.schedule;
 
 import dev.heddle.harness.schedule.Event.Envelope;
+import dev.heddle.harness.support.text.Escapes;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.BiFunction;

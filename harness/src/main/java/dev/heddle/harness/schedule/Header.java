@@ -44,8 +44,8 @@ public record Header(
     }
 
     /** Returns the same header with a different failure signature; an empty string removes it. */
-    public Header withViolation(String shape) {
-        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, checks, shape, servers);
+    public Header withViolation(String signature) {
+        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, checks, signature, servers);
     }
 
     public Header withBugs(List<String> ids) {

@@ -1,5 +1,6 @@
 package dev.heddle.harness.schedule;
 
+import dev.heddle.harness.support.text.Escapes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

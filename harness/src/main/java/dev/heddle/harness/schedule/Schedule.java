@@ -1,5 +1,6 @@
 package dev.heddle.harness.schedule;
 
+import dev.heddle.harness.support.text.Quantity;
 import java.util.List;
 
 /** A recorded execution: a header and the events in the order in which they were chosen. */

@@ -1,5 +1,6 @@
 package dev.heddle.harness.schedule;
 
+import dev.heddle.harness.support.text.Excerpt;
 import java.util.List;
 
 /** The kinds of event that can be read. */

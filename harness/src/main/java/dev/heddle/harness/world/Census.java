@@ -1,9 +1,9 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Leftover;
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Node;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

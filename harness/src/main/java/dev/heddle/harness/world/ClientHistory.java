@@ -1,12 +1,12 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.History;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Response;
-import dev.heddle.harness.failure.UnknownCommandException;
 import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.History;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Response;
+import dev.heddle.harness.world.error.UnknownCommandException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.secret.SecretStore;
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.SecretStore;
+import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.world.error.HookError;
 import java.util.List;
 import java.util.function.Supplier;
 

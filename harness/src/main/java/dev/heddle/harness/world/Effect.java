@@ -1,6 +1,6 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.event.Action;
+import dev.heddle.harness.schedule.event.Action;
 
 /** An action that changes the simulation state directly, such as a fault. */
 public interface Effect extends Action {

@@ -1,10 +1,10 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.disk.DiskPoint;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.disk.DiskPoint;
 import java.util.function.Consumer;
 
 /** The changes that come from outside the system under test: starts, crashes, commands, and faults within a step. */

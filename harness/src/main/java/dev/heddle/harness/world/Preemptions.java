@@ -1,13 +1,13 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.delivery.Resumption;
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.event.Depth;
-import dev.heddle.harness.event.Preempt;
-import dev.heddle.harness.scheduler.Site;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.Depth;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.Resumption;
+import dev.heddle.harness.world.thread.Site;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,7 +32,7 @@ public final class Preemptions {
      */
     private final Map<String, List<Planned>> plannedAt = new HashMap<>();
     /** The number of operations in the current step, by owner and location. */
-    private final Map<Place, Integer> reached = new HashMap<>();
+    private final Map<OwnerLocation, Integer> reached = new HashMap<>();
     private final Set<String> sharedVariables = new HashSet<>();
     /** The preempted code that may resume before its usual time. */
     private final List<Suspended> suspended = new ArrayList<>();
@@ -105,7 +105,7 @@ public final class Preemptions {
         }
     }
 
-    private record Place(Endpoint owner, String location) {}
+    private record OwnerLocation(Endpoint owner, String location) {}
 
     private static final class Planned {
         final Preempt event;
@@ -252,7 +252,7 @@ public final class Preemptions {
 
     /** Counts an operation, and returns its 1-based occurrence at its location in the current step. */
     public int countInStep(Reached operation) {
-        return reached.merge(new Place(operation.owner(), operation.site().location()), 1, Integer::sum);
+        return reached.merge(new OwnerLocation(operation.owner(), operation.site().location()), 1, Integer::sum);
     }
 
     /** Records a preemption as if it had been planned before the current step. Returns false if that is impossible. */

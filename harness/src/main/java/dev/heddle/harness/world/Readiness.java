@@ -1,7 +1,7 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.StepContext;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.StepContext;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.PendingEvents;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.PendingEvents;
 import java.util.List;
 
 /** The last phase of an execution or of a round, in which faults stop and a fixed, fair rule chooses every step. */

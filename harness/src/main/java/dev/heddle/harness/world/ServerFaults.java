@@ -1,6 +1,6 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.world.delivery.Node;
 
 /**
  * The fault settings for {@linkplain Node#isServer servers}.

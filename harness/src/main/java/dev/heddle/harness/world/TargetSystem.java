@@ -1,11 +1,11 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.NodeView;
-import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.support.text.StableText;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.List;
 import java.util.Optional;
 

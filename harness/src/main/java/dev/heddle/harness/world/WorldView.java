@@ -1,6 +1,5 @@
 package dev.heddle.harness.world;
 
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.ChangedMessage;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
@@ -11,6 +10,7 @@ import dev.heddle.harness.invariant.Leftover;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
 
 /**

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.support.random.Rng;
 import java.util.BitSet;
 import org.junit.jupiter.api.Test;
 

@@ -14,7 +14,7 @@ class ViolationTest {
         Violation one = Violation.of("election-safety", List.of("n1", "n2"), "term 3");
         Violation two = Violation.of("election-safety", List.of("n3", "n1"), "term 9");
         assertTrue(one.sameSignature(two));
-        assertEquals("election-safety", one.shape());
+        assertEquals("election-safety", one.signature());
     }
 
     @Test
@@ -22,7 +22,7 @@ class ViolationTest {
         Violation one = new Violation("no-uncaught-exception", List.of("n1"), "NPE at A.b", "");
         Violation two = new Violation("no-uncaught-exception", List.of("n1"), "NPE at A.c", "");
         assertFalse(one.sameSignature(two));
-        assertEquals("no-uncaught-exception NPE at A.b", one.shape());
+        assertEquals("no-uncaught-exception NPE at A.b", one.signature());
     }
 
     @Test

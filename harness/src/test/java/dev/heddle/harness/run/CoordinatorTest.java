@@ -6,25 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.fault.PartitionFault;
+import dev.heddle.harness.inject.fault.PartitionFault;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.run.replay.ScheduleReplay;
+import dev.heddle.harness.run.trace.TraceWriter;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.RandomStrategy;
-import dev.heddle.harness.strategy.ScheduleReplay;
-import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.search.strategy.RandomStrategy;
+import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.Script;
 import dev.heddle.harness.toy.ToyTarget;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +119,7 @@ class CoordinatorTest {
                     1, script("boot n1\ncommand c1 -> n1 boom\ndeliver c1 -> n1 boom #1\ncrash n1\n"),
                     StepListener.NONE);
             Violation violation = assertInstanceOf(Outcome.Violated.class, outcome).violation();
-            assertEquals("nothing-thrown IllegalStateException", violation.shape());
+            assertEquals("nothing-thrown IllegalStateException", violation.signature());
             assertEquals(3, coordinator.world().history().events().size());
         }
     }

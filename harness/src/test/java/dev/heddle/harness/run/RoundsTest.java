@@ -5,13 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.audit.RoundTrip;
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.external.Command;
-import dev.heddle.harness.external.End;
-import dev.heddle.harness.external.Settle;
-import dev.heddle.harness.fault.Crash;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.fault.Crash;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.inject.lifecycle.End;
+import dev.heddle.harness.inject.lifecycle.NextRound;
+import dev.heddle.harness.run.replay.Replayer;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
@@ -19,9 +18,10 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.Limits;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.search.determinism.RoundTrip;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyLiveness;
 import dev.heddle.harness.toy.ToyTarget;
@@ -62,7 +62,7 @@ class RoundsTest {
             for (int i = 0; i < 60; i++) {
                 List<Long> starts = new ArrayList<>();
                 new NumberedExecution(1, i).run(coordinator, SETTINGS, (action, world) -> {
-                    if (At.plain(action.toEvent()) instanceof Settle.NextRound) {
+                    if (At.plain(action.toEvent()) instanceof NextRound) {
                         starts.add(world.nowNanos());
                         assertEquals(3, world.upCount());
                         assertEquals(0, world.network().cuts());
@@ -94,7 +94,7 @@ class RoundsTest {
                 "at 5s settle 1s", "at 7s next round", "at 8s end");
         ToyLiveness unasked =
                 new ToyLiveness(cluster -> cluster.clients().stream().noneMatch(sent -> sent.client().equals("c1")));
-        try (Replayer replayer = new Replayer(TARGET.withSettleMillis(1000), List.of(unasked), HEADER)) {
+        try (Replayer replayer = new Replayer(TARGET.withRecoveryMillis(1000), List.of(unasked), HEADER)) {
             assertInstanceOf(Outcome.Violated.class, replayer.strict(schedule, StepListener.NONE).outcome());
             assertEquals(schedule.events().subList(0, 4), replayer.coordinator().events());
         }
@@ -106,7 +106,7 @@ class RoundsTest {
             assertInstanceOf(Outcome.Passed.class,
                     new NumberedExecution(1, 0).run(coordinator, SETTINGS, StepListener.NONE));
             assertEquals(2,
-                    coordinator.events().stream().map(At::plain).filter(Settle.NextRound.class::isInstance).count());
+                    coordinator.events().stream().map(At::plain).filter(NextRound.class::isInstance).count());
         }
     }
 

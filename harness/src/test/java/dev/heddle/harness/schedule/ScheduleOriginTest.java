@@ -3,7 +3,7 @@ package dev.heddle.harness.schedule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,16 +1,16 @@
 package dev.heddle.harness.toy;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Target;
-import dev.heddle.harness.workload.Workload;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package dev.heddle.harness.toy;
 
-import dev.heddle.harness.delivery.Pending;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.delivery.Pending;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

@@ -1,8 +1,8 @@
 package dev.heddle.harness.toy;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Response;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Response;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

@@ -1,16 +1,16 @@
 package dev.heddle.harness.toy;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Response;
-import dev.heddle.harness.disk.DiskException;
-import dev.heddle.harness.disk.TornRecord;
-import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Response;
+import dev.heddle.harness.world.disk.DiskException;
+import dev.heddle.harness.world.disk.TornRecord;
+import dev.heddle.harness.world.error.InjectedException;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;

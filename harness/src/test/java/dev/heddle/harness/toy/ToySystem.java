@@ -1,11 +1,11 @@
 package dev.heddle.harness.toy;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
 
 /** The toy's nodes in one world. */
 final class ToySystem implements TargetSystem {

@@ -1,17 +1,17 @@
 package dev.heddle.harness.toy;
 
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.fault.FaultKind;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.fault.FaultKind;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.workload.Workload;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,27 +28,27 @@ import java.util.stream.IntStream;
  */
 public record ToyTarget(
         List<String> nodes, Bug bug, BiConsumer<World, Node> onStart, Supplier<String> claimSuffix,
-        Preferences preferences, int settleMillis) implements Target {
+        Preferences preferences, int recoveryMillis) implements Target {
     public static ToyTarget of(int nodes, Bug bug) {
         List<String> names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList();
         return new ToyTarget(names, bug, (port, node) -> {}, () -> "", Preferences.DEFAULT, 0);
     }
 
     public ToyTarget withOnStart(BiConsumer<World, Node> action) {
-        return new ToyTarget(nodes, bug, action, claimSuffix, preferences, settleMillis);
+        return new ToyTarget(nodes, bug, action, claimSuffix, preferences, recoveryMillis);
     }
 
     public ToyTarget withClaimSuffix(Supplier<String> suffix) {
-        return new ToyTarget(nodes, bug, onStart, suffix, preferences, settleMillis);
+        return new ToyTarget(nodes, bug, onStart, suffix, preferences, recoveryMillis);
     }
 
     public ToyTarget withReaction(Duration reaction) {
         return new ToyTarget(nodes, bug, onStart, claimSuffix, new Preferences(
                 preferences.timing(), preferences.commands(), preferences.weights(), preferences.maxClockSkew(),
-                preferences.recoveryShare(), preferences.limits(), reaction), settleMillis);
+                preferences.recoveryShare(), preferences.limits(), reaction), recoveryMillis);
     }
 
-    public ToyTarget withSettleMillis(int millis) {
+    public ToyTarget withRecoveryMillis(int millis) {
         return new ToyTarget(nodes, bug, onStart, claimSuffix, preferences, millis);
     }
 

@@ -1,7 +1,7 @@
 package dev.heddle.harness.toy;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Task;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Task;
 
 /** A task with a name and a body. */
 public final class ToyTask extends Task {

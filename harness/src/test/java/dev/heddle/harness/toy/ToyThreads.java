@@ -1,14 +1,14 @@
 package dev.heddle.harness.toy;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.disk.ProcessEnded;
-import dev.heddle.harness.scheduler.Granularity;
-import dev.heddle.harness.scheduler.Site;
-import dev.heddle.harness.thread.ExecutionThreads.Waiter;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.disk.ProcessEnded;
+import dev.heddle.harness.world.thread.ExecutionThreads.Waiter;
+import dev.heddle.harness.world.thread.Granularity;
+import dev.heddle.harness.world.thread.Site;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

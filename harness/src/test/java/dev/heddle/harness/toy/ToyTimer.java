@@ -1,7 +1,7 @@
 package dev.heddle.harness.toy;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Timer;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Timer;
 
 /** A timer with a name and a body. */
 public final class ToyTimer extends Timer {

@@ -2,12 +2,8 @@ package dev.heddle.harness.world;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Response;
-import dev.heddle.harness.external.Boot;
-import dev.heddle.harness.external.Command;
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.lifecycle.Boot;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.ClientEvent.Invoked;
 import dev.heddle.harness.invariant.ClientEvent.Replied;
@@ -17,6 +13,10 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.ToyMessage;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Response;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.support.text.Excerpt;
 import java.util.List;
 
 /** The invariants that hold in every system. Each turns a problem that the engine has detected into a violation. */

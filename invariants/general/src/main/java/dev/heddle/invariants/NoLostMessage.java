@@ -5,7 +5,7 @@ import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package dev.heddle.invariants;
 
+import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
@@ -7,8 +8,7 @@ import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.workload.Workload;
+import dev.heddle.harness.support.text.Clause;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.heddle.invariants;
 
-import dev.heddle.harness.failure.MissingClass;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.schedule.ApplicationCode;
-import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.support.library.ApplicationCode;
+import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.error.MissingClass;
 import java.util.List;
 import java.util.Objects;
 

@@ -1,8 +1,8 @@
 package dev.heddle.invariants;
 
-import dev.heddle.harness.schedule.Excerpt;
-import dev.heddle.harness.schedule.StableText;
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.support.text.StableText;
 import java.util.regex.Pattern;
 
 /** A formatter for application text in reports: one line of bounded length that is the same in every run. */

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,7 @@ class NoDeadlockTest {
         cluster.deadlock = new Deadlock(List.of("n2", "n2"), "cycle", Clause.of("a waits for b, and b waits for a"));
         Violation violation = monitor.afterStep(cluster, 1);
         assertEquals("no-deadlock violated by n2: a waits for b, and b waits for a", violation.headline());
-        assertEquals("no-deadlock cycle", violation.shape());
+        assertEquals("no-deadlock cycle", violation.signature());
     }
 
     @Test

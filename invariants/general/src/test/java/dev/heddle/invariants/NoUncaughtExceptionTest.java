@@ -27,7 +27,7 @@ class NoUncaughtExceptionTest {
         Violation violation = thrown(at(new IllegalStateException("nextIndex is 5"),
                 "java.util.Objects.requireNonNull", "akka.actor.ActorCell.invoke",
                 "org.apache.pekko.actor.ActorCell.invoke",
-                "dev.heddle.harness.disk.NodeDisk.write", "dev.heddle.raft.Progress.check",
+                "dev.heddle.harness.world.disk.NodeDisk.write", "dev.heddle.raft.Progress.check",
                 "dev.heddle.raft.Raft.receive"));
         assertEquals("no-uncaught-exception", violation.invariant());
         assertEquals(List.of("n2"), violation.nodes());

@@ -1,8 +1,8 @@
 package dev.heddle.jvm.agent;
 
-import dev.heddle.harness.library.SpecialCase;
-import dev.heddle.harness.log.ApplicationLog;
-import dev.heddle.harness.schedule.BareHashes;
+import dev.heddle.harness.support.library.SpecialCase;
+import dev.heddle.harness.support.text.BareHashes;
+import dev.heddle.harness.world.log.ApplicationLog;
 import dev.heddle.jvm.AccessInstructions;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.FutureCalls;

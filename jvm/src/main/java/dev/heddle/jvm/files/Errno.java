@@ -1,9 +1,9 @@
 package dev.heddle.jvm.files;
 
-import dev.heddle.harness.disk.DiskException;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.disk.DiskException;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 
 /** File operation errors, with their Linux names, numbers and messages. */
 public enum Errno {

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.files;
 
-import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.support.random.Rng;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;

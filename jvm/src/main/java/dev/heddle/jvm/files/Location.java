@@ -1,8 +1,8 @@
 package dev.heddle.jvm.files;
 
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.StandardWatchEventKinds;
 import java.util.ArrayDeque;

@@ -1,10 +1,10 @@
 package dev.heddle.jvm.files;
 
-import dev.heddle.harness.disk.DiskError;
-import dev.heddle.harness.disk.DiskPoint;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.schedule.Excerpt;
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.world.disk.DiskError;
+import dev.heddle.harness.world.disk.DiskPoint;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.files;
 
-import dev.heddle.harness.random.Mix64;
+import dev.heddle.harness.support.random.Mix64;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,13 +1,13 @@
 package dev.heddle.jvm.files;
 
-import dev.heddle.harness.disk.DiskError;
-import dev.heddle.harness.disk.DiskPoint;
-import dev.heddle.harness.disk.NodeDisk;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
-import dev.heddle.harness.random.Mix64;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.support.random.Mix64;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.harness.world.disk.DiskError;
+import dev.heddle.harness.world.disk.DiskPoint;
+import dev.heddle.harness.world.disk.NodeDisk;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.StandardWatchEventKinds;

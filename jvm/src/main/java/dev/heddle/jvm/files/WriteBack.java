@@ -1,7 +1,7 @@
 package dev.heddle.jvm.files;
 
-import dev.heddle.harness.random.Mix64;
-import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.support.random.Mix64;
+import dev.heddle.harness.support.random.Rng;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;

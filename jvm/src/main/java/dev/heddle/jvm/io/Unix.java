@@ -1,7 +1,5 @@
 package dev.heddle.jvm.io;
 
-import dev.heddle.harness.failure.InjectedException;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.files.Errno;
 import dev.heddle.jvm.files.ErrnoException;
 import dev.heddle.jvm.files.NativeBytes;
@@ -11,7 +9,6 @@ import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.nio.charset.Charset;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.lines;
 
-import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.world.log.StepNotes;
 import java.lang.invoke.MethodHandles;
 import org.jacoco.core.internal.flow.ClassProbesAdapter;
 import org.jacoco.core.internal.instr.ClassInstrumenter;

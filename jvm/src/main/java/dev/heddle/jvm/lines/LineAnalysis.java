@@ -1,9 +1,9 @@
 package dev.heddle.jvm.lines;
 
-import dev.heddle.harness.coverage.SourceFile;
-import dev.heddle.harness.coverage.SourceFile.Block;
-import dev.heddle.harness.coverage.SourceFile.Reach;
-import dev.heddle.harness.coverage.SourceFile.Role;
+import dev.heddle.harness.invariant.coverage.SourceFile;
+import dev.heddle.harness.invariant.coverage.SourceFile.Block;
+import dev.heddle.harness.invariant.coverage.SourceFile.Reach;
+import dev.heddle.harness.invariant.coverage.SourceFile.Role;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

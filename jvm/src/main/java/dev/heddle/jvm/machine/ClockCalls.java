@@ -1,6 +1,5 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;

@@ -1,7 +1,7 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.harness.delivery.EnvironmentTimer;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.delivery.EnvironmentTimer;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.LinkedHashMap;

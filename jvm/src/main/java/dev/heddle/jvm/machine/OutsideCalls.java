@@ -1,6 +1,6 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.harness.disk.ProcessEnded;
+import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.ShutdownHooks;

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.harness.random.Mix64;
+import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;

@@ -1,8 +1,8 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.library.ProjectSettings;
+import dev.heddle.harness.support.library.ProjectSettings;
 import dev.heddle.harness.world.Census;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.SimulatedProcess;

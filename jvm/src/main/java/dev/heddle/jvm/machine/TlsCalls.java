@@ -1,6 +1,6 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.harness.coverage.NetworkBehavior.Protocol;
+import dev.heddle.harness.invariant.coverage.NetworkBehavior.Protocol;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;

@@ -1,9 +1,9 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.delivery.Impairments;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.delivery.Impairments;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.host.Impairment;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.ByteBuffer;

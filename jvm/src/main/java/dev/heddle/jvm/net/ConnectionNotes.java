@@ -1,10 +1,10 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.HttpNotes;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
-import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.world.log.HttpNotes;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import java.nio.ByteBuffer;
 import java.util.LinkedList;
 import java.util.Queue;

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.world.delivery.Node;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.coverage.NetworkBehavior.Protocol;
-import dev.heddle.harness.delivery.EnvironmentTimer;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.event.TimerKind;
-import dev.heddle.harness.host.NetworkHost.DnsFailure;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
+import dev.heddle.harness.invariant.coverage.NetworkBehavior.Protocol;
+import dev.heddle.harness.schedule.event.TimerKind;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.delivery.EnvironmentTimer;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.host.NetworkHost.DnsFailure;
+import dev.heddle.harness.world.log.Note;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

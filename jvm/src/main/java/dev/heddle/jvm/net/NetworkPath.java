@@ -1,6 +1,6 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.world.delivery.Node;
 
 /** The route between the two ends of a connection. Once a path stops forwarding segments, it never recovers. */
 final class NetworkPath {

@@ -1,9 +1,9 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.delivery.EnvironmentTimer;
-import dev.heddle.harness.delivery.Timer;
-import dev.heddle.harness.event.TimerKind;
+import dev.heddle.harness.schedule.event.TimerKind;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.delivery.EnvironmentTimer;
+import dev.heddle.harness.world.delivery.Timer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 

@@ -1,15 +1,15 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.call.Call;
-import dev.heddle.harness.call.CallLog;
-import dev.heddle.harness.call.CallPurpose;
-import dev.heddle.harness.delivery.Impairments.Hit;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Packet;
-import dev.heddle.harness.host.Impairment;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.call.Call;
+import dev.heddle.harness.world.call.CallLog;
+import dev.heddle.harness.world.call.CallPurpose;
+import dev.heddle.harness.world.delivery.Impairments.Hit;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Packet;
+import dev.heddle.harness.world.host.Impairment;
+import dev.heddle.harness.world.log.Note;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;

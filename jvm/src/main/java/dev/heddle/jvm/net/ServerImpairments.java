@@ -1,7 +1,7 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.delivery.Impairments;
-import dev.heddle.harness.host.Impairment;
+import dev.heddle.harness.world.delivery.Impairments;
+import dev.heddle.harness.world.host.Impairment;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.world.Census;
+import dev.heddle.harness.world.delivery.Node;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

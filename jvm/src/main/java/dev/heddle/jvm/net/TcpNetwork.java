@@ -1,10 +1,10 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.coverage.NetworkBehavior.Protocol;
-import dev.heddle.harness.delivery.Impairments;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.host.Impairment;
+import dev.heddle.harness.invariant.coverage.NetworkBehavior.Protocol;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.delivery.Impairments;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.host.Impairment;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

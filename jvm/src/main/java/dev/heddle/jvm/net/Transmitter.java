@@ -1,13 +1,13 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.call.ConnectionCalls;
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.host.Impairment;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.call.ConnectionCalls;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.host.Impairment;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

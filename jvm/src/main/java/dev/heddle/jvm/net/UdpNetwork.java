@@ -1,14 +1,14 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.coverage.NetworkBehavior.Protocol;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Packet;
-import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
+import dev.heddle.harness.invariant.coverage.NetworkBehavior.Protocol;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Packet;
+import dev.heddle.harness.world.host.Impairment;
+import dev.heddle.harness.world.log.Note;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.heddle.jvm.net;
 
-import dev.heddle.harness.call.Call;
-import dev.heddle.harness.call.CallLog;
-import dev.heddle.harness.call.CallPurpose;
-import dev.heddle.harness.delivery.Packet;
+import dev.heddle.harness.world.call.Call;
+import dev.heddle.harness.world.call.CallLog;
+import dev.heddle.harness.world.call.CallPurpose;
+import dev.heddle.harness.world.delivery.Packet;
 import java.util.List;
 import java.util.function.Consumer;
 

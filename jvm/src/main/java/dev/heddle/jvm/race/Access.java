@@ -1,6 +1,6 @@
 package dev.heddle.jvm.race;
 
-import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.jvm.rewriting.Handlers;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Scope;

@@ -1,11 +1,11 @@
 package dev.heddle.jvm.race;
 
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
-import dev.heddle.harness.schedule.Excerpt;
-import dev.heddle.harness.schedule.ObjectText;
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.support.text.ObjectText;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;

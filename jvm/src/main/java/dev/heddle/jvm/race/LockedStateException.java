@@ -1,6 +1,6 @@
 package dev.heddle.jvm.race;
 
-import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Endpoint;
 
 /** Thrown in an observer, such as a property, that needs a lock held by a suspended thread. An observer cannot wait. */
 public final class LockedStateException extends RuntimeException {

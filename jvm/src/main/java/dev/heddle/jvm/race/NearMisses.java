@@ -1,6 +1,6 @@
 package dev.heddle.jvm.race;
 
-import dev.heddle.harness.scheduler.Surveyor;
+import dev.heddle.harness.search.interleaving.Surveyor;
 import dev.heddle.harness.world.Preemptions.Sharing;
 import java.util.ArrayList;
 import java.util.HashMap;

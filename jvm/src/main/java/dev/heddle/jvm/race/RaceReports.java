@@ -1,8 +1,8 @@
 package dev.heddle.jvm.race;
 
 import dev.heddle.harness.invariant.DataRace;
-import dev.heddle.harness.library.ProjectSettings;
-import dev.heddle.harness.library.ProjectSettings.FailingRaces;
+import dev.heddle.harness.support.library.ProjectSettings;
+import dev.heddle.harness.support.library.ProjectSettings.FailingRaces;
 import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.race;
 
-import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.jvm.lines.Literals;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
-import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.harness.support.library.SpecialCase;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
-import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.search.watchdog.Watchdog;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
-import dev.heddle.harness.event.Depth;
+import dev.heddle.harness.schedule.event.Depth;
 import java.lang.StackWalker.StackFrame;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;

@@ -1,8 +1,8 @@
 package dev.heddle.jvm.rewriting;
 
-import dev.heddle.harness.event.Depth;
-import dev.heddle.harness.library.SpecialCase;
-import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.harness.schedule.event.Depth;
+import dev.heddle.harness.support.library.ApplicationCode;
+import dev.heddle.harness.support.library.SpecialCase;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
-import dev.heddle.harness.library.ProjectSettings;
+import dev.heddle.harness.support.library.ProjectSettings;
 
 /** A class loader that rewrites its classes. Its rewriter also handles the classes that libraries generate in it. */
 public interface RewriterOwner {

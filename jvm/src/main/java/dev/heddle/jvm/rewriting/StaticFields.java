@@ -1,6 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
-import dev.heddle.harness.library.SpecialCase;
+import dev.heddle.harness.support.library.SpecialCase;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

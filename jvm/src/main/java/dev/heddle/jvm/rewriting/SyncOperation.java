@@ -1,6 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
-import dev.heddle.harness.scheduler.Site;
+import dev.heddle.harness.world.thread.Site;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -1,11 +1,11 @@
 package dev.heddle.jvm.service;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.NamedTask;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Timer;
-import dev.heddle.harness.event.TimerKind;
+import dev.heddle.harness.schedule.event.TimerKind;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.NamedTask;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Timer;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.WaitingThreads;
 import dev.heddle.jvm.net.Connection;

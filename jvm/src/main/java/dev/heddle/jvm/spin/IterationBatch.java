@@ -1,7 +1,7 @@
 package dev.heddle.jvm.spin;
 
-import dev.heddle.harness.thread.LoopThrottle;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.thread.LoopThrottle;
 import java.util.function.Supplier;
 
 /**

@@ -1,8 +1,8 @@
 package dev.heddle.jvm.spin;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Timer;
-import dev.heddle.harness.event.TimerKind;
+import dev.heddle.harness.schedule.event.TimerKind;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Timer;
 
 /** The timer that ends a thread's wait, or its pause in a busy loop. */
 public final class WakeUp extends Timer {

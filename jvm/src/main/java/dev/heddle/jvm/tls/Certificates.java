@@ -1,6 +1,6 @@
 package dev.heddle.jvm.tls;
 
-import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.support.random.Rng;
 import dev.heddle.jvm.SimulatedJvm;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

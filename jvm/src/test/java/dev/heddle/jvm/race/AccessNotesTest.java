@@ -2,7 +2,7 @@ package dev.heddle.jvm.race;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.world.log.StepNotes;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,12 +1,12 @@
 package dev.heddle.jvm.testing;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.NodeView;
-import dev.heddle.harness.random.Mix64;
+import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.StaticState;
 

@@ -1,6 +1,6 @@
 package dev.heddle.jvm.testing;
 
-import dev.heddle.harness.library.ProjectSettings;
+import dev.heddle.harness.support.library.ProjectSettings;
 import dev.heddle.jvm.IdentityHashes;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.agent.Agent;

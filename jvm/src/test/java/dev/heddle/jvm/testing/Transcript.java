@@ -1,12 +1,12 @@
 package dev.heddle.jvm.testing;
 
-import dev.heddle.harness.event.Action;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
-import dev.heddle.harness.log.LogLine;
-import dev.heddle.harness.log.Note;
 import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.log.LogLine;
+import dev.heddle.harness.world.log.Note;
 import java.util.ArrayList;
 import java.util.List;
 

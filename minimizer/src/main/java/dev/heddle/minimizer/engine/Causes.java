@@ -1,10 +1,10 @@
 package dev.heddle.minimizer.engine;
 
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.event.Action;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Step;
 import java.util.ArrayList;

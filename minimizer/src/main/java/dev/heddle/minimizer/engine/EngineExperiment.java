@@ -1,26 +1,26 @@
 package dev.heddle.minimizer.engine;
 
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.external.Command;
-import dev.heddle.harness.external.Settle;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.fuzz.Heartbeat;
-import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.lifecycle.BeginRecovery;
 import dev.heddle.harness.run.Coordinator;
-import dev.heddle.harness.run.NumberedExecution;
-import dev.heddle.harness.run.ReplayCost;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
+import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.run.replay.ReplayCost;
+import dev.heddle.harness.run.replay.ScheduleReplay;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.ScheduleReplay;
-import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.workload.Workload;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.search.watchdog.Heartbeat;
+import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
@@ -110,8 +110,8 @@ public final class EngineExperiment implements Experiment {
             Execution result = run(header, any -> timed);
             Coordinator coordinator = coordinators.get(header.nodes());
             // A candidate that ends at a fixed time may merely fail later.
-            boolean settles = !events.isEmpty() && At.plain(events.get(events.size() - 1)) instanceof Settle;
-            passingSteps = settles && coordinator != null && coordinator.passed(timed) ? causes.size() : 0;
+            boolean recovers = !events.isEmpty() && At.plain(events.get(events.size() - 1)) instanceof BeginRecovery;
+            passingSteps = recovers && coordinator != null && timed.passed(coordinator) ? causes.size() : 0;
             return result;
         }
         Strategy skipping = recoveryPhases.skippingKnown(replay, header);

@@ -1,11 +1,11 @@
 package dev.heddle.minimizer.engine;
 
 import dev.heddle.harness.run.Coordinator;
-import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.run.Limits;
+import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.run.Target;
-import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.Limits;
-import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.strategy.NumberedExecution;
 import java.util.function.Function;
 
 /**

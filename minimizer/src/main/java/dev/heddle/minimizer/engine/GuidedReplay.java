@@ -1,15 +1,15 @@
 package dev.heddle.minimizer.engine;
 
-import dev.heddle.harness.delivery.Channel;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.event.Arrive;
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.replay.Match;
+import dev.heddle.harness.inject.Match;
+import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.Arrive;
+import dev.heddle.harness.schedule.event.Deliver;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Channel;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Matching;

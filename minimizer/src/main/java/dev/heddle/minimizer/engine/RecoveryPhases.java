@@ -1,10 +1,10 @@
 package dev.heddle.minimizer.engine;
 
-import dev.heddle.harness.event.Action;
+import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Strategy;
+import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Tuning;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.heddle.minimizer.engine;
 
-import dev.heddle.harness.run.ExecutionRecord;
-import dev.heddle.harness.run.TraceWriter;
+import dev.heddle.harness.run.trace.ExecutionRecord;
+import dev.heddle.harness.run.trace.TraceWriter;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;

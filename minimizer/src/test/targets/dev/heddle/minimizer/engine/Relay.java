@@ -1,22 +1,22 @@
 package dev.heddle.minimizer.engine;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Response;
-import dev.heddle.harness.delivery.Timer;
-import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Response;
+import dev.heddle.harness.world.delivery.Timer;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.world.log.Note;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -50,7 +50,7 @@ final class DataSpec implements SequentialSpec<DataSpec.State> {
         StateMachine copy = machine.get();
         copy.restore(state.data);
         String result = known != null ? known : isRead(command) ? copy.query(command) : copy.apply(0, command);
-        String told = answer == null ? null : Answered.result(answer.text());
+        String told = answer == null ? null : ReplyParser.result(answer.text());
         if (told != null && !told.equals(result)) {
             return null;
         }

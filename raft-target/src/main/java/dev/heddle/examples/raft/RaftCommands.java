@@ -72,6 +72,6 @@ record RaftCommands(RaftOptions options, List<String> nodes) implements Commands
 
     @Override
     public boolean serves(String answer) {
-        return Answered.meaning(answer) != Meaning.REFUSAL;
+        return ReplyParser.meaning(answer) != Meaning.REFUSAL;
     }
 }

@@ -1,7 +1,7 @@
 package dev.heddle.examples.raft;
 
 import dev.heddle.api.Setup;
-import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.support.random.Rng;
 import dev.heddle.raft.config.RaftFeatures;
 import java.time.Duration;
 

@@ -35,7 +35,7 @@ public final class RaftScenario {
     /** The cluster size limit, because sets of servers are stored as bit masks in a {@code long}. */
     private static final int MAX_SERVERS = Long.SIZE;
     /** The time allowed for recovery after faults stop: about thirty times the longest election timeout. */
-    private static final Duration SETTLES = Duration.ofSeconds(10);
+    private static final Duration RECOVERY_TIME = Duration.ofSeconds(10);
     /** The time for which a leader must remain stable: about three times the longest election timeout. */
     private static final Duration STAYS = Duration.ofSeconds(1);
 
@@ -75,17 +75,17 @@ public final class RaftScenario {
         return Scenario.of(servers)
                 .commands(new RaftCommands(options, servers.stream().map(NodeSpec::name).toList()))
                 .check(Invariants.properties(RaftInvariants.all()))
-                .check(Invariants.properties(RaftInvariants.durability(Answered::index),
+                .check(Invariants.properties(RaftInvariants.durability(ReplyParser::index),
                         Linearizability.of(new DataSpec(machine, options.clients() == Clients.KV))
-                                .withReplies(answer -> Answered.meaning(answer.text()))
+                                .withReplies(answer -> ReplyParser.meaning(answer.text()))
                                 .withReads(DataSpec::isRead)
                                 .withRepetitions(),
                         options.standsSeveredLinks()
                                 ? RaftInvariants.convergence(STAYS) : RaftInvariants.convergence(),
-                        GeneralInvariants.noProgress(answer -> Answered.index(answer) > 0)))
+                        GeneralInvariants.noProgress(answer -> ReplyParser.index(answer) > 0)))
                 .checkOnRequest(Invariants.properties(RaftInvariants.commitIndex()))
                 .asynchronous()
-                .recoversWithin(SETTLES)
+                .recoversWithin(RECOVERY_TIME)
                 .maxClockSkew(options.maxClockSkew())
                 .tolerates(Fault.common(setup))
                 .tolerates(Fault.STORAGE, Fault.SKEW)

@@ -2,7 +2,7 @@ package dev.heddle.raft.actor;
 
 import dev.heddle.raft.Effects;
 import dev.heddle.raft.RaftMessage;
-import dev.heddle.raft.client.Answer;
+import dev.heddle.raft.client.RequestOutcome;
 import dev.heddle.raft.config.RaftTimer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +26,7 @@ public final class Outbox implements Effects {
     private boolean timersChanged;
 
     /** The reply to the request with this ticket. */
-    public record Ticketed(long ticket, Answer answer) {}
+    public record Ticketed(long ticket, RequestOutcome answer) {}
 
     Outbox() {
         Arrays.fill(timers, Change.NONE);
@@ -51,7 +51,7 @@ public final class Outbox implements Effects {
     }
 
     @Override
-    public void answer(long ticket, Answer answer) {
+    public void answer(long ticket, RequestOutcome answer) {
         answers.add(new Ticketed(ticket, answer));
     }
 

@@ -3,9 +3,9 @@ package dev.heddle.raft.actor;
 import akka.actor.ActorRef;
 import dev.heddle.raft.RaftState;
 import dev.heddle.raft.Rules;
-import dev.heddle.raft.client.Answer;
 import dev.heddle.raft.client.ClientRead;
 import dev.heddle.raft.client.ClientReply;
+import dev.heddle.raft.client.RequestOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -46,7 +46,7 @@ final class WaitingClients {
     /** Tracks clients whose membership change has been appended, until the entry is applied. */
     void trackAppendedChanges(List<Outbox.Ticketed> answers, RaftState state) {
         for (Outbox.Ticketed ticketed : answers) {
-            if (ticketed.answer() instanceof Answer.Appended appended) {
+            if (ticketed.answer() instanceof RequestOutcome.Appended appended) {
                 long term = state.log().termAt(appended.index());
                 waiting.add(new Waiting(appended.index(), term, true, requests.remove(ticketed.ticket()).client));
             }
@@ -97,13 +97,13 @@ final class WaitingClients {
 
     /** Replies to the client with the given ticket. Queries the state machine if the request is a confirmed read. */
     void answer(Outbox.Ticketed ticketed, RaftState state, AppliedState applied, ActorRef self) {
-        if (ticketed.answer() instanceof Answer.Appended) {
+        if (ticketed.answer() instanceof RequestOutcome.Appended) {
             return;
         }
         Request request = requests.remove(ticketed.ticket());
         request.client.tell(
-                ticketed.answer() instanceof Answer.Refused refused ? new ClientReply.Refused(refused.reason())
-                        : ticketed.answer() == Answer.Plain.READ_NOW
+                ticketed.answer() instanceof RequestOutcome.Refused refused ? new ClientReply.Refused(refused.reason())
+                        : ticketed.answer() == RequestOutcome.Plain.READ_NOW
                                 ? new ClientReply.Result(applied.query(request.read.query()))
                                 : new ClientReply.NotLeader(state.leaderHint()),
                 self);

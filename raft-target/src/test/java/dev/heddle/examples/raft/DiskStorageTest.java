@@ -2,8 +2,8 @@ package dev.heddle.examples.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.disk.DiskError;
-import dev.heddle.harness.disk.NodeDisk;
+import dev.heddle.harness.world.disk.DiskError;
+import dev.heddle.harness.world.disk.NodeDisk;
 import dev.heddle.raft.storage.TermAndVote;
 import dev.heddle.system.scenario.NodeStorage;
 import org.junit.jupiter.api.Test;

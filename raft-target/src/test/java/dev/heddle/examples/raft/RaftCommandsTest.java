@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.random.Rng;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.support.random.Rng;
 import dev.heddle.raft.client.ChangeMembership;
 import dev.heddle.raft.client.ClientRead;
 import dev.heddle.raft.client.TransferLeadership;

@@ -4,13 +4,13 @@ import dev.heddle.debugger.DebugSession;
 import dev.heddle.debugger.DebuggerException;
 import dev.heddle.debugger.EventParser;
 import dev.heddle.debugger.Stop;
-import dev.heddle.harness.external.Boot;
-import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.fuzz.WholeFile;
+import dev.heddle.harness.inject.lifecycle.Boot;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.harness.support.text.Quantity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -110,7 +110,7 @@ final class ActCommands {
     private void fair(String arguments) {
         Arguments.none(arguments);
         int from = session.position();
-        session.perform(List.of(session.settle()));
+        session.perform(List.of(session.beginRecovery()));
         view.step(from + 1);
         session.goTo(session.timeline().size());
         view.note(Presentation.steps(session.position() - from - 1) + " ran automatically");

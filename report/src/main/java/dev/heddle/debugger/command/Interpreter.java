@@ -3,7 +3,7 @@ package dev.heddle.debugger.command;
 import dev.heddle.debugger.DebugSession;
 import dev.heddle.debugger.DebuggerException;
 import dev.heddle.debugger.EventParser;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.schedule.Similarity;
 import dev.heddle.harness.schedule.Verb;
 import java.util.ArrayList;

@@ -5,10 +5,10 @@ import dev.heddle.debugger.DebuggerException;
 import dev.heddle.debugger.EventParser;
 import dev.heddle.debugger.PendingItem;
 import dev.heddle.debugger.TimelineEntry;
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.event.Fire;
-import dev.heddle.harness.event.Run;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.Deliver;
+import dev.heddle.harness.schedule.event.Fire;
+import dev.heddle.harness.schedule.event.Run;
 import java.util.List;
 
 /** The commands that inspect the execution. */

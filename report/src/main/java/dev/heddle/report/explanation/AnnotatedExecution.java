@@ -1,37 +1,38 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.delivery.Timer;
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.event.Fire;
-import dev.heddle.harness.event.Handover;
-import dev.heddle.harness.event.Postpone;
-import dev.heddle.harness.event.Preempt;
-import dev.heddle.harness.event.Run;
-import dev.heddle.harness.event.SpuriousWakeup;
-import dev.heddle.harness.event.StepId;
-import dev.heddle.harness.event.TaskKind;
-import dev.heddle.harness.external.Boot;
-import dev.heddle.harness.external.Command;
-import dev.heddle.harness.external.Settle;
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.lifecycle.BeginRecovery;
+import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.lifecycle.NextRound;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.ReadValue;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.Note.Kind;
-import dev.heddle.harness.run.ExecutionRecord;
-import dev.heddle.harness.run.ExecutionRecorder;
-import dev.heddle.harness.run.NodeChange;
-import dev.heddle.harness.run.ReplayCost;
 import dev.heddle.harness.run.StepListener;
-import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.run.replay.ReplayCost;
+import dev.heddle.harness.run.trace.ExecutionRecord;
+import dev.heddle.harness.run.trace.ExecutionRecorder;
+import dev.heddle.harness.run.trace.NodeChange;
+import dev.heddle.harness.run.trace.StepRecord;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.Deliver;
+import dev.heddle.harness.schedule.event.Fire;
+import dev.heddle.harness.schedule.event.Handover;
+import dev.heddle.harness.schedule.event.Postpone;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.schedule.event.Run;
+import dev.heddle.harness.schedule.event.SpuriousWakeup;
+import dev.heddle.harness.schedule.event.StepId;
+import dev.heddle.harness.schedule.event.TaskKind;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.Timer;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.Note.Kind;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -352,9 +353,9 @@ final class AnnotatedExecution implements StepListener {
     /** Returns true for a command, a fault, or a recovery phase that heals the network. */
     boolean isIntervention(int step) {
         Event event = event(step);
-        boolean heals = event instanceof Settle && step > 0 && !step(step - 1).cuts().isEmpty();
+        boolean heals = event instanceof BeginRecovery && step > 0 && !step(step - 1).cuts().isEmpty();
         return event instanceof Event.External && (!event.last() || heals) && !isAnnouncement(event)
-                && !(event instanceof Settle.NextRound || event instanceof Boot);
+                && !(event instanceof NextRound || event instanceof Boot);
     }
 
     /** Returns the steps other than those that only announce a change to a later step. */

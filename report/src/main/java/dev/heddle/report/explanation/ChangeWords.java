@@ -2,11 +2,11 @@ package dev.heddle.report.explanation;
 
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.ReadValue;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.Note.Kind;
-import dev.heddle.harness.run.NodeChange.FieldChange;
-import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.run.trace.NodeChange.FieldChange;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.Note.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

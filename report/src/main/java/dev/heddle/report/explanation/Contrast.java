@@ -1,11 +1,11 @@
 package dev.heddle.report.explanation;
 
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.Note.Kind;
-import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.run.trace.StepRecord;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.Note.Kind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;

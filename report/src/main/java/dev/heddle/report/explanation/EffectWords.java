@@ -1,9 +1,9 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Clause.Type;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.Note.Kind;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Clause.Type;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.Note.Kind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,11 +1,11 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.external.Boot;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.run.NodeChange;
-import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.run.trace.NodeChange;
+import dev.heddle.harness.run.trace.StepRecord;
+import dev.heddle.harness.schedule.event.Deliver;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.log.Note;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

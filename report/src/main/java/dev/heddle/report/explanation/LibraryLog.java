@@ -1,8 +1,8 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.log.LogLine;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.world.log.LogLine;
+import dev.heddle.harness.world.log.Note;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.event.Fire;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.schedule.event.Deliver;
+import dev.heddle.harness.schedule.event.Fire;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.explanation.Explanation.Mark;
 import java.util.Collection;
 import java.util.List;

@@ -1,22 +1,22 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.external.Settle;
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.inject.lifecycle.BeginRecovery;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.LogLine;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.Note.Kind;
-import dev.heddle.harness.log.StepNotes;
-import dev.heddle.harness.run.ExecutionRecord;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.trace.ExecutionRecord;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.log.LogLine;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.Note.Kind;
+import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.minimizer.Neighborhood;
 import dev.heddle.minimizer.Tuning;
 import java.util.ArrayList;
@@ -205,8 +205,8 @@ public final class Narrator {
         long nanos = end.liveness() ? 0 : 2 * setting.nanos() * StepNotes.PROLONGATION;
         List<Event> events = new ArrayList<>(schedule.events());
         if (events.get(events.size() - 1) instanceof At at && at.last()) {
-            events.set(events.size() - 1, at.event() instanceof Settle settle
-                    ? at.with(new Settle(settle.millis() + (int) TimeUnit.NANOSECONDS.toMillis(nanos)))
+            events.set(events.size() - 1, at.event() instanceof BeginRecovery recovery
+                    ? at.with(new BeginRecovery(recovery.millis() + (int) TimeUnit.NANOSECONDS.toMillis(nanos)))
                     : new At(at.nanos() + nanos, at.event()));
         }
         return replays.passes(new Schedule(schedule.header(), events), new StepListener() {

@@ -1,14 +1,14 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.event.Fire;
-import dev.heddle.harness.event.Run;
-import dev.heddle.harness.external.Command;
-import dev.heddle.harness.fault.Crash;
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.fault.Crash;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.Deliver;
+import dev.heddle.harness.schedule.event.Fire;
+import dev.heddle.harness.schedule.event.Run;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.Note.Kind;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;

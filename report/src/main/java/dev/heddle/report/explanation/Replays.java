@@ -1,9 +1,9 @@
 package dev.heddle.report.explanation;
 
 import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Outcome;
 
 /** The interface through which a narrator runs a schedule and its variants. */
 public interface Replays {

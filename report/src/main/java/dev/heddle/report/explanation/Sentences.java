@@ -5,28 +5,28 @@ import static dev.heddle.report.explanation.ShortForms.duration;
 import static dev.heddle.report.explanation.ShortForms.isMachinery;
 import static dev.heddle.report.explanation.ShortForms.plain;
 
-import dev.heddle.harness.delivery.Deviations;
-import dev.heddle.harness.event.Arrive;
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.event.Fire;
-import dev.heddle.harness.event.Handover;
-import dev.heddle.harness.event.Run;
-import dev.heddle.harness.event.TaskKind;
-import dev.heddle.harness.event.TimerKind;
-import dev.heddle.harness.external.Boot;
-import dev.heddle.harness.external.Command;
-import dev.heddle.harness.fault.CrashPoint;
-import dev.heddle.harness.fault.HandoverFault;
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.fault.CrashPoint;
+import dev.heddle.harness.inject.fault.HandoverFault;
+import dev.heddle.harness.inject.lifecycle.Boot;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Clause.Type;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.Note.Kind;
-import dev.heddle.harness.run.ExecutionRecord;
+import dev.heddle.harness.run.trace.ExecutionRecord;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.SessionPlan;
-import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.harness.schedule.event.Arrive;
+import dev.heddle.harness.schedule.event.Deliver;
+import dev.heddle.harness.schedule.event.Fire;
+import dev.heddle.harness.schedule.event.Handover;
+import dev.heddle.harness.schedule.event.Run;
+import dev.heddle.harness.schedule.event.TaskKind;
+import dev.heddle.harness.schedule.event.TimerKind;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Clause.Type;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.world.delivery.Deviations;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.Note.Kind;
+import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.minimizer.EventShape;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -168,7 +168,7 @@ final class Sentences {
                 || handover != null && execution.isOfServer(step);
         String owner = execution.owner(step);
         String actor = ofNode && rarest.isEmpty() && done.stream().allMatch(effect -> effect.location().isEmpty())
-                && !owner.startsWith(TestProgram.NODE + "/")
+                && !owner.startsWith(TestNode.NAME + "/")
                         ? Event.nodeOf(owner)
                         : execution.prefix(step) + ShortForms.describingAsks(execution.name(owner));
         if (ofNode && done.size() == 1 && done.get(0).kind() == Kind.CHANGE && !done.get(0).about().isEmpty()) {
@@ -250,7 +250,7 @@ final class Sentences {
             return event instanceof Boot || onlyWarns ? MINOR : OWN;
         } else if (execution.isOfServer(step) || onlyPolls(step, done)) {
             return SILENT;
-        } else if (done.isEmpty() && TestProgram.isTestThread(execution.owner(step)) && execution.task(step) < 0
+        } else if (done.isEmpty() && TestNode.isTestThread(execution.owner(step)) && execution.task(step) < 0
                 && origin.delayNanos() < StepEffects.MOMENT_NANOS) {
             return runsApplication ? FAINT : SILENT;
         } else if (event instanceof Deliver) {

@@ -1,11 +1,11 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.event.Handover;
 import dev.heddle.harness.schedule.Event;
-import dev.heddle.harness.schedule.Excerpt;
 import dev.heddle.harness.schedule.Form;
-import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.harness.schedule.event.Deliver;
+import dev.heddle.harness.schedule.event.Handover;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.minimizer.EventShape;
 import java.util.regex.Pattern;
 
@@ -29,7 +29,7 @@ public final class ShortForms {
     /** Matches an HTML page, such as a framework's error page. The group is its title. */
     private static final Pattern PAGE = Pattern.compile("(?is)<!doctype html.*?<title>([^<]*)</title>.*?</html>");
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
-    private static final String IN_TEST = TestProgram.NODE + "/";
+    private static final String IN_TEST = TestNode.NAME + "/";
 
     private ShortForms() {}
 
@@ -40,7 +40,7 @@ public final class ShortForms {
 
     /** Returns the name that explanations use for an actor or thread in a schedule. */
     public static String name(String owner) {
-        if (TestProgram.isTestThread(owner)) {
+        if (TestNode.isTestThread(owner)) {
             return "the test";
         }
         String name = MACHINERY.matcher(owner).replaceFirst("");

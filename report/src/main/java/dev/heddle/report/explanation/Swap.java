@@ -1,9 +1,9 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.event.Deliver;
-import dev.heddle.harness.event.Handover;
-import dev.heddle.harness.log.Note.Kind;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.Deliver;
+import dev.heddle.harness.schedule.event.Handover;
+import dev.heddle.harness.world.log.Note.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,16 +1,16 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.event.Action;
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.external.End;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.fuzz.Heartbeat;
+import dev.heddle.harness.inject.lifecycle.End;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.replay.ScheduleReplay;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.ScheduleReplay;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.search.watchdog.Heartbeat;
+import dev.heddle.harness.world.error.HookError;
 import java.util.List;
 
 /**
@@ -44,7 +44,7 @@ public record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implem
                 .toList());
         try {
             run(schedule, replay, listener);
-            return coordinator.passed(replay);
+            return replay.passed(coordinator);
         } catch (HookError failed) {
             return false;
         }

@@ -1,6 +1,6 @@
 package dev.heddle.report.junit;
 
-import dev.heddle.harness.fuzz.WholeFile;
+import dev.heddle.harness.support.file.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.heddle.report.page;
 
-import dev.heddle.harness.run.NodeChange;
-import dev.heddle.harness.run.StepRecord;
+import dev.heddle.harness.run.trace.NodeChange;
+import dev.heddle.harness.run.trace.StepRecord;
 import dev.heddle.report.Clipping;
 import dev.heddle.report.DiagramStep;
 import dev.heddle.report.JsonEvents;

@@ -1,6 +1,6 @@
 package dev.heddle.report.page;
 
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.report.json.Json;
 import java.util.List;

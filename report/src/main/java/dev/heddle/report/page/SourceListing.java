@@ -1,8 +1,8 @@
 package dev.heddle.report.page;
 
-import dev.heddle.harness.coverage.SourceFile;
-import dev.heddle.harness.coverage.SourceFile.Reach;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.invariant.coverage.SourceFile;
+import dev.heddle.harness.invariant.coverage.SourceFile.Reach;
+import dev.heddle.harness.support.text.Quantity;
 import java.util.Locale;
 
 /** A collapsible source listing. Its lines are colored by whether they were executed. */

@@ -2,7 +2,7 @@ package dev.heddle.report.page;
 
 import static dev.heddle.report.page.Document.escaped;
 
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.support.text.Quantity;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

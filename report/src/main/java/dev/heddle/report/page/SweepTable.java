@@ -2,12 +2,12 @@ package dev.heddle.report.page;
 
 import static dev.heddle.report.page.Document.escaped;
 
-import dev.heddle.harness.fault.CallFault;
-import dev.heddle.harness.sweep.Matrix;
-import dev.heddle.harness.sweep.Matrix.Cell;
-import dev.heddle.harness.sweep.Matrix.CellStatus;
-import dev.heddle.harness.sweep.Matrix.Row;
-import dev.heddle.harness.sweep.Matrix.Stage;
+import dev.heddle.harness.inject.fault.CallFault;
+import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.search.sweep.Matrix.Cell;
+import dev.heddle.harness.search.sweep.Matrix.CellStatus;
+import dev.heddle.harness.search.sweep.Matrix.Row;
+import dev.heddle.harness.search.sweep.Matrix.Stage;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,8 +1,8 @@
 package dev.heddle.report.page;
 
-import dev.heddle.harness.coverage.SourceFile;
-import dev.heddle.harness.coverage.SourceFile.Block;
-import dev.heddle.harness.coverage.SourceFile.Role;
+import dev.heddle.harness.invariant.coverage.SourceFile;
+import dev.heddle.harness.invariant.coverage.SourceFile.Block;
+import dev.heddle.harness.invariant.coverage.SourceFile.Role;
 import java.util.Comparator;
 import java.util.List;
 

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.schedule.Escapes;
+import dev.heddle.harness.run.Outcome.Violated;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.Outcome.Violated;
+import dev.heddle.harness.support.text.Escapes;
 import dev.heddle.report.Courier;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.explanation.Explanation;

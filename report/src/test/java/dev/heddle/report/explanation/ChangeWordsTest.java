@@ -2,9 +2,9 @@ package dev.heddle.report.explanation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.run.NodeChange.FieldChange;
+import dev.heddle.harness.run.trace.NodeChange.FieldChange;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.log.Note;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,8 +2,8 @@ package dev.heddle.report.explanation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.log.Note;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

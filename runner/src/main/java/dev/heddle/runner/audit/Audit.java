@@ -1,9 +1,9 @@
 package dev.heddle.runner.audit;
 
-import dev.heddle.harness.audit.TraceComparison;
-import dev.heddle.harness.audit.TraceComparison.Difference;
-import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.search.determinism.TraceComparison;
+import dev.heddle.harness.search.determinism.TraceComparison.Difference;
+import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.jvm.SimulatedMachine.Region;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;

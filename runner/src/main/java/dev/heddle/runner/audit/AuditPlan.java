@@ -1,17 +1,17 @@
 package dev.heddle.runner.audit;
 
-import dev.heddle.harness.audit.Recording;
-import dev.heddle.harness.audit.RoundTrip;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.fuzz.HangGuard;
-import dev.heddle.harness.fuzz.SearchOptions;
-import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.determinism.Recording;
+import dev.heddle.harness.search.determinism.RoundTrip;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.watchdog.HangGuard;
+import dev.heddle.harness.search.watchdog.Watchdog;
+import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;

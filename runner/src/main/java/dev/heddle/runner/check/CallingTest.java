@@ -1,7 +1,7 @@
 package dev.heddle.runner.check;
 
 import dev.heddle.api.fuzz.Fuzzer;
-import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.verdict.TestStatus;
 import java.nio.file.Path;

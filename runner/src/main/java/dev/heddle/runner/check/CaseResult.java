@@ -1,7 +1,7 @@
 package dev.heddle.runner.check;
 
-import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.verdict.TestStatus;

@@ -2,9 +2,9 @@ package dev.heddle.runner.check;
 
 import dev.heddle.api.fuzz.Fuzzer;
 import dev.heddle.api.fuzz.ScenarioSupplier;
-import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.fuzz.HangGuard;
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.search.watchdog.HangGuard;
+import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.TargetSource;

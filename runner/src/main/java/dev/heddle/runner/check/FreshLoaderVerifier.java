@@ -1,9 +1,9 @@
 package dev.heddle.runner.check;
 
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.Verification;

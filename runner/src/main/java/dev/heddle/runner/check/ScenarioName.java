@@ -2,7 +2,7 @@ package dev.heddle.runner.check;
 
 import dev.heddle.api.Scenario;
 import dev.heddle.api.fuzz.ScenarioSupplier;
-import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.runner.UsageException;
 import dev.heddle.system.definition.ScenarioMethods;
 import java.lang.invoke.SerializedLambda;

@@ -1,9 +1,9 @@
 package dev.heddle.runner.check;
 
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.run.Divergence;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Divergence;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunListener;

@@ -1,10 +1,10 @@
 package dev.heddle.runner.check;
 
-import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.fuzz.RegressionFile;
-import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.RegressionFile;
+import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.pipeline.FuzzResult;

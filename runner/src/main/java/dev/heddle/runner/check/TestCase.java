@@ -1,6 +1,6 @@
 package dev.heddle.runner.check;
 
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.runner.UsageException;
 
 /**

@@ -1,9 +1,9 @@
 package dev.heddle.runner.explain;
 
-import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.explanation.Explanation;

@@ -1,7 +1,7 @@
 package dev.heddle.runner.explain;
 
-import dev.heddle.harness.failure.UncontrolledException;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.page.RecordedExecution;

@@ -1,14 +1,14 @@
 package dev.heddle.runner.minimize;
 
-import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
+import dev.heddle.harness.search.watchdog.WallClock;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
 import dev.heddle.minimizer.Minimized;
@@ -122,7 +122,7 @@ public record Minimization(RunContext context, Recordings recordings, RunFiles f
     }
 
     private static Schedule recorded(Execution execution) {
-        Header header = execution.schedule().header().withViolation(execution.violation().shape());
+        Header header = execution.schedule().header().withViolation(execution.violation().signature());
         return new Schedule(header, execution.schedule().events());
     }
 

@@ -1,6 +1,6 @@
 package dev.heddle.runner.minimize;
 
-import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.report.explanation.Explanation;

@@ -1,12 +1,12 @@
 package dev.heddle.runner.pipeline;
 
-import dev.heddle.harness.coverage.Caveats;
-import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fuzz.SearchOptions;
-import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.sweep.Matrix;
+import dev.heddle.harness.invariant.coverage.Caveats;
+import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.search.ScenarioSearch;

@@ -1,6 +1,6 @@
 package dev.heddle.runner.pipeline;
 
-import dev.heddle.harness.fuzz.SearchOptions;
+import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.minimize.Minimization;

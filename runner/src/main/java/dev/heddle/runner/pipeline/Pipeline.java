@@ -1,6 +1,6 @@
 package dev.heddle.runner.pipeline;
 
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.error.HookError;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;

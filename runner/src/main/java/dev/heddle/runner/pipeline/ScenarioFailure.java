@@ -1,12 +1,12 @@
 package dev.heddle.runner.pipeline;
 
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.fuzz.FailingExecution;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.ScheduleOrigin;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.search.FailingExecution;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Recordings;
@@ -204,7 +204,7 @@ public final class ScenarioFailure implements Counterexample {
         String message = violation() != null ? shortestViolation().detail()
                 : error() != null ? error().getMessage() : uncontrolled().what();
         String origin = "execution " + Quantity.of(failing.execution());
-        return new TestVerdict(run.target().header().target(), violation() == null ? "" : violation().shape(),
+        return new TestVerdict(run.target().header().target(), violation() == null ? "" : violation().signature(),
                 exit() == ExitCode.UNSUPPORTED ? TestVerdict.Kind.UNSUPPORTED : TestVerdict.Kind.FAILED,
                 new TestVerdict.Executions(1, 1, failing.execution(), 0, false), message,
                 Stream.concat(Stream.of(origin), explanation().body().stream()).toList(),

@@ -1,12 +1,12 @@
 package dev.heddle.runner.pipeline;
 
-import dev.heddle.harness.coverage.SourceFile;
-import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.coverage.SourceFile;
 import dev.heddle.harness.schedule.Header;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.page.Section;
 import dev.heddle.report.page.SourceListing;
 import dev.heddle.report.page.SummaryPage;
@@ -105,7 +105,7 @@ public record ScenarioSummary(FuzzResult result) {
             put(files, small.schedule(),
                     describe("minimized", small.minimized().execution().schedule(), small.verification()));
             for (Other other : small.others()) {
-                String name = "other violation, " + other.execution().violation().shape();
+                String name = "other violation, " + other.execution().violation().signature();
                 put(files, other.file(), describe(name, other.execution().schedule(), Verification.NONE));
             }
         }

@@ -1,6 +1,6 @@
 package dev.heddle.runner.process;
 
-import dev.heddle.harness.secret.SecretOptions;
+import dev.heddle.harness.support.secret.SecretOptions;
 import dev.heddle.jvm.agent.AgentJar;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.heddle.runner.process;
 
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.Secrets;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.heddle.runner.save;
 
-import dev.heddle.harness.fuzz.FailureSignature;
-import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.fuzz.WholeFile;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.search.FailureSignature;
+import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.verdict.TestVerdict;

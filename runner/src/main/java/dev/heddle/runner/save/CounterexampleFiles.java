@@ -1,9 +1,9 @@
 package dev.heddle.runner.save;
 
-import dev.heddle.harness.fuzz.FailingExecution;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.search.FailingExecution;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +48,6 @@ public final class CounterexampleFiles {
         }
         return failing.outcome() instanceof Outcome.Faulty f
                 ? "error in the scenario's own code: " + f.error().getMessage()
-                : "rejected: " + ((Outcome.Unsupported) failing.outcome()).uncontrolled().what();
+                : "unsupported: " + ((Outcome.Unsupported) failing.outcome()).uncontrolled().what();
     }
 }

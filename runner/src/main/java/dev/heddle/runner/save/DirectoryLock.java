@@ -1,6 +1,6 @@
 package dev.heddle.runner.save;
 
-import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

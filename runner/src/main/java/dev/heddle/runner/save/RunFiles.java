@@ -1,11 +1,11 @@
 package dev.heddle.runner.save;
 
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.fuzz.EarlierResults;
-import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.fuzz.RunDirectory;
-import dev.heddle.harness.fuzz.WholeFile;
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.support.file.EarlierResults;
+import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.RunDirectory;
+import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.heddle.runner.save;
 
-import dev.heddle.harness.fuzz.WholeFile;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.junit.Markdown;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.junit.TestReport.Status;

@@ -1,9 +1,9 @@
 package dev.heddle.runner.save;
 
-import dev.heddle.harness.fuzz.EarlierResults;
-import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.fuzz.Tally;
-import dev.heddle.harness.fuzz.WholeFile;
+import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.support.file.EarlierResults;
+import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.report.json.Json;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.Shard;

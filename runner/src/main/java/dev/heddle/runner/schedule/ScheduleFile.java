@@ -1,14 +1,14 @@
 package dev.heddle.runner.schedule;
 
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.run.Replayer;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.replay.Replayer;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
+import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;

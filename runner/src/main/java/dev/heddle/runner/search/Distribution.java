@@ -1,9 +1,9 @@
 package dev.heddle.runner.search;
 
-import dev.heddle.harness.fuzz.ExecutionQueue;
-import dev.heddle.harness.fuzz.LocalQueue;
-import dev.heddle.harness.fuzz.SearchOptions;
-import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.search.ExecutionQueue;
+import dev.heddle.harness.search.LocalQueue;
+import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.Tally;
 import dev.heddle.runner.Shard;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.heddle.runner.search;
 
-import dev.heddle.harness.fuzz.ExecutionQueue;
-import dev.heddle.harness.fuzz.SearchOptions;
-import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.search.ExecutionQueue;
+import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.Tally;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.save.MergedResults;

@@ -1,9 +1,9 @@
 package dev.heddle.runner.search;
 
-import dev.heddle.harness.coverage.SourceFile;
-import dev.heddle.harness.coverage.SourceFile.Role;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.invariant.coverage.SourceFile;
+import dev.heddle.harness.invariant.coverage.SourceFile.Role;
+import dev.heddle.harness.support.text.Quantity;
 import java.util.List;
 
 /**

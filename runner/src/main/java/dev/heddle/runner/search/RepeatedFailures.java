@@ -1,9 +1,9 @@
 package dev.heddle.runner.search;
 
-import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.fuzz.ExecutionQueue;
-import dev.heddle.harness.fuzz.FailingExecution;
+import dev.heddle.harness.search.ExecutionQueue;
+import dev.heddle.harness.search.FailingExecution;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.world.error.UncontrolledException;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package dev.heddle.runner.search;
 
-import dev.heddle.harness.coverage.CodeUnderTest;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.fuzz.ExecutionProfiler;
-import dev.heddle.harness.fuzz.FailingExecution;
-import dev.heddle.harness.fuzz.Search;
-import dev.heddle.harness.fuzz.SearchOptions;
-import dev.heddle.harness.fuzz.SearchResult;
-import dev.heddle.harness.fuzz.Tally;
-import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.sweep.Matrix;
+import dev.heddle.harness.invariant.coverage.CodeUnderTest;
+import dev.heddle.harness.search.ExecutionProfiler;
+import dev.heddle.harness.search.FailingExecution;
+import dev.heddle.harness.search.Search;
+import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.SearchResult;
+import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.UsageException;

@@ -1,11 +1,11 @@
 package dev.heddle.runner.settings;
 
-import dev.heddle.harness.fault.FaultKind;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.FaultKind;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.Limits;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.strategy.Limits;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.UsageException;
 import java.time.Duration;

@@ -1,19 +1,19 @@
 package dev.heddle.runner.settings;
 
-import dev.heddle.harness.fault.FaultKind;
-import dev.heddle.harness.fault.Faults;
-import dev.heddle.harness.fuzz.SearchOptions;
+import dev.heddle.harness.inject.fault.FaultKind;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.Limits;
+import dev.heddle.harness.run.MoveNames;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Checks;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.secret.SecretOptions;
-import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.Limits;
-import dev.heddle.harness.strategy.Moves;
+import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.support.secret.SecretOptions;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.runner.ResolvedTarget;
@@ -165,7 +165,7 @@ public record SearchSettings(SettingValues values) {
             if (weight > 0) {
                 requireFaultOn(move, faults, header.network());
             }
-            if (header.timing().simulated() && Moves.isOrder(move)) {
+            if (header.timing().simulated() && MoveNames.isOrder(move)) {
                 throw new UsageException(noEffect(move) + " in simulated time, where events are ordered by their due"
                         + " times; remove it, or use the timing 'asynchronous'");
             }

@@ -21,13 +21,13 @@ import static dev.heddle.runner.settings.ValueType.number;
 import static dev.heddle.runner.settings.ValueType.of;
 import static dev.heddle.runner.settings.ValueType.texts;
 
+import dev.heddle.harness.run.Limits;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Latency;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing.Model;
-import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.Limits;
+import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.settings.Setting.Role;
 import dev.heddle.runner.settings.Setting.Scope;

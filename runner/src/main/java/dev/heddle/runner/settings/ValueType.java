@@ -1,7 +1,7 @@
 package dev.heddle.runner.settings;
 
-import dev.heddle.harness.fuzz.Durations;
-import dev.heddle.harness.strategy.Moves;
+import dev.heddle.harness.run.MoveNames;
+import dev.heddle.harness.support.text.Durations;
 import dev.heddle.runner.Nearest;
 import java.nio.file.Path;
 import java.util.List;
@@ -141,7 +141,7 @@ public record ValueType<T>(String label, Arity arity, Function<List<String>, T> 
         Map<String, Double> weights = new TreeMap<>();
         for (String weight : split(texts)) {
             String[] parts = weight.split("=", 2);
-            Nearest.checked("weight", parts[0], Moves.names());
+            Nearest.checked("weight", parts[0], MoveNames.all());
             if (parts.length < 2 || !parts[1].matches("[0-9]{1,9}(\\.[0-9]{1,9})?")) {
                 throw new Malformed("'" + weight + "' must be of the form KIND=NUMBER, as in " + parts[0]
                         + "=0.5 (digits and a decimal point)");

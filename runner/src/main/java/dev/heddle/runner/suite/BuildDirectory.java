@@ -1,6 +1,5 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.suite.TestProgress;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.BuildTool;
@@ -10,6 +9,7 @@ import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.save.ShardResult;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
+import dev.heddle.system.suite.TestProgress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestSelection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.fuzz.LocalQueue;
+import dev.heddle.harness.search.LocalQueue;
 import dev.heddle.runner.settings.InterleavingPlan;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.run.NumberedExecution;
-import dev.heddle.harness.suite.TestCheck;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.harness.thread.LoopThrottle;
+import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.search.watchdog.WallClock;
+import dev.heddle.harness.world.thread.LoopThrottle;
+import dev.heddle.system.suite.TestCheck;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestSelection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

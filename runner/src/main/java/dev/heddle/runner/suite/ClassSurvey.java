@@ -1,9 +1,9 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.scheduler.Survey;
-import dev.heddle.harness.strategy.Surveys;
-import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.harness.thread.LoopThrottle;
+import dev.heddle.harness.search.interleaving.Survey;
+import dev.heddle.harness.search.strategy.Surveys;
+import dev.heddle.harness.world.thread.LoopThrottle;
+import dev.heddle.system.suite.TestSelection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

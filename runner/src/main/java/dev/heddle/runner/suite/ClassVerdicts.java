@@ -1,14 +1,10 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.coverage.Caveats;
-import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.suite.TestCheck;
-import dev.heddle.harness.suite.TestFailure;
-import dev.heddle.harness.suite.TestProgram;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.invariant.coverage.Caveats;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.report.explanation.ShortForms;
 import dev.heddle.runner.pipeline.Pipeline;
 import dev.heddle.runner.save.AcceptedFailures;
@@ -16,6 +12,10 @@ import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.TestVerdict.Reason;
 import dev.heddle.runner.verdict.TestVerdict.Warning;
+import dev.heddle.system.suite.TestCheck;
+import dev.heddle.system.suite.TestFailure;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestSelection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -176,7 +176,7 @@ final class ClassVerdicts {
     }
 
     private static String inWordsOfTest(UncontrolledBehavior behavior) {
-        return behavior.action().words(actor -> actor.equals(TestProgram.NODE) ? "the test" : actor);
+        return behavior.action().words(actor -> actor.equals(TestNode.NAME) ? "the test" : actor);
     }
 
     private String name(String test) {

@@ -1,6 +1,5 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.Shard;
@@ -16,6 +15,7 @@ import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
+import dev.heddle.system.suite.TestSelection;
 import java.lang.ref.Cleaner;
 import java.nio.file.Path;
 import java.util.Collections;

@@ -32,9 +32,9 @@ record FailureFiles(SuiteOptions options, RunListener listener) {
 
     static Schedule schedule(String test, Trial failing) {
         Schedule schedule = failing.interleaving().schedule(test);
-        String shape = failing.failures().get(test).violation().shape();
+        String signature = failing.failures().get(test).violation().signature();
         List<String> servers = Remark.Topic.SERVER.textsIn(failing.progress().remarks());
-        return new Schedule(schedule.header().withViolation(shape).withServers(servers), schedule.events());
+        return new Schedule(schedule.header().withViolation(signature).withServers(servers), schedule.events());
     }
 
     private RunFiles files(Schedule schedule) {

@@ -1,15 +1,15 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.delivery.Deviations;
-import dev.heddle.harness.event.At;
-import dev.heddle.harness.external.End;
+import dev.heddle.harness.inject.lifecycle.End;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.suite.TestCheck;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.world.delivery.Deviations;
+import dev.heddle.system.suite.TestCheck;
+import dev.heddle.system.suite.TestSelection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -1,12 +1,12 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.fuzz.Watchdog;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestResult.Status;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.TestVerdict.Reason;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestResult.Status;
+import dev.heddle.system.suite.TestSelection;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,19 +1,19 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.fuzz.WallClock;
-import dev.heddle.harness.fuzz.WholeFile;
-import dev.heddle.harness.secret.Secrets;
-import dev.heddle.harness.suite.TestFailure;
-import dev.heddle.harness.suite.TestFramework;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestResult;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.search.watchdog.WallClock;
+import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.loading.PlainClassLoader;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.check.TestClassPath;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.process.ParentProcess;
+import dev.heddle.system.suite.TestFailure;
+import dev.heddle.system.suite.TestFramework;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestResult;
+import dev.heddle.system.suite.TestSelection;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

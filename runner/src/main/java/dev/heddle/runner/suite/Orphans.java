@@ -1,8 +1,8 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.loading.PlainClassLoader;
+import dev.heddle.system.suite.TestSelection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.coverage.Caveats;
-import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.invariant.coverage.Caveats;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.suite.TestCheck;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.settings.InterleavingPlan;
+import dev.heddle.system.suite.TestCheck;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestSelection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

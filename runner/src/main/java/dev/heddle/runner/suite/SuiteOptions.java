@@ -1,7 +1,6 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.schedule.RegressionSchedules;
@@ -9,6 +8,7 @@ import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.system.suite.TestSelection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.settings.InterleavingPlan;
 import java.util.List;
 import java.util.Locale;

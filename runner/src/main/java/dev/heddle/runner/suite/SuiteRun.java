@@ -1,17 +1,17 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.coverage.Caveats;
-import dev.heddle.harness.fuzz.ExecutionProfiler;
-import dev.heddle.harness.fuzz.SearchWorkers;
-import dev.heddle.harness.fuzz.WallClock;
-import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.invariant.coverage.Caveats;
+import dev.heddle.harness.search.ExecutionProfiler;
+import dev.heddle.harness.search.SearchWorkers;
+import dev.heddle.harness.search.watchdog.WallClock;
+import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.system.suite.TestSelection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,13 +1,10 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.run.NumberedExecution;
-import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.suite.TestCheck;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.search.watchdog.WallClock;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.minimizer.Tuning;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.explanation.Explanation;
@@ -16,6 +13,9 @@ import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.runner.pipeline.Counterexample;
 import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.system.suite.TestCheck;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestSelection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.fuzz.FileErrors;
 import dev.heddle.harness.schedule.Similarity;
-import dev.heddle.harness.suite.TestFramework;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.loading.PlainClassLoader;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
+import dev.heddle.system.suite.TestFramework;
+import dev.heddle.system.suite.TestSelection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,40 +1,41 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.delivery.History;
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.event.Preempt;
-import dev.heddle.harness.event.SpuriousWakeup;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.fuzz.ExecutionProfiler;
-import dev.heddle.harness.fuzz.HangGuard;
-import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.random.NodeRandom;
 import dev.heddle.harness.run.Coordinator;
-import dev.heddle.harness.run.ExecutionRecord;
-import dev.heddle.harness.run.ExecutionRecorder;
-import dev.heddle.harness.run.NumberedExecution;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.run.replay.ScheduleReplay;
+import dev.heddle.harness.run.trace.ExecutionRecord;
+import dev.heddle.harness.run.trace.ExecutionRecorder;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.strategy.ScheduleReplay;
-import dev.heddle.harness.strategy.Strategy;
-import dev.heddle.harness.strategy.Surveys;
-import dev.heddle.harness.strategy.ThreadSearch;
-import dev.heddle.harness.suite.TestFailure;
-import dev.heddle.harness.suite.TestProgram;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestResult;
-import dev.heddle.harness.thread.LoopThrottle;
-import dev.heddle.harness.thread.LoopThrottle.Mode;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.schedule.event.SpuriousWakeup;
+import dev.heddle.harness.search.ExecutionProfiler;
+import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.search.strategy.Surveys;
+import dev.heddle.harness.search.strategy.ThreadSearch;
+import dev.heddle.harness.search.watchdog.HangGuard;
+import dev.heddle.harness.search.watchdog.Watchdog;
+import dev.heddle.harness.support.random.NodeRandom;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.History;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.world.error.UncontrolledException;
+import dev.heddle.harness.world.thread.LoopThrottle;
+import dev.heddle.harness.world.thread.LoopThrottle.Mode;
+import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.jvm.DeadlockDetector;
 import dev.heddle.runner.UsageException;
+import dev.heddle.system.suite.TestFailure;
+import dev.heddle.system.suite.TestProgram;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -142,7 +143,7 @@ final class TestExecutor implements AutoCloseable {
         hurried = true;
         try {
             return Optional.of(search(fixed, "", execution, ClassSurvey.NONE))
-                    .filter(trial -> trial.passed(test) && trial.steps() < TestProgram.MAX_STEPS * HURRIED);
+                    .filter(trial -> trial.passed(test) && trial.steps() < TestNode.MAX_STEPS * HURRIED);
         } finally {
             hurried = false;
         }

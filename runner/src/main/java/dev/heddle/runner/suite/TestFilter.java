@@ -1,7 +1,7 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestSelection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,10 +1,7 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.coverage.CodeUnderTest;
+import dev.heddle.harness.invariant.coverage.CodeUnderTest;
 import dev.heddle.harness.run.Target;
-import dev.heddle.harness.suite.TestFramework;
-import dev.heddle.harness.suite.TestProgram;
-import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedMachine.Region;
 import dev.heddle.jvm.StaticState;
@@ -12,6 +9,9 @@ import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
 import dev.heddle.system.Plugin;
+import dev.heddle.system.suite.TestFramework;
+import dev.heddle.system.suite.TestProgram;
+import dev.heddle.system.suite.TestSelection;
 import dev.heddle.system.testing.TestTarget;
 import java.util.Objects;
 import java.util.function.Supplier;

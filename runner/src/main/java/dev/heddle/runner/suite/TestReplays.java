@@ -1,15 +1,15 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.event.Postpone;
-import dev.heddle.harness.event.Preempt;
-import dev.heddle.harness.event.StepId;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Outcome;
-import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.harness.schedule.event.Postpone;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.schedule.event.StepId;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
@@ -111,7 +111,7 @@ final class TestReplays implements Experiment, Replays {
         hasPassed |= trial.passed(test);
         passingSteps = trial.passed(test) ? trial.steps() : 0;
         Schedule schedule = trial.interleaving().schedule(test);
-        return !trial.failed(test) ? null : Execution.of(List.of(TestProgram.NODE), schedule,
+        return !trial.failed(test) ? null : Execution.of(List.of(TestNode.NAME), schedule,
                 trial.failures().get(test).violation(), trial.steps());
     }
 

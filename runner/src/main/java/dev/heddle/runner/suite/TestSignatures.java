@@ -1,11 +1,11 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.fuzz.FailureSignature;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.DataRace;
-import dev.heddle.harness.suite.TestFailure;
+import dev.heddle.harness.search.FailureSignature;
 import dev.heddle.jvm.lines.MethodLines;
 import dev.heddle.loading.PlainClassLoader;
+import dev.heddle.system.suite.TestFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

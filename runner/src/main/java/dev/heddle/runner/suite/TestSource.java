@@ -1,13 +1,13 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.coverage.CodeUnderTest;
+import dev.heddle.harness.invariant.coverage.CodeUnderTest;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.TargetSource;
 import dev.heddle.runner.UsageException;
+import dev.heddle.system.suite.TestSelection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.failure.UncontrolledBehavior;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.util.Set;
 import java.util.TreeSet;

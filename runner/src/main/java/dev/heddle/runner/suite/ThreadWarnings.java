@@ -1,9 +1,9 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.suite.TestCheck;
-import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.harness.suite.ThreadProblem;
-import dev.heddle.harness.suite.ThreadProblem.Type;
+import dev.heddle.system.suite.TestCheck;
+import dev.heddle.system.suite.TestSelection;
+import dev.heddle.system.suite.ThreadProblem;
+import dev.heddle.system.suite.ThreadProblem.Type;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

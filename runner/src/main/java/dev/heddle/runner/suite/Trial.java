@@ -1,11 +1,11 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.event.Preempt;
-import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.suite.TestCheck;
-import dev.heddle.harness.suite.TestFailure;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestResult;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.system.suite.TestCheck;
+import dev.heddle.system.suite.TestFailure;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.heddle.runner.verdict;
 
-import dev.heddle.harness.fuzz.SearchStatistics;
-import dev.heddle.harness.fuzz.Tally;
+import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Remark.Topic;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.run.Target;
-import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.workload.Workload;
+import dev.heddle.harness.search.SearchStatistics;
+import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.support.text.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -132,12 +132,12 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         long decided = count(Topic.CHECKED, property);
         long undecided = count(Topic.UNDECIDED, property);
         // An execution that ends before its recovery phase cannot tell whether the property would have applied.
-        long settled = statistics().count(ExecutionEnd.RECOVERY_PHASE) + statistics().count(ExecutionEnd.STUCK);
-        long unsettled = property.within() != null && target.preferences().recoveryShare() >= 1
-                ? tally.executions() - Math.max(settled, decided)
+        long recovered = statistics().count(ExecutionEnd.RECOVERY_PHASE) + statistics().count(ExecutionEnd.STUCK);
+        long unrecovered = property.within() != null && target.preferences().recoveryShare() >= 1
+                ? tally.executions() - Math.max(recovered, decided)
                 : 0;
-        if (undecided > 0 && undecided >= decided || isAtLeastHalf(unsettled)) {
-            return Optional.of(property.id() + " is undecided in " + share(Math.max(undecided, unsettled))
+        if (undecided > 0 && undecided >= decided || isAtLeastHalf(unrecovered)) {
+            return Optional.of(property.id() + " is undecided in " + share(Math.max(undecided, unrecovered))
                     + ", because " + obstacle(property));
         }
         if (decided == 0) {

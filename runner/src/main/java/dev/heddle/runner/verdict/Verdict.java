@@ -1,7 +1,7 @@
 package dev.heddle.runner.verdict;
 
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.process.ExitCode;
 import java.util.Collection;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.heddle.runner.verify;
 
-import dev.heddle.harness.run.ExecutionRecord;
-import dev.heddle.harness.run.StepRecord;
-import dev.heddle.harness.run.TraceWriter;
+import dev.heddle.harness.run.trace.ExecutionRecord;
+import dev.heddle.harness.run.trace.StepRecord;
+import dev.heddle.harness.run.trace.TraceWriter;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package dev.heddle.runner.save;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.fuzz.FailingExecution;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.search.FailingExecution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

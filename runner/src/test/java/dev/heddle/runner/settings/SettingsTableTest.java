@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.heddle.harness.strategy.Limits;
+import dev.heddle.harness.run.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

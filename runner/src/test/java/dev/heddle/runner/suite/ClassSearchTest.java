@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.suite.TestSelection;
-import dev.heddle.harness.thread.LoopThrottle;
+import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.world.thread.LoopThrottle;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.settings.InterleavingPlan;
+import dev.heddle.system.suite.TestSelection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;

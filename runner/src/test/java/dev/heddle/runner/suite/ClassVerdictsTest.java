@@ -2,14 +2,14 @@ package dev.heddle.runner.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.fuzz.Watchdog;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
+import dev.heddle.system.suite.TestSelection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package dev.heddle.runner.suite;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestResult.Status;
-import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestResult.Status;
+import dev.heddle.system.suite.TestSelection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

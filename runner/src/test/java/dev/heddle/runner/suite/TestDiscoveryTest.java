@@ -2,7 +2,7 @@ package dev.heddle.runner.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.system.suite.TestSelection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.external.End;
-import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.suite.TestFailure;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestResult.Status;
+import dev.heddle.harness.inject.lifecycle.End;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.system.suite.TestFailure;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestResult.Status;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,12 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.event.Preempt;
-import dev.heddle.harness.run.NumberedExecution;
 import dev.heddle.harness.schedule.Schedule;
-import dev.heddle.harness.suite.TestProgram;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.Shard;
@@ -23,6 +21,8 @@ import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.Verdict;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestSelection;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -201,7 +201,7 @@ class WholeBuildTest {
     @Test
     void aReplaySaysIfItsScheduleNeedsAnotherJdk() {
         Schedule inside = Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed#joins"), null)
-                .with(List.of(new Preempt(TestProgram.NODE, "jdk:ConcurrentHashMap.get", 1))).schedule("joins");
+                .with(List.of(new Preempt(TestNode.NAME, "jdk:ConcurrentHashMap.get", 1))).schedule("joins");
         SuiteOptions options = options(new InterleavingPlan(1, null, 0, InterleavingPlan.UNTIMED),
                 AcceptedFailures.NONE, new Schedule(inside.header().withServers(List.of("jdk-11")), inside.events()));
 
@@ -213,7 +213,7 @@ class WholeBuildTest {
     @Test
     void aReplaySaysIfItsScheduleNoLongerFits() {
         Interleaving fixed = Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed#joins"), null);
-        TestVerdict stale = replay(fixed.with(List.of(new Preempt(TestProgram.NODE, "Mixed.java:999", 1))), "joins");
+        TestVerdict stale = replay(fixed.with(List.of(new Preempt(TestNode.NAME, "Mixed.java:999", 1))), "joins");
 
         assertEquals(Kind.PASSED, stale.outcome());
         assertEquals(List.of("the schedule no longer matches: the code did not reach Mixed.java:999 as recorded; search"

@@ -3,10 +3,10 @@ package dev.heddle.runner.verify;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.heddle.harness.fault.Crash;
-import dev.heddle.harness.run.ExecutionRecord;
-import dev.heddle.harness.run.StepRecord;
-import dev.heddle.harness.run.StepRecord.Output;
+import dev.heddle.harness.inject.fault.Crash;
+import dev.heddle.harness.run.trace.ExecutionRecord;
+import dev.heddle.harness.run.trace.StepRecord;
+import dev.heddle.harness.run.trace.StepRecord.Output;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import java.io.IOException;

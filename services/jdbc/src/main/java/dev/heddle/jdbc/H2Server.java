@@ -1,7 +1,7 @@
 package dev.heddle.jdbc;
 
 import dev.heddle.api.ServiceContext;
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;

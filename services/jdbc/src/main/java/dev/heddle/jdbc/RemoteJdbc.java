@@ -1,9 +1,9 @@
 package dev.heddle.jdbc;
 
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
-import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.system.reflection.Internals;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;

@@ -1,9 +1,9 @@
 package dev.heddle.jdbc;
 
 import dev.heddle.api.ServiceContext;
-import dev.heddle.harness.call.Call;
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.event.TaskKind;
+import dev.heddle.harness.schedule.event.TaskKind;
+import dev.heddle.harness.world.call.Call;
+import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.system.service.ServiceCalls;
 import java.sql.Connection;
 import java.sql.SQLException;

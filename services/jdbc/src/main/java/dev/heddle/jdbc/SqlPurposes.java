@@ -1,7 +1,7 @@
 package dev.heddle.jdbc;
 
-import dev.heddle.harness.call.CallPurpose;
-import dev.heddle.harness.call.CallPurpose.Consequence;
+import dev.heddle.harness.world.call.CallPurpose;
+import dev.heddle.harness.world.call.CallPurpose.Consequence;
 import java.util.Objects;
 import java.util.Set;
 

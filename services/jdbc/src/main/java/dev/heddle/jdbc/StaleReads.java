@@ -1,8 +1,8 @@
 package dev.heddle.jdbc;
 
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package dev.heddle.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.call.CallPurpose;
+import dev.heddle.harness.world.call.CallPurpose;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package dev.heddle.kafka;
 
-import dev.heddle.harness.call.Call;
-import dev.heddle.harness.call.CallLog;
-import dev.heddle.harness.call.CallPurpose;
-import dev.heddle.harness.call.CallPurpose.Consequence;
-import dev.heddle.harness.delivery.Packet;
+import dev.heddle.harness.world.call.Call;
+import dev.heddle.harness.world.call.CallLog;
+import dev.heddle.harness.world.call.CallPurpose;
+import dev.heddle.harness.world.call.CallPurpose.Consequence;
+import dev.heddle.harness.world.delivery.Packet;
 import dev.heddle.jvm.net.Wiretap.SentCall;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.heddle.kafka;
 import dev.heddle.api.kafka.KafkaBrokers;
 import dev.heddle.api.kafka.KafkaRecord;
 import dev.heddle.api.kafka.Produce;
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.tls.Certificates;
 import dev.heddle.system.reflection.Internals;

@@ -1,11 +1,11 @@
 package dev.heddle.kafka;
 
 import dev.heddle.api.kafka.KafkaRecord;
-import dev.heddle.harness.call.CallLog;
-import dev.heddle.harness.delivery.Packet;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.call.CallLog;
+import dev.heddle.harness.world.delivery.Packet;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.net.Wiretap;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package dev.heddle.kafka;
 
 import dev.heddle.api.kafka.KafkaRecord;
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.system.property.NodeDownException;
 import java.nio.ByteBuffer;

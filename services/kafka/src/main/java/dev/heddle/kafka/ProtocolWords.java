@@ -1,8 +1,8 @@
 package dev.heddle.kafka;
 
 import dev.heddle.api.kafka.KafkaRecord;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
 import dev.heddle.explanationfiles.SavedSchedules;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.run.Replayer;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.replay.Replayer;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
-import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.ResolvedTarget;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.heddle.lockstep;
 
-import dev.heddle.harness.fuzz.Watchdog;
 import dev.heddle.harness.schedule.Form;
+import dev.heddle.harness.search.watchdog.Watchdog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

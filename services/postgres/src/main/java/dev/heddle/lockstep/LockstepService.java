@@ -1,8 +1,8 @@
 package dev.heddle.lockstep;
 
-import dev.heddle.harness.delivery.Timer;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.search.watchdog.Watchdog;
+import dev.heddle.harness.world.delivery.Timer;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.WaitingThreads;
 import dev.heddle.jvm.net.Connection;

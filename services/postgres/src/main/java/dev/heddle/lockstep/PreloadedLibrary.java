@@ -1,7 +1,7 @@
 package dev.heddle.lockstep;
 
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.fuzz.WholeFile;
+import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.loading.CacheDirectory;
 import java.io.IOException;
 import java.io.InputStream;

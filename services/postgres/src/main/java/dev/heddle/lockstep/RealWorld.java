@@ -1,7 +1,7 @@
 package dev.heddle.lockstep;
 
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.search.watchdog.Watchdog;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.SimulatedJvm;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package dev.heddle.lockstep;
 
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.error.HookError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

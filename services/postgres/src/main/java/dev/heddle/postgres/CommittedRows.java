@@ -1,8 +1,8 @@
 package dev.heddle.postgres;
 
-import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.lockstep.LockstepService;
 import dev.heddle.lockstep.ProcessTree;

@@ -1,6 +1,6 @@
 package dev.heddle.postgres;
 
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.lockstep.DataImage;
 import dev.heddle.lockstep.PreloadedLibrary;
 import dev.heddle.lockstep.ProcessTree;

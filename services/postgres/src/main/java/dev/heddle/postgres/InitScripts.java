@@ -1,7 +1,7 @@
 package dev.heddle.postgres;
 
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.search.watchdog.Watchdog;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.lockstep.LockstepProcess;
 import dev.heddle.lockstep.ProcessTree;
 import dev.heddle.lockstep.RunawayException;

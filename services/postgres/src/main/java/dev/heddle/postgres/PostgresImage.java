@@ -1,7 +1,7 @@
 package dev.heddle.postgres;
 
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.library.ProjectSettings;
+import dev.heddle.harness.support.library.ProjectSettings;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.system.container.ContainerImage;

@@ -1,9 +1,9 @@
 package dev.heddle.postgres;
 
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.jdbc.StaleReads;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.net.Connection;

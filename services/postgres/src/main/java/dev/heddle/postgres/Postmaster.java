@@ -1,6 +1,6 @@
 package dev.heddle.postgres;
 
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.lockstep.ProcessTree;
 import dev.heddle.lockstep.ServerDirectory;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.heddle.postgres;
 
-import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
-import dev.heddle.harness.schedule.Excerpt;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.schedule.event.TaskKind;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jdbc.SqlText;
 import dev.heddle.jdbc.StaleReads;
 import dev.heddle.jvm.service.ServiceProcess;

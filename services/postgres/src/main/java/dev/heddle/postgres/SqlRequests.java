@@ -1,12 +1,12 @@
 package dev.heddle.postgres;
 
-import dev.heddle.harness.call.Call;
-import dev.heddle.harness.call.CallLog;
-import dev.heddle.harness.call.CallPurpose;
-import dev.heddle.harness.delivery.Packet;
-import dev.heddle.harness.event.TaskKind;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.schedule.event.TaskKind;
+import dev.heddle.harness.world.call.Call;
+import dev.heddle.harness.world.call.CallLog;
+import dev.heddle.harness.world.call.CallPurpose;
+import dev.heddle.harness.world.delivery.Packet;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jdbc.SqlPurposes;
 import dev.heddle.jvm.net.Wiretap;
 import dev.heddle.postgres.SqlStatement.ParsedSql;

@@ -1,7 +1,7 @@
 package dev.heddle.postgres;
 
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.world.log.Note;
 import dev.heddle.jdbc.SqlText;
 import java.nio.ByteBuffer;
 import java.util.List;

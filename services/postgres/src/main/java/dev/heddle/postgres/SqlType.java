@@ -1,7 +1,7 @@
 package dev.heddle.postgres;
 
-import dev.heddle.harness.schedule.Excerpt;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.support.text.Quantity;
 import java.math.BigDecimal;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

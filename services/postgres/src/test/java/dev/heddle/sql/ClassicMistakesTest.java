@@ -3,10 +3,10 @@ package dev.heddle.sql;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.explanationfiles.SavedSchedules;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
-import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import java.nio.file.Path;

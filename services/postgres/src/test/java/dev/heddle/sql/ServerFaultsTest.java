@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.explanationfiles.SavedSchedules;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
-import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;

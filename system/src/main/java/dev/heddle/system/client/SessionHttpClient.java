@@ -2,7 +2,7 @@ package dev.heddle.system.client;
 
 import dev.heddle.api.HttpReply;
 import dev.heddle.api.HttpSession;
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.system.http.HttpMessage;
 import dev.heddle.system.http.HttpParser;
 import java.io.EOFException;

@@ -1,6 +1,6 @@
 package dev.heddle.system.cluster;
 
-import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
 
 /** A running process with an actor library, as seen by other processes and by discovery. */

@@ -1,7 +1,7 @@
 package dev.heddle.system.cluster;
 
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.jvm.net.TcpNetwork;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.journal.Database;

@@ -1,7 +1,7 @@
 package dev.heddle.system.cluster;
 
 import dev.heddle.harness.invariant.Cluster;
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.system.property.ProcessView;
 import dev.heddle.system.reflection.Internals;
 import dev.heddle.system.reflection.Scala;

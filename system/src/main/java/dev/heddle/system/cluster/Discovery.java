@@ -1,8 +1,8 @@
 package dev.heddle.system.cluster;
 
-import dev.heddle.harness.delivery.EnvironmentTimer;
-import dev.heddle.harness.delivery.Node;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.EnvironmentTimer;
+import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;

@@ -1,6 +1,6 @@
 package dev.heddle.system.cluster;
 
-import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.jvm.net.TcpNetwork;
 import java.util.ArrayList;
 import java.util.HashMap;

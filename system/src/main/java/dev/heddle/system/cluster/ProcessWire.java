@@ -1,7 +1,7 @@
 package dev.heddle.system.cluster;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
 import java.util.function.Consumer;
 
 /** A process's network endpoint, as seen by message senders. */

@@ -1,6 +1,6 @@
 package dev.heddle.system.codec;
 
-import dev.heddle.harness.schedule.Escapes;
+import dev.heddle.harness.support.text.Escapes;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;

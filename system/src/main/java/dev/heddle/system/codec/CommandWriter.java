@@ -1,7 +1,7 @@
 package dev.heddle.system.codec;
 
-import dev.heddle.harness.schedule.Escapes;
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.Escapes;
 import dev.heddle.system.reflection.Scala;
 import java.lang.reflect.Type;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.heddle.system.codec;
 
-import dev.heddle.harness.schedule.ClassFields;
-import dev.heddle.harness.schedule.StableText;
+import dev.heddle.harness.support.text.ClassFields;
+import dev.heddle.harness.support.text.StableText;
 import dev.heddle.system.reflection.Scala;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;

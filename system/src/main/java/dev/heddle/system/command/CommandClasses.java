@@ -1,7 +1,7 @@
 package dev.heddle.system.command;
 
 import dev.heddle.api.RandomSource;
-import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.support.random.Rng;
 import dev.heddle.system.codec.CommandText;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.heddle.system.command;
 
 import dev.heddle.api.HttpReply;
-import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Reply;
-import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.support.text.ObjectText;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.system.codec.CommandText;
 import dev.heddle.system.reflection.Scala;

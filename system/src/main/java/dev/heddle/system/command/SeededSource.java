@@ -1,7 +1,7 @@
 package dev.heddle.system.command;
 
 import dev.heddle.api.RandomSource;
-import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.support.random.Rng;
 
 /**
  * The random source for generating one command.

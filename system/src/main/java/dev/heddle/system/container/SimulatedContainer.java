@@ -1,8 +1,8 @@
 package dev.heddle.system.container;
 
-import dev.heddle.harness.delivery.NamedTask;
-import dev.heddle.harness.event.TaskKind;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.event.TaskKind;
+import dev.heddle.harness.world.delivery.NamedTask;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;

@@ -3,7 +3,7 @@ package dev.heddle.system.definition;
 import dev.heddle.api.Setup;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.support.text.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

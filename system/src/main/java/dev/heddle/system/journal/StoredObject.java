@@ -1,6 +1,6 @@
 package dev.heddle.system.journal;
 
-import dev.heddle.harness.host.AppVersion;
+import dev.heddle.harness.world.host.AppVersion;
 
 /** An object stored outside its process. */
 public sealed interface StoredObject {

@@ -1,7 +1,7 @@
 package dev.heddle.system.process;
 
 import dev.heddle.api.Client;
-import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.world.delivery.Message;
 import java.util.function.Function;
 
 /**

@@ -1,10 +1,10 @@
 package dev.heddle.system.process;
 
 import dev.heddle.api.Client;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.host.AppVersion;
 import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.codec.Translation;
 import dev.heddle.system.definition.Definition;

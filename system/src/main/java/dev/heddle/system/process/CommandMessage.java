@@ -1,7 +1,7 @@
 package dev.heddle.system.process;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
 import java.util.function.Consumer;
 
 /** A client's command to a process. Its contents are created on arrival, because they need the actor system. */

@@ -2,11 +2,11 @@ package dev.heddle.system.process;
 
 import dev.heddle.api.HttpReply;
 import dev.heddle.api.ProcessSpec;
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Response;
-import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Response;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.net.TcpNetwork;

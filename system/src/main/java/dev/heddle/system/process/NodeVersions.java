@@ -1,6 +1,6 @@
 package dev.heddle.system.process;
 
-import dev.heddle.harness.host.AppVersion;
+import dev.heddle.harness.world.host.AppVersion;
 
 /**
  * The classpaths of one node.

@@ -1,12 +1,12 @@
 package dev.heddle.system.process;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.EnvironmentTimer;
-import dev.heddle.harness.event.TimerKind;
-import dev.heddle.harness.host.AppVersion;
-import dev.heddle.harness.host.NodeProcess;
+import dev.heddle.harness.schedule.event.TimerKind;
 import dev.heddle.harness.world.Readiness;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.EnvironmentTimer;
+import dev.heddle.harness.world.host.AppVersion;
+import dev.heddle.harness.world.host.NodeProcess;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.cluster.ClusterEnvironment;
 import java.util.List;

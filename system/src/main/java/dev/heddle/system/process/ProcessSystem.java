@@ -1,14 +1,14 @@
 package dev.heddle.system.process;
 
 import dev.heddle.api.ProcessSpec;
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.event.TimerKind;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.host.AppVersion;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.schedule.event.TimerKind;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.system.client.Sessions;

@@ -1,10 +1,10 @@
 package dev.heddle.system.process;
 
 import dev.heddle.api.ProcessSpec;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.event.TimerKind;
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.schedule.event.TimerKind;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.net.TcpNetwork;
 import dev.heddle.system.definition.Definition;
 import java.util.ArrayList;

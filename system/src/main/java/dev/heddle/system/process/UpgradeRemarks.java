@@ -1,9 +1,9 @@
 package dev.heddle.system.process;
 
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.host.AppVersion;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.system.definition.Definition;
 
 /** The warnings about upgrade stages that no execution reached. */

@@ -2,6 +2,7 @@ package dev.heddle.system.property;
 
 import dev.heddle.api.Commands;
 import dev.heddle.api.ReadBack;
+import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
@@ -9,8 +10,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.workload.Workload;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.invariants.RecoveryPhaseMonitor;
 import dev.heddle.system.command.ClientCommands;
 import dev.heddle.system.command.KeptReply;

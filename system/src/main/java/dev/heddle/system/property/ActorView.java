@@ -1,11 +1,11 @@
 package dev.heddle.system.property;
 
-import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.NodeView;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.schedule.Excerpt;
-import dev.heddle.harness.schedule.ObjectText;
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.support.text.ObjectText;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Scope;

@@ -1,15 +1,15 @@
 package dev.heddle.system.property;
 
 import dev.heddle.api.Property;
+import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.Clause;
 import dev.heddle.harness.schedule.Form;
-import dev.heddle.harness.workload.Workload;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.invariants.RecoveryPhaseMonitor;
 import dev.heddle.system.command.SessionCalls;
 import dev.heddle.system.definition.Definition;

@@ -1,7 +1,7 @@
 package dev.heddle.system.property;
 
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import java.util.List;
 
 /** Stops the evaluation of a property that reads a node without a running actor, or a server that is down. */

@@ -1,8 +1,8 @@
 package dev.heddle.system.reflection;
 
-import dev.heddle.harness.disk.ProcessEnded;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.InjectedException;
+import dev.heddle.harness.world.disk.ProcessEnded;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.InjectedException;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.function.Supplier;
 

@@ -1,6 +1,6 @@
 package dev.heddle.system.reflection;
 
-import dev.heddle.harness.schedule.ScalaParts;
+import dev.heddle.harness.support.text.ScalaParts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.heddle.system.scenario;
 
 import dev.heddle.api.experimental.Disk;
-import dev.heddle.harness.disk.NodeDisk;
+import dev.heddle.harness.world.disk.NodeDisk;
 import java.util.List;
 
 /** A node's disk, as exposed by the API. */

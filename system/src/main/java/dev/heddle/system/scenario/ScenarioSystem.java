@@ -2,12 +2,12 @@ package dev.heddle.system.scenario;
 
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.jvm.DeadlockDetector;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.StaticState;

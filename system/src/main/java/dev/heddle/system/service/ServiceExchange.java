@@ -1,9 +1,9 @@
 package dev.heddle.system.service;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.delivery.Task;
-import dev.heddle.harness.failure.InjectedException;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.Task;
+import dev.heddle.harness.world.error.InjectedException;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package dev.heddle.system.testing;
 
-import dev.heddle.harness.delivery.Timer;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Timer;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -1,31 +1,27 @@
 package dev.heddle.system.testing;
 
-import dev.heddle.harness.delivery.Deviations;
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.EnvironmentTimer;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Pending;
-import dev.heddle.harness.delivery.Timer;
-import dev.heddle.harness.disk.ProcessEnded;
-import dev.heddle.harness.event.TimerKind;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.host.Impairment;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.NodeView;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.suite.TestCheck;
-import dev.heddle.harness.suite.TestFailure;
-import dev.heddle.harness.suite.TestProgram;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestResult;
+import dev.heddle.harness.schedule.event.TimerKind;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Deviations;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.EnvironmentTimer;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.Timer;
+import dev.heddle.harness.world.disk.ProcessEnded;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.world.host.Impairment;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedMachine.Region;
 import dev.heddle.jvm.SimulatedProcess;
@@ -33,6 +29,11 @@ import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.StaticState;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.system.container.LocalServer;
+import dev.heddle.system.suite.TestCheck;
+import dev.heddle.system.suite.TestFailure;
+import dev.heddle.system.suite.TestProgram;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +168,7 @@ final class TestSystem implements TargetSystem {
             return;
         }
         progress.leftovers().created(pending);
-        boolean waitOfTest = pending.receiver().name().equals(TestProgram.NODE)
+        boolean waitOfTest = pending.receiver().name().equals(TestNode.NAME)
                 && (pending instanceof Timer || pending.label().equals(Deviations.RESUME));
         if (!waitOfTest) {
             progress.createdWork();
@@ -245,7 +246,7 @@ final class TestSystem implements TargetSystem {
     }
 
     private long maxSteps() {
-        return TestProgram.MAX_STEPS * TestProgram.patience(world.seed());
+        return TestNode.MAX_STEPS * TestProgram.patience(world.seed());
     }
 
     private void armTimeLimit() {

@@ -2,11 +2,12 @@ package dev.heddle.system.testing;
 
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Target;
-import dev.heddle.harness.suite.TestCheck;
-import dev.heddle.harness.suite.TestProgram;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.system.suite.TestCheck;
+import dev.heddle.system.suite.TestProgram;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -29,7 +30,7 @@ public final class TestTarget implements Target {
 
     @Override
     public List<String> nodes() {
-        return List.of(TestProgram.NODE);
+        return List.of(TestNode.NAME);
     }
 
     @Override

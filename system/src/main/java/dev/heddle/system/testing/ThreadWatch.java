@@ -1,17 +1,17 @@
 package dev.heddle.system.testing;
 
-import dev.heddle.harness.failure.InjectedException;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.FailedExit;
-import dev.heddle.harness.suite.TestFailure;
-import dev.heddle.harness.suite.TestProgram;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.ThreadProblem;
-import dev.heddle.harness.suite.ThreadProblem.Type;
-import dev.heddle.harness.suite.ThreadReport;
+import dev.heddle.harness.world.error.InjectedException;
 import dev.heddle.jvm.ApplicationThreads;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.system.suite.TestFailure;
+import dev.heddle.system.suite.TestProgram;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.ThreadProblem;
+import dev.heddle.system.suite.ThreadProblem.Type;
+import dev.heddle.system.suite.ThreadReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -10,7 +10,7 @@ import dev.heddle.api.Program;
 import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSpec;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.invariants.GeneralInvariants;
 import dev.heddle.system.definition.Definition;

@@ -2,10 +2,10 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.option.TargetOptions;
 import dev.heddle.cli.report.JsonParts;
-import dev.heddle.harness.audit.TraceComparison.Difference;
 import dev.heddle.harness.schedule.Header;
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.search.determinism.TraceComparison.Difference;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.audit.Audit;

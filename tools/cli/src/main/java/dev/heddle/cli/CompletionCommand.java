@@ -1,8 +1,8 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.targets.Catalog;
-import dev.heddle.harness.fault.FaultKind;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.FaultKind;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.settings.Settings;
 import java.util.List;

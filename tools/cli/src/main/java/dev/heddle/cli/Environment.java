@@ -2,9 +2,9 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.targets.Catalog;
-import dev.heddle.harness.fuzz.HangGuard;
-import dev.heddle.harness.fuzz.WallClock;
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.search.watchdog.HangGuard;
+import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.RunControl;

@@ -1,10 +1,10 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.report.JsonParts;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.failure.UncontrolledException;
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;

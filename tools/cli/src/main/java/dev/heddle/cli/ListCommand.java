@@ -1,13 +1,13 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.run.MoveNames;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.run.TargetFactory.Bug;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.strategy.Moves;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
@@ -82,11 +82,11 @@ final class ListCommand extends Subcommand {
         List<Entry> entries = (targets.isEmpty() ? environment().catalog().names() : targets)
                 .stream().map(this::entry).toList();
         entries.forEach(entry -> entry.lines().forEach(output()::verbatim));
-        output().line("weights: " + String.join(", ", Moves.names()));
+        output().line("weights: " + String.join(", ", MoveNames.all()));
         output().line("faults: " + String.join(", ", Faults.ids(Faults.ALL)));
         output().result(new Json()
                 .put("targets", entries)
-                .put("weights", Moves.names())
+                .put("weights", MoveNames.all())
                 .put("faults", Faults.ids(Faults.ALL)));
         return ExitCode.OK;
     }

@@ -2,7 +2,7 @@ package dev.heddle.cli;
 
 import dev.heddle.cli.distribution.CommandSettings;
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.save.MergedResults;
 import dev.heddle.runner.save.RunSummary;

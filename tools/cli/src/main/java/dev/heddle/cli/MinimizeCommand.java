@@ -3,7 +3,7 @@ package dev.heddle.cli;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.MinimizeReport;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.minimizer.Minimized;

@@ -3,7 +3,7 @@ package dev.heddle.cli;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.ReplayVerdict;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.report.JsonEvents;
 import dev.heddle.report.json.Json;
 import dev.heddle.report.page.RecordedExecution;

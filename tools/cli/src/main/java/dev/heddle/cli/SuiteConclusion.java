@@ -1,7 +1,7 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.report.JsonParts;
-import dev.heddle.harness.fuzz.FileErrors;
+import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.save.RunSummary;

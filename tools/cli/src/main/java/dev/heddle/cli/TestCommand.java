@@ -1,12 +1,10 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.option.ClassPathOption;
-import dev.heddle.harness.coverage.Caveats;
-import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.run.NumberedExecution;
-import dev.heddle.harness.strategy.Profile;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestSelection;
+import dev.heddle.harness.invariant.coverage.Caveats;
+import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.search.strategy.Profile;
+import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.report.junit.TestReport;
@@ -24,6 +22,8 @@ import dev.heddle.runner.suite.TestClasses;
 import dev.heddle.runner.suite.TestDiscovery;
 import dev.heddle.runner.suite.TestFilter;
 import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestSelection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.heddle.cli;
 
-import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.fuzz.WholeFile;
+import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -22,7 +22,7 @@ class BannedCallsTest {
 
     @Test
     void noClockButTheWallClock() {
-        noClasses().that().doNotHaveFullyQualifiedName("dev.heddle.harness.fuzz.WallClock")
+        noClasses().that().doNotHaveFullyQualifiedName("dev.heddle.harness.search.watchdog.WallClock")
                 .and().doNotHaveFullyQualifiedName("dev.heddle.raft.actor.RaftActor")
                 .and().doNotHaveFullyQualifiedName("dev.heddle.loading.CacheDirectory")
                 .and().doNotHaveFullyQualifiedName("dev.heddle.jvm.machine.ClockCalls")

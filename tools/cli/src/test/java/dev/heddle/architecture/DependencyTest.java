@@ -17,6 +17,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -55,6 +56,21 @@ class DependencyTest {
                 .should().onlyDependOnClassesThat(resideInAnyPackage(
                         "dev.heddle.harness..", "java..", "com.sun.management"))
                 .check(CLASSES);
+    }
+
+    @Test
+    void eachLayerOfTheEngineDependsOnlyOnLowerLayers() {
+        List<String> layers = Stream.of("search", "run", "inject", "world", "invariant", "schedule", "support")
+                .map(layer -> "dev.heddle.harness." + layer + "..").toList();
+        classes().that().resideInAPackage("dev.heddle.harness.*..")
+                .should().resideInAnyPackage(layers.toArray(String[]::new))
+                .check(CLASSES);
+        for (int i = 1; i < layers.size(); i++) {
+            String[] higher = layers.subList(0, i).toArray(String[]::new);
+            noClasses().that().resideInAPackage(layers.get(i))
+                    .should().dependOnClassesThat(resideInAnyPackage(higher))
+                    .check(CLASSES);
+        }
     }
 
     @Test

@@ -35,7 +35,7 @@ class QuantityTest {
                         module -> SourceTree.root().relativize(file).startsWith(Path.of(module, "src", "main"))))
                 .flatMap(QuantityTest::byHand)
                 .toList();
-        assertEquals(List.of(), found, "use dev.heddle.harness.schedule.Quantity in");
+        assertEquals(List.of(), found, "use dev.heddle.harness.support.text.Quantity in");
     }
 
     @Test

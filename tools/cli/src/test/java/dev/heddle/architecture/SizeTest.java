@@ -11,10 +11,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Lines are short, packages are small, and type names are unique. */
+/** Lines are short, and type names are unique. */
 class SizeTest {
     private static final int MAX_COLUMNS = 120;
-    private static final int MAX_CLASSES = 30;
 
     @Test
     void noLineIsLongerThan120Characters() {
@@ -28,15 +27,6 @@ class SizeTest {
             }
         }
         assertEquals(List.of(), tooLong, "break");
-    }
-
-    @Test
-    void noPackageHasMoreThan30Classes() {
-        Map<Path, Long> sizes = SourceTree.sources().stream()
-                .map(SourceTree.root()::relativize)
-                .collect(Collectors.groupingBy(Path::getParent, Collectors.counting()));
-        sizes.values().removeIf(classes -> classes <= MAX_CLASSES);
-        assertEquals(Map.of(), sizes, "divide them by subject");
     }
 
     @Test

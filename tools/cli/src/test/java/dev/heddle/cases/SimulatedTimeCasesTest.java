@@ -3,7 +3,7 @@ package dev.heddle.cases;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.examples.Bundled;
-import dev.heddle.harness.fault.Delay;
+import dev.heddle.harness.inject.fault.Delay;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
 import org.junit.jupiter.api.Tag;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.heddle.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.runner.process.ExitCode;
 import java.io.File;
 import java.io.IOException;

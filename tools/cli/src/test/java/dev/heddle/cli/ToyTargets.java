@@ -1,11 +1,8 @@
 package dev.heddle.cli;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.failure.UncontrolledBehavior;
-import dev.heddle.harness.fault.Drop;
-import dev.heddle.harness.fault.FaultKind;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.fault.Drop;
+import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
@@ -15,9 +12,12 @@ import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.NetworkKind;
-import dev.heddle.harness.workload.Workload;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.invariants.GeneralInvariants;
 import java.util.List;
 import java.util.Map;

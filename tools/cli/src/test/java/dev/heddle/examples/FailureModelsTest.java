@@ -1,7 +1,7 @@
 package dev.heddle.examples;
 
-import dev.heddle.harness.fault.Crash;
-import dev.heddle.harness.fault.PartitionFault;
+import dev.heddle.harness.inject.fault.Crash;
+import dev.heddle.harness.inject.fault.PartitionFault;
 import dev.heddle.harness.schedule.Timing;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package dev.heddle.join;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
-import dev.heddle.harness.fuzz.ExecutionQueue;
-import dev.heddle.harness.fuzz.SearchOptions;
-import dev.heddle.harness.fuzz.Tally;
-import dev.heddle.harness.fuzz.WallClock;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.search.ExecutionQueue;
+import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.search.watchdog.WallClock;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.search.Joining.SharedSearch;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.heddle.join;
 
-import dev.heddle.harness.fuzz.ExecutionQueue;
-import dev.heddle.harness.fuzz.FailingExecution;
-import dev.heddle.harness.fuzz.SearchOptions;
-import dev.heddle.harness.fuzz.WallClock;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.search.ExecutionQueue;
+import dev.heddle.harness.search.FailingExecution;
+import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.watchdog.WallClock;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.join.SearchState.Block;
 import dev.heddle.join.SearchState.Request;
 import dev.heddle.runner.search.RepeatedFailures;

@@ -1,9 +1,9 @@
 package dev.heddle.junit;
 
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestSelection;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.heddle.junit;
 
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestSelection;
 import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.List;

@@ -13,7 +13,7 @@ class DependencyTest {
     @Test
     void theExtensionKnowsNoTargets() {
         classes().should().onlyDependOnClassesThat(resideInAnyPackage(
-                "dev.heddle.junit..", "dev.heddle.harness..", "dev.heddle.minimizer..",
+                "dev.heddle.junit..", "dev.heddle.harness..", "dev.heddle.minimizer..", "dev.heddle.system.suite",
                 "dev.heddle.runner..", "dev.heddle.loading..", "dev.heddle.api..", "org.junit..",
                 "org.opentest4j..", "org.slf4j..", "java.."))
                 .check(new ClassFileImporter().importPath(Path.of("target/classes")));

@@ -1,6 +1,6 @@
 package dev.heddle.maven;
 
-import dev.heddle.harness.fuzz.WallClock;
+import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.probe.TestLaunch;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.settings.Setting;

@@ -1,7 +1,7 @@
 package dev.heddle.maven;
 
-import dev.heddle.harness.fuzz.EarlierResults;
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.support.file.EarlierResults;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.probe.TestLaunch;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.text.TextLayout;

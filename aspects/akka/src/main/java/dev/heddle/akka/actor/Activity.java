@@ -1,8 +1,8 @@
 package dev.heddle.akka.actor;
 
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Node;
-import dev.heddle.harness.delivery.Pending;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.jvm.SimulatedThread;
 
 /** The adapter's per-thread state: the running actor, and the message or timer being forwarded. */

@@ -1,7 +1,7 @@
 package dev.heddle.akka.actor;
 
 import akka.actor.ActorCell;
-import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Endpoint;
 
 /** An actor's cell, with its endpoint in the simulation. */
 public final class ActorIdentity {

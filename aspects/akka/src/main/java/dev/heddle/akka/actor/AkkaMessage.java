@@ -4,8 +4,8 @@ import akka.actor.ActorRef;
 import akka.actor.Terminated;
 import akka.dispatch.Envelope;
 import dev.heddle.akka.text.Texts;
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
 import java.util.List;
 import java.util.function.UnaryOperator;
 

@@ -4,7 +4,7 @@ import akka.actor.ActorPath;
 import akka.actor.ActorRef;
 import akka.actor.ActorRefProvider;
 import dev.heddle.akka.internal.AddressRef;
-import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Endpoint;
 
 /**
  * The reply address of one client command. Every message sent to it is a reply to that command and arrives immediately.

@@ -6,9 +6,9 @@ import akka.actor.ActorSystemImpl;
 import akka.actor.DeadLetter;
 import akka.actor.UnhandledMessage;
 import dev.heddle.akka.internal.AddressRef;
-import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.LostMessage.Reason;
+import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.jvm.SimulatedThread;
 
 /** An event stream subscriber that reports dead letters and unhandled messages. */

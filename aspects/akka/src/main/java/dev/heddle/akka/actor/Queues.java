@@ -19,7 +19,7 @@ import akka.dispatch.sysmsg.SystemMessage;
 import akka.dispatch.sysmsg.Terminate;
 import akka.dispatch.sysmsg.Unwatch;
 import akka.dispatch.sysmsg.Watch;
-import dev.heddle.harness.event.TaskKind;
+import dev.heddle.harness.schedule.event.TaskKind;
 import java.util.Locale;
 
 /** Read-only access to the queues of a mailbox. */

@@ -1,8 +1,8 @@
 package dev.heddle.akka.actor;
 
 import akka.dispatch.Envelope;
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
 import java.util.function.BiConsumer;
 
 /**

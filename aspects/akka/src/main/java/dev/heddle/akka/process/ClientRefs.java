@@ -8,7 +8,7 @@ import akka.actor.Nobody$;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.akka.internal.AddressRef;
-import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Endpoint;
 import java.util.function.Function;
 import scala.collection.Iterator;
 

@@ -1,10 +1,10 @@
 package dev.heddle.akka.process;
 
 import dev.heddle.akka.actor.Activity;
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
-import dev.heddle.harness.delivery.NamedTask;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.NamedTask;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.akka.cluster.ConfigResults;
 import dev.heddle.akka.persistence.PluginSettings;
-import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.system.cluster.SystemAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;

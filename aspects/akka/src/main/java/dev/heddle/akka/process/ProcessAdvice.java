@@ -9,7 +9,7 @@ import com.typesafe.config.Config;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.cluster.ConfigResults;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.schedule.ApplicationCode;
+import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.system.reflection.Internals;
 import java.lang.reflect.Field;
 import java.util.ArrayList;

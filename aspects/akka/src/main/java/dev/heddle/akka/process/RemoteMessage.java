@@ -1,8 +1,8 @@
 package dev.heddle.akka.process;
 
 import dev.heddle.akka.text.Texts;
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.delivery.Message;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Message;
 import java.util.function.Consumer;
 
 /** A serialized message between two cluster nodes. */

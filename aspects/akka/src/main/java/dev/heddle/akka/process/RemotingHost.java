@@ -4,7 +4,7 @@ import akka.actor.ActorSystemImpl;
 import akka.actor.ExtendedActorSystem;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.internal.Conversions;
-import dev.heddle.harness.delivery.Node;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.List;
 import java.util.function.Function;

@@ -9,15 +9,16 @@ import akka.dispatch.Dispatcher;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.dispatch.sysmsg.Terminate;
 import dev.heddle.akka.actor.ActorIdentity;
-import dev.heddle.harness.delivery.Endpoint;
 import dev.heddle.harness.invariant.Reply;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
-import dev.heddle.harness.suite.TestProgram;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
+import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.cluster.NodeAddresses;
+import dev.heddle.system.suite.TestProgram;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -76,7 +77,7 @@ public final class TestHost extends RemotingHost {
     }
 
     private Endpoint endpoint(String name) {
-        return port.endpoint(process.node(), TestProgram.NODE + "/" + name);
+        return port.endpoint(process.node(), TestNode.NAME + "/" + name);
     }
 
     /** Returns the name of an actor. An anonymous classic actor is named after its class, as in {@code Rooms$a}. */

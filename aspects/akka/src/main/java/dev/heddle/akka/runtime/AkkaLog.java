@@ -3,8 +3,8 @@ package dev.heddle.akka.runtime;
 import akka.event.Logging;
 import akka.event.Logging.Error;
 import akka.event.Logging.LogEvent;
-import dev.heddle.harness.log.ApplicationLog;
-import dev.heddle.harness.schedule.ObjectText;
+import dev.heddle.harness.support.text.ObjectText;
+import dev.heddle.harness.world.log.ApplicationLog;
 import dev.heddle.jvm.SimulatedJvm;
 
 /** The bridge from Akka's log events to the execution log. */

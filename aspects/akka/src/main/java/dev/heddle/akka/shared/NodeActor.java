@@ -5,7 +5,7 @@ import akka.actor.Props;
 import dev.heddle.akka.actor.TypedActors;
 import dev.heddle.api.akka.ActorFactory;
 import dev.heddle.api.akka.NodeContext;
-import dev.heddle.harness.failure.HookError;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.system.reflection.Hooks;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;

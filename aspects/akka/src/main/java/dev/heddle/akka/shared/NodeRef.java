@@ -11,7 +11,7 @@ import akka.dispatch.sysmsg.Watch;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.actor.AkkaMessage;
 import dev.heddle.akka.internal.AddressRef;
-import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.jvm.SimulatedThread;
 import scala.collection.Iterator;
 

@@ -3,7 +3,7 @@ package dev.heddle.akka.shared;
 import akka.dispatch.Envelope;
 import akka.pattern.PromiseActorRef;
 import dev.heddle.akka.actor.Receiver;
-import dev.heddle.harness.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.LinkedHashMap;
 import java.util.List;

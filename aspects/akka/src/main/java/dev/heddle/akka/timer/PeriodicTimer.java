@@ -1,8 +1,8 @@
 package dev.heddle.akka.timer;
 
 import akka.actor.Cancellable;
-import dev.heddle.harness.delivery.Endpoint;
-import dev.heddle.harness.log.Note;
+import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.log.Note;
 import java.util.function.LongUnaryOperator;
 
 /** A periodic timer, which arms a new {@link AkkaTimer} for each firing. */

@@ -10,7 +10,7 @@ import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSpec;
 import dev.heddle.api.States;
 import dev.heddle.harness.invariant.ReadValue;
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.system.cluster.ClusterView;
 import dev.heddle.system.cluster.MajoritySurvives;
 import dev.heddle.system.cluster.Reunited;

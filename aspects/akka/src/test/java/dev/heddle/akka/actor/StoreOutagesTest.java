@@ -2,8 +2,8 @@ package dev.heddle.akka.actor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.coverage.Caveats;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.coverage.Caveats;
 import java.sql.SQLException;
 import java.util.Set;
 import java.util.TreeSet;

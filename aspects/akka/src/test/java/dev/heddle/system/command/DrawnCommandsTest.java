@@ -14,7 +14,7 @@ import dev.heddle.api.Commands;
 import dev.heddle.api.RandomSource;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSpec;
-import dev.heddle.harness.random.Rng;
+import dev.heddle.harness.support.random.Rng;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.property.PropertyCompiler;
 import java.time.Duration;

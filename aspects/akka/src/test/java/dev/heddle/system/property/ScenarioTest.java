@@ -18,7 +18,7 @@ import dev.heddle.api.Commands;
 import dev.heddle.api.RandomSource;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSpec;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.system.codec.Addresses;
 import dev.heddle.system.definition.Definition;
 import java.time.Duration;

@@ -1,20 +1,20 @@
 package dev.heddle.examples.bugs;
 
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
-import dev.heddle.harness.run.NumberedExecution;
-import dev.heddle.harness.run.Replayer;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.TargetFactory;
+import dev.heddle.harness.run.replay.Replayer;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleException;
 import dev.heddle.harness.schedule.ScheduleFormat;
-import dev.heddle.harness.strategy.FuzzSettings;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.system.Plugin;
 import dev.heddle.system.ScenarioTargets;

@@ -4,7 +4,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import java.util.List;
 
 /** An invariant that is violated if any actor, supervised or not, throws an exception of the given type. */

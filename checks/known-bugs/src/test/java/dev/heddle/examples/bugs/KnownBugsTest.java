@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.explanationfiles.ExplanationFile;
-import dev.heddle.harness.fault.Faults;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
-import dev.heddle.harness.strategy.Outcome;
 import dev.heddle.runner.ResolvedTarget;
 import java.io.IOException;
 import java.nio.file.Path;

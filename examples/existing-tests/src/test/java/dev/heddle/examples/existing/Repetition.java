@@ -2,10 +2,10 @@ package dev.heddle.examples.existing;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.heddle.frameworks.InstalledFrameworks;
-import dev.heddle.harness.suite.TestFramework;
-import dev.heddle.harness.suite.TestProgress;
-import dev.heddle.harness.suite.TestSelection;
 import dev.heddle.runner.suite.EmbeddedSuite;
+import dev.heddle.system.suite.TestFramework;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.TestSelection;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;

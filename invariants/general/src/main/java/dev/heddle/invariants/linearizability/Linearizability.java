@@ -7,7 +7,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.invariants.linearizability.LinearizationSearch.Verdict;
 import dev.heddle.invariants.linearizability.Replies.Meaning;
 import java.util.BitSet;

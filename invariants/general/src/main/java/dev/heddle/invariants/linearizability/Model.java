@@ -1,7 +1,7 @@
 package dev.heddle.invariants.linearizability;
 
-import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.world.error.HookError;
 import java.util.function.Predicate;
 
 /**

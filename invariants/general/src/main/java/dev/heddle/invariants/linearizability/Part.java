@@ -1,6 +1,6 @@
 package dev.heddle.invariants.linearizability;
 
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.invariants.linearizability.LinearizationSearch.Verdict;
 import dev.heddle.invariants.linearizability.OperationHistory.Entry;
 import java.util.List;

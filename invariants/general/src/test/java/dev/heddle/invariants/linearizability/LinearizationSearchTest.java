@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.failure.HookError;
 import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.invariants.linearizability.LinearizationSearch.Verdict;
 import dev.heddle.invariants.linearizability.OperationHistory.Entry;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.heddle.invariants.raft;
 
+import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.ConnectedMajority;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.workload.Workload;
 import dev.heddle.invariants.LivenessMonitor;
 import java.time.Duration;
 import java.util.BitSet;

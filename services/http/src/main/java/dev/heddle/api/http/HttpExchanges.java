@@ -1,11 +1,11 @@
 package dev.heddle.api.http;
 
-import dev.heddle.harness.delivery.Impairments.Hit;
-import dev.heddle.harness.host.Impairment;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.log.HttpNotes;
-import dev.heddle.harness.log.Note;
-import dev.heddle.harness.log.StepNotes;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.delivery.Impairments.Hit;
+import dev.heddle.harness.world.host.Impairment;
+import dev.heddle.harness.world.log.HttpNotes;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.net.Connection;
 import dev.heddle.jvm.tls.TlsServerStream;
 import dev.heddle.system.http.HttpMessage;

@@ -5,7 +5,7 @@ import dev.heddle.api.HttpReply;
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
-import dev.heddle.harness.coverage.NetworkBehavior.Protocol;
+import dev.heddle.harness.invariant.coverage.NetworkBehavior.Protocol;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.jvm.tls.TlsServerStream;

@@ -2,8 +2,8 @@ package dev.heddle.api.jdbc;
 
 import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
-import dev.heddle.harness.failure.HookError;
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jdbc.H2Server;
 import dev.heddle.system.property.ReadStates;
 import java.security.NoSuchAlgorithmException;

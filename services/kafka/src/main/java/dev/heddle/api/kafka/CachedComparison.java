@@ -1,6 +1,6 @@
 package dev.heddle.api.kafka;
 
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.heddle.api.kafka;
 
 import dev.heddle.api.Program;
-import dev.heddle.harness.fuzz.Watchdog;
+import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.system.container.ContainerImage;

@@ -1,8 +1,8 @@
 package dev.heddle.api.kafka;
 
 import dev.heddle.api.Experimental;
-import dev.heddle.harness.log.Clause;
-import dev.heddle.harness.schedule.Excerpt;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -4,7 +4,7 @@ import dev.heddle.api.Property;
 import dev.heddle.api.States;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.invariants.GeneralInvariants;
 import dev.heddle.system.property.DefinedProperty;
 import dev.heddle.system.property.FinalStateMonitor;

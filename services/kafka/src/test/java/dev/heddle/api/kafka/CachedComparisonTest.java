@@ -2,7 +2,7 @@ package dev.heddle.api.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.log.Clause;
+import dev.heddle.harness.support.text.Clause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.heddle.cli.distribution;
 
-import dev.heddle.harness.fuzz.FileErrors;
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.search.SearchPlan;

@@ -1,6 +1,6 @@
 package dev.heddle.cli.init;
 
-import dev.heddle.harness.secret.Secrets;
+import dev.heddle.harness.support.secret.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.heddle.cli.option;
 
-import dev.heddle.harness.fuzz.WholeFile;
+import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;

@@ -1,7 +1,7 @@
 package dev.heddle.cli.report;
 
+import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.schedule.Similarity;
-import dev.heddle.harness.strategy.Divergence;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.schedule.ScheduleFile;
 import java.util.ArrayList;

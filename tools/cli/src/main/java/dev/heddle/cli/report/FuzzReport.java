@@ -1,10 +1,10 @@
 package dev.heddle.cli.report;
 
-import dev.heddle.harness.fuzz.SearchStatistics;
-import dev.heddle.harness.fuzz.Tally;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.schedule.Quantity;
-import dev.heddle.harness.sweep.Matrix;
+import dev.heddle.harness.search.SearchStatistics;
+import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.pipeline.FuzzResult;

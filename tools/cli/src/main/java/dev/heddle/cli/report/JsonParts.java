@@ -1,8 +1,8 @@
 package dev.heddle.cli.report;
 
-import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.process.ExitCode;

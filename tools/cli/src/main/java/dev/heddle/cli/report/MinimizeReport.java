@@ -1,7 +1,7 @@
 package dev.heddle.cli.report;
 
-import dev.heddle.harness.schedule.Quantity;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.minimize.MinimizedFailure;
@@ -77,7 +77,8 @@ public record MinimizeReport(MinimizedFailure result) {
             result.verification().output().lines().forEach(line -> lines.add("    " + line));
         }
         for (Other other : result.others()) {
-            lines.add("  another violation occurred while minimizing (" + other.execution().violation().shape() + "): "
+            lines.add("  another violation occurred while minimizing (" + other.execution().violation().signature()
+                    + "): "
                     + (other.file() == null ? "printed above" : FuzzReport.text(other.file())));
         }
         return lines;

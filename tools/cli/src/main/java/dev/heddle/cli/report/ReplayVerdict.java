@@ -1,9 +1,9 @@
 package dev.heddle.cli.report;
 
-import dev.heddle.harness.failure.UncontrolledBehavior;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.ScheduleOrigin;
-import dev.heddle.harness.strategy.Outcome;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Replay;

@@ -1,6 +1,6 @@
 package dev.heddle.cli.report;
 
-import dev.heddle.harness.schedule.Quantity;
+import dev.heddle.harness.support.text.Quantity;
 
 /** Shortens long strings. */
 public final class Shortened {

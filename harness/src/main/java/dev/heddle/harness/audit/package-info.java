@@ -1,5 +1,0 @@
-/**
- * The determinism check: runs the same executions twice under different conditions and compares the traces. {@link
- * dev.heddle.harness.audit.TraceComparison} reports the first difference.
- */
-package dev.heddle.harness.audit;

@@ -1,2 +1,0 @@
-/** The simulated durable storage of the nodes under test. */
-package dev.heddle.harness.disk;

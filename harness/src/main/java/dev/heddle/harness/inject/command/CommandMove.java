@@ -1,0 +1,124 @@
+package dev.heddle.harness.inject.command;
+
+import dev.heddle.harness.inject.Move;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A move that issues client commands. A command goes to a random node or, with a probability drawn for each execution,
+ * to the node that last served the client.
+ */
+public final class CommandMove extends Move {
+    public static final String NAME = "command";
+
+    private final Workload workload;
+    private final int clients;
+    /** The nodes that accept commands, or null until the first command is issued. */
+    private Addressees addressees;
+    private int left;
+    private int issued;
+    /** The fraction of commands that go to the node that last served their client; negative until it is drawn. */
+    private double returnShare = -1;
+    private int read;
+    private final Map<String, Integer> serving = new HashMap<>();
+
+    public CommandMove(Workload workload, int clients) {
+        super(NAME, 0.02, 1);
+        this.workload = workload;
+        this.clients = clients;
+    }
+
+    /** Sets the number of commands that clients may issue. */
+    public CommandMove allow(int commands) {
+        left = workload == Workload.NONE ? 0 : commands;
+        return this;
+    }
+
+    /** Returns an extra command that does not count towards the limit, or an empty list if none is possible. */
+    public List<Action> extra(World world, Rng rng) {
+        int allowed = left;
+        List<Action> command = allow(1).next(world, rng);
+        left = allowed;
+        return command;
+    }
+
+    /** Returns a command for a random node, or an empty list if none is possible. */
+    public List<Action> next(World world, Rng rng) {
+        int count = count(world);
+        return Stream.ofNullable(count == 0 ? null : at(world, rng.nextInt(count), rng)).toList();
+    }
+
+    @Override
+    public int count(World world) {
+        return left == 0 ? 0 : addressees(world).upCount();
+    }
+
+    private Addressees addressees(World world) {
+        if (addressees == null) {
+            addressees = new Addressees(world, workload);
+        }
+        return addressees;
+    }
+
+    @Override
+    public Action at(World world, int i, Rng rng) {
+        Workload.Draw command = draw(rng);
+        if (command == null) {
+            return null;
+        }
+        String client = "c" + (1 + rng.nextInt(clients));
+        Node server = serving(client, world);
+        Node receiver = receiver(command, returns(server, rng) ? server : addressees(world).up(i), world, rng);
+        return receiver == null ? null : new Command(client, receiver.name(), command.text()).masked(world);
+    }
+
+    /** Returns the chosen node if it accepts the command, otherwise a random node that does, or null. */
+    private static Node receiver(Workload.Draw command, Node chosen, World world, Rng rng) {
+        if (command.receivers().test(chosen.name())) {
+            return chosen;
+        }
+        List<Node> others = world.nodes().stream()
+                .filter(node -> node.up() && command.receivers().test(node.name()))
+                .toList();
+        return others.isEmpty() ? null : others.get(rng.nextInt(others.size()));
+    }
+
+    private boolean returns(Node server, Rng rng) {
+        if (server == null) {
+            return false;
+        }
+        returnShare = returnShare < 0 ? rng.nextDouble() : returnShare;
+        return rng.chance(returnShare);
+    }
+
+    /** Returns the node that last served the client, or null if there is none or it is down. */
+    private Node serving(String client, World world) {
+        List<ClientEvent> events = world.clients();
+        for (; read < events.size(); read++) {
+            if (events.get(read) instanceof ClientEvent.Replied reply && workload.serves(reply.text())) {
+                serving.put(reply.client(), reply.node());
+            }
+        }
+        Integer index = serving.get(client);
+        Node node = index == null ? null : world.nodes().get(index);
+        return node != null && node.up() && addressees(world).contains(node) ? node : null;
+    }
+
+    private Workload.Draw draw(Rng rng) {
+        Workload.Draw command = workload.next(issued, rng);
+        if (command == null) {
+            left = 0;
+        } else {
+            left--;
+            issued++;
+        }
+        return command;
+    }
+}

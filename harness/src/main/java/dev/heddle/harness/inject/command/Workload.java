@@ -1,0 +1,59 @@
+package dev.heddle.harness.inject.command;
+
+import dev.heddle.harness.support.random.Rng;
+import java.util.function.Predicate;
+
+/** The commands that clients issue, as text. */
+@FunctionalInterface
+public interface Workload {
+    /** The name of the client that sends probes during a recovery phase. The others are called c1, c2, … */
+    String PROBER = "c0";
+
+    /** A workload without commands. */
+    Workload NONE = (count, rng) -> null;
+
+    /**
+     * A command that has been drawn but not yet sent.
+     *
+     * @param receivers accepts the names of the nodes that may receive the command
+     */
+    record Draw(String text, Predicate<String> receivers) {
+        /** Creates a command that any node may receive. */
+        public Draw(String text) {
+            this(text, node -> true);
+        }
+    }
+
+    /**
+     * Returns the next command, or null if there are no more commands.
+     *
+     * @param count the number of commands issued so far
+     * @param rng the strategy's generator
+     */
+    Draw next(int count, Rng rng);
+
+    /**
+     * Returns a command that a healthy system replies to, or null. It is sent to the nodes in turn during a recovery
+     * phase.
+     *
+     * @param count the number of probes sent so far
+     */
+    default Draw probe(int count) {
+        return null;
+    }
+
+    /** Returns true if clients send commands to this node. By default they send them to every node. */
+    default boolean addresses(String node) {
+        return true;
+    }
+
+    /** Returns true if a command that was sent to one node could certainly have been sent to another instead. */
+    default boolean canRedirect(String command, String from, String to) {
+        return true;
+    }
+
+    /** Returns true if clients prefer to return to a node that sent this reply, such as a leader. */
+    default boolean serves(String reply) {
+        return false;
+    }
+}

@@ -1,0 +1,155 @@
+package dev.heddle.harness.inject.fault;
+
+import dev.heddle.harness.inject.Move;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Verb;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.host.Impairment;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** A fault that can be enabled. It is configured only in its declaration, and {@link Faults} lists it. */
+public final class FaultKind {
+    private final String id;
+    private final List<Verb> verbs;
+    private final List<Move> moves;
+    private List<Impairment> impairments = List.of();
+    private Set<NetworkKind> networks = EnumSet.allOf(NetworkKind.class);
+    private FaultKind drawnWith = this;
+    private Severity severity = Severity.COMMON;
+    private Predicate<World> hasSubject = world -> true;
+
+    /** The category that determines which options enable a fault. */
+    private enum Severity {
+        /** A fault that every target is expected to tolerate. */
+        COMMON,
+        /** A fault that may break a correct target. Enabled by name, by {@code all}, or by the target itself. */
+        HARSH,
+        /** A fault that hardly any target tolerates. Enabled only by name. */
+        BYZANTINE
+    }
+
+    /**
+     * Creates a fault that applies to every kind of network.
+     *
+     * @param id the name on the command line
+     * @param verbs the parsers for its event lines
+     * @param moves the moves that cause the fault
+     */
+    FaultKind(String id, List<Verb> verbs, List<Move> moves) {
+        this.id = id;
+        this.verbs = List.copyOf(verbs);
+        this.moves = List.copyOf(moves);
+    }
+
+    /** Creates a fault with a single schedule keyword and a single {@link Move}. */
+    FaultKind(String id, Verb verb, Move move) {
+        this(id, List.of(verb), List.of(move));
+    }
+
+    /** Returns an {@linkplain #harsh opt-in} fault that consists of the given packet impairments. */
+    static FaultKind of(String id, Impairment... impairments) {
+        return new FaultKind(id, List.of(), List.of()).with(impairments).harsh();
+    }
+
+    /** Returns this fault, extended with the given socket packet impairments. */
+    FaultKind with(Impairment... more) {
+        impairments = List.of(more);
+        return this;
+    }
+
+    /** Returns this fault, restricted to one kind of network. */
+    FaultKind on(NetworkKind network) {
+        networks = EnumSet.of(network);
+        return this;
+    }
+
+    /** Returns this fault, enabled only in executions that also enable {@code other}. */
+    FaultKind after(FaultKind other) {
+        drawnWith = other;
+        return this;
+    }
+
+    /** Returns this fault, enabled only on request because a correct target may fail to tolerate it. */
+    FaultKind harsh() {
+        severity = Severity.HARSH;
+        return this;
+    }
+
+    /** Returns this fault, enabled only by name because hardly any target tolerates it. */
+    FaultKind byzantine() {
+        severity = Severity.BYZANTINE;
+        return this;
+    }
+
+    /** Returns this fault, taking effect only in executions that meet a condition. */
+    FaultKind actingIf(Predicate<World> condition) {
+        hasSubject = condition;
+        return this;
+    }
+
+    /** Returns false if a finished execution had nothing for the fault to act on, such as a disk. */
+    boolean canHaveActed(World world) {
+        return hasSubject.test(world);
+    }
+
+    /** Returns the command-line name. */
+    public String id() {
+        return id;
+    }
+
+    /** Returns the parsers for the fault's event lines. */
+    public List<Verb> verbs() {
+        return verbs;
+    }
+
+    /** Returns the generators that inject this fault during a search. */
+    public List<Move> moves() {
+        return moves;
+    }
+
+    /** Returns the impairments that the fault applies to socket packets. */
+    public List<Impairment> impairments() {
+        return impairments;
+    }
+
+    /** Returns the names of the moves and impairments, which users refer to when setting weights. */
+    public List<String> weightNames() {
+        List<String> names = new ArrayList<>();
+        for (Move move : moves) {
+            names.add(move.name());
+        }
+        for (Impairment impairment : impairments) {
+            names.add(impairment.id());
+        }
+        return names;
+    }
+
+    /** Returns true if the fault can occur on this kind of network. */
+    public boolean existsOn(NetworkKind network) {
+        return networks.contains(network);
+    }
+
+    /** Returns true if every target is expected to tolerate the fault. */
+    boolean isCommon() {
+        return severity == Severity.COMMON;
+    }
+
+    /** Returns true if the fault is not part of {@code all}. */
+    boolean isByzantine() {
+        return severity == Severity.BYZANTINE;
+    }
+
+    /** Returns the fault that this one depends on (see {@link #after}), or this fault itself. */
+    public FaultKind drawnWith() {
+        return drawnWith;
+    }
+
+    @Override
+    public String toString() {
+        return id;
+    }
+}

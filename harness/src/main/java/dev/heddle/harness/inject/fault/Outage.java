@@ -1,0 +1,43 @@
+package dev.heddle.harness.inject.fault;
+
+import dev.heddle.harness.inject.Move;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A simultaneous crash of several nodes, as when a rack loses power. A schedule contains a {@link Crash} for each. */
+public final class Outage {
+    private static final Move MOVE = new Move.WhileBusy("outage", 0.0005, 0.025) {
+        @Override
+        public int count(World world) {
+            return world.upCount() < 2 ? 0 : world.upCount();
+        }
+
+        @Override
+        public Action at(World world, int i, Rng rng) {
+            return crashOf(world.nodeThatIs(true, i), world);
+        }
+
+        @Override
+        public List<Action> atOnce(World world, Action first, Rng rng) {
+            List<Action> others = new ArrayList<>();
+            world.nodes().stream().filter(Node::up).map(node -> crashOf(node, world)).forEach(others::add);
+            others.remove(first);
+            for (int spared = rng.nextInt(others.size()); spared > 0; spared--) {
+                others.remove(rng.nextInt(others.size()));
+            }
+            return others;
+        }
+    };
+    public static final FaultKind KIND =
+            new FaultKind("outage", List.of(), List.of(MOVE)).after(Crash.KIND).harsh();
+
+    private Outage() {}
+
+    private static Crash crashOf(Node node, World world) {
+        return new Crash(node.name(), Crash.canLosePower(node, world));
+    }
+}

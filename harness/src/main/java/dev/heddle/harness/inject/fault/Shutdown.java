@@ -1,0 +1,114 @@
+package dev.heddle.harness.inject.fault;
+
+import dev.heddle.harness.inject.Move;
+import dev.heddle.harness.inject.NodeAction;
+import dev.heddle.harness.schedule.Verb;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.host.AppVersion;
+import dev.heddle.harness.world.host.NodeProcess;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** A graceful shutdown of a node, as in a rolling update. Requires a {@link NodeProcess}. */
+public record Shutdown(String node) implements NodeAction {
+    private static final Move MOVE = new Move.WhileBusy("shutdown", 0.0005, 0.025) {
+        @Override
+        public int count(World world) {
+            return world.upCount() > 0 && canShutDown(world.nodeThatIs(true, 0)) ? world.upCount() : 0;
+        }
+
+        @Override
+        public Action at(World world, int i, Rng rng) {
+            return new Shutdown(world.nodeThatIs(true, i).name());
+        }
+    };
+    public static final FaultKind KIND =
+            new FaultKind("shutdown", new Verb("shutdown n1", (form, rest) -> new Shutdown(form.name(rest))), MOVE);
+
+    private static boolean canShutDown(Node node) {
+        return node.handle() instanceof NodeProcess;
+    }
+
+    @Override
+    public String line() {
+        return "shutdown " + node;
+    }
+
+    @Override
+    public String words(UnaryOperator<String> shown) {
+        return node + " is asked to shut down";
+    }
+
+    @Override
+    public boolean possible(Node own) {
+        return own.up() && canShutDown(own);
+    }
+
+    @Override
+    public void applyTo(World world, Node own) {
+        ((NodeProcess) own.handle()).shutDown();
+    }
+
+    /** A shutdown after which the node restarts with a different version. A node that is down stays down. */
+    public record Upgrade(String node, AppVersion version) implements NodeAction {
+        public static final Move FORWARD = move("upgrade", AppVersion.NEW);
+        public static final Move BACK = move("roll-back", AppVersion.OLD);
+        public static final FaultKind KIND = new FaultKind(
+                "upgrade",
+                List.of(new Verb("upgrade n1", (form, rest) -> new Upgrade(form.name(rest), AppVersion.NEW)),
+                        new Verb("roll-back n1", (form, rest) -> new Upgrade(form.name(rest), AppVersion.OLD))),
+                List.of(FORWARD, BACK))
+                .harsh();
+
+        /** Returns a {@link Move} with zero weight, because a rolling update chooses these actions in a fixed order. */
+        private static Move move(String name, AppVersion version) {
+            return new Move.WhileBusy(name, 0, 0) {
+                @Override
+                public int count(World world) {
+                    return candidates(world).size();
+                }
+
+                @Override
+                public Action at(World world, int i, Rng rng) {
+                    return candidates(world).get(i);
+                }
+
+                private List<Upgrade> candidates(World world) {
+                    return world.nodes().stream().map(node -> new Upgrade(node.name(), version))
+                            .filter(upgrade -> upgrade.possible(world)).toList();
+                }
+            };
+        }
+
+        @Override
+        public String line() {
+            return (version == AppVersion.NEW ? FORWARD : BACK).name() + " " + node;
+        }
+
+        @Override
+        public String words(UnaryOperator<String> shown) {
+            return node + (version == AppVersion.NEW ? " is upgraded to " : " is rolled back to ") + version.words();
+        }
+
+        @Override
+        public boolean possible(Node own) {
+            return own.deployed() != AppVersion.ONLY && own.deployed() != version;
+        }
+
+        @Override
+        public String blockedReason(World world) {
+            return node + " has only one version, or " + version.words() + " is already deployed on it";
+        }
+
+        @Override
+        public void applyTo(World world, Node own) {
+            own.deploy(version);
+            if (own.handle() instanceof NodeProcess process) {
+                process.shutDown();
+            }
+        }
+    }
+}

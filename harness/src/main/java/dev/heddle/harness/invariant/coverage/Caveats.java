@@ -1,0 +1,85 @@
+package dev.heddle.harness.invariant.coverage;
+
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Remark.Topic;
+import dev.heddle.harness.support.library.ProjectSettings;
+import dev.heddle.harness.support.text.Quantity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Descriptions of what a passing search did not cover. They are derived from the remarks of all executions of a
+ * scenario or a set of tests.
+ */
+public record Caveats(Set<Remark> remarks) {
+
+    private static final int MAX_NAMED = 3;
+
+    /**
+     * Returns at most four lines, covering replaced components and blocked calls, preemption, properties, and the
+     * network.
+     */
+    public List<String> notCovered() {
+        return notCovered(Integer.MAX_VALUE);
+    }
+
+    private List<String> notCovered(int named) {
+        List<String> replaced =
+                Stream.of(Topic.SUBSTITUTED, Topic.REPLACED).flatMap(topic -> topic.textsIn(remarks).stream()).toList();
+        List<String> outside = Stream.of(
+                clause("Heddle replaced %s", replaced, named),
+                clause("Heddle blocked a call when the application %s",
+                        Topic.REFUSED.textsIn(remarks), Integer.MAX_VALUE))
+                .filter(clause -> !clause.isEmpty()).toList();
+        List<String> unseen = new ArrayList<>(Topic.SOUGHT.textsIn(remarks));
+        unseen.removeAll(Topic.SEEN.textsIn(remarks));
+        return Stream.of(String.join("; ", outside),
+                clause("races within %s; to check them fully, add include=PACKAGE to " + ProjectSettings.RESOURCE,
+                        Topic.NOT_PREEMPTED.textsIn(remarks), named),
+                clause("%s", unseen, named),
+                clause("on the network: %s; see docs/network.md", NetworkBehavior.limits(remarks), Integer.MAX_VALUE))
+                .filter(line -> !line.isEmpty()).toList();
+    }
+
+    /** Returns a note if a replay used other versions of servers or the JDK than its schedule has recorded. */
+    public List<String> otherVersions(List<String> recorded) {
+        List<String> ran = Topic.SERVER.textsIn(remarks);
+        return recorded.isEmpty() || recorded.containsAll(ran) ? List.of()
+                : List.of("note: the schedule was recorded with " + String.join(", ", recorded) + ", but this replay"
+                        + " used " + String.join(", ", ran) + "; an exact replay requires the same major version");
+    }
+
+    private static String clause(String form, List<String> items, int named) {
+        return items.isEmpty() ? "" : form.formatted(items.stream().limit(named).collect(Collectors.joining(", "))
+                + (items.size() > named ? " and " + (items.size() - named) + " more" : ""));
+    }
+
+    /** Returns the caveats shown with a failure, because the failure may not occur in the real system. */
+    public List<String> ofFailure() {
+        return Topic.SUBSTITUTED.textsIn(remarks).stream()
+                .map(server -> "note: Heddle replaced " + server + "; the real server may behave differently").toList();
+    }
+
+    /** Returns the data races that were not failures. */
+    public List<String> races() {
+        return Topic.RACE.textsIn(remarks);
+    }
+
+    /** Returns the lines for terminal output, with long lists truncated. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        races().stream().limit(MAX_NAMED).forEach(race -> lines.add("data race that may be intended: " + race));
+        if (races().size() > MAX_NAMED) {
+            lines.add("and " + Quantity.of(races().size() - MAX_NAMED, "more such race") + " (use --json to list all)");
+        }
+        if (!races().isEmpty()) {
+            lines.add("to fail on races in the application's own fields, add failOnRaces=all to "
+                    + ProjectSettings.RESOURCE);
+        }
+        notCovered(MAX_NAMED).forEach(line -> lines.add("not covered: " + line));
+        return lines;
+    }
+}

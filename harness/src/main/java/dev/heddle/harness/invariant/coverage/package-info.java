@@ -1,0 +1,2 @@
+/** The limitations of a passing search: the code that it reached, and its caveats. */
+package dev.heddle.harness.invariant.coverage;

@@ -1,2 +1,0 @@
-/** The lines that the application logs and prints. */
-package dev.heddle.harness.log;

@@ -1,0 +1,85 @@
+package dev.heddle.harness.run;
+
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Form;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The deadlines of the goals in one recovery phase. A goal meets its deadline if it holds at some moment before the
+ * deadline while nothing is pending. All goals are checked again when the recovery phase is over.
+ */
+final class GoalDeadlines {
+    private final List<Goal> goals;
+    private final long beginNanos;
+    private final long overNanos;
+    private final List<QueryRounds> rounds = new ArrayList<>();
+
+    /** The goals that have not held yet and are due before the recovery phase is over, earliest first. */
+    private final List<Goal> open = new ArrayList<>();
+    /** The index of the goal that was last unsatisfied. While it stays so, the others need not be evaluated. */
+    private int lastAwaited;
+
+    GoalDeadlines(List<Goal> goals, long beginNanos, long overNanos) {
+        this.goals = goals;
+        this.beginNanos = beginNanos;
+        this.overNanos = overNanos;
+        for (Goal goal : goals) {
+            rounds.add(new QueryRounds(goal.queries(), beginNanos, dueNanos(goal)));
+            if (dueNanos(goal) < overNanos) {
+                open.add(goal);
+            }
+        }
+        open.sort(Comparator.comparingLong(this::dueNanos));
+    }
+
+    private long dueNanos(Goal goal) {
+        return goal.within() == null ? overNanos : Math.min(overNanos, beginNanos + goal.within().toNanos());
+    }
+
+    /** Returns true if any goal is not satisfied yet. Call it only while nothing is pending. */
+    boolean awaited() {
+        open.removeIf(goal -> !goal.awaited().getAsBoolean());
+        if (!open.isEmpty()) {
+            return true;
+        }
+        for (int asked = 0; asked < goals.size(); asked++) {
+            if (goals.get(lastAwaited).awaited().getAsBoolean()) {
+                return true;
+            }
+            lastAwaited = (lastAwaited + 1) % goals.size();
+        }
+        return false;
+    }
+
+    /** Returns the earliest deadline that may still be missed. */
+    long nextNanos() {
+        return open.isEmpty() ? overNanos : dueNanos(open.get(0));
+    }
+
+    /** Returns the next query that is due before the given time, or null. */
+    Command query(long nanos) {
+        for (QueryRounds ofGoal : rounds) {
+            Command query = ofGoal.before(nanos);
+            if (query != null) {
+                return query;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the violation of the first goal whose deadline is before the given time, or null if there is none. */
+    Violation missedBefore(long nanos) {
+        while (!open.isEmpty() && nextNanos() < nanos) {
+            Goal goal = open.remove(0);
+            Violation missed = goal.violation().get();
+            if (missed != null) {
+                return missed.withWords(missed.detail()
+                        + " (its deadline is " + Form.seconds(goal.within().toNanos()) + " after faults stop)", "");
+            }
+        }
+        return null;
+    }
+}

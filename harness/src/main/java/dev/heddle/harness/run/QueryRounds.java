@@ -1,0 +1,44 @@
+package dev.heddle.harness.run;
+
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.invariant.Query;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The sender of a goal's queries, which are sent in the second half of the goal's allotted time. Earlier replies could
+ * come from a node whose state the recovering system is about to discard. A query may be lost or get a stale reply, so
+ * there are several rounds.
+ */
+final class QueryRounds {
+    private static final int ROUNDS = 4;
+
+    private final Supplier<List<Query>> open;
+    private final long beginNanos;
+    private final long endNanos;
+    private final Deque<Command> unsent = new ArrayDeque<>();
+    private int round;
+
+    QueryRounds(Supplier<List<Query>> open, long beginNanos, long endNanos) {
+        this.open = open;
+        this.beginNanos = beginNanos;
+        this.endNanos = endNanos;
+    }
+
+    /** Returns the next command that is due before the given time, or null. */
+    Command before(long nanos) {
+        for (; unsent.isEmpty() && round < ROUNDS && dueNanos() < nanos; round++) {
+            for (Query query : open.get()) {
+                List<String> nodes = round == 0 ? query.nodes().subList(0, 1) : query.nodes();
+                nodes.forEach(node -> unsent.add(new Command(query.client(), node, query.text())));
+            }
+        }
+        return unsent.poll();
+    }
+
+    private long dueNanos() {
+        return beginNanos + (endNanos - beginNanos) * (ROUNDS + round) / (2 * ROUNDS);
+    }
+}

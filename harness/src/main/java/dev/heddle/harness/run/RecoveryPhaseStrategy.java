@@ -1,0 +1,166 @@
+package dev.heddle.harness.run;
+
+import dev.heddle.harness.inject.command.Addressees;
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.fault.Crash;
+import dev.heddle.harness.inject.fault.Recover;
+import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Timer;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A wrapper that delegates to another strategy until that strategy chooses {@code settle}, and then runs the recovery
+ * phase.
+ *
+ * <p>In a recovery phase every node is up, and messages are delivered in the order in which they were sent. The timer
+ * that is due first fires only if no message is pending, as if messages took no time. If nothing is pending, a
+ * {@linkplain Workload#probe probe} is sent to each node in turn. The recovery phase is over as soon as nothing is
+ * pending or awaited, when its time is used up, or when an invariant misses its own {@linkplain Deadlines deadline}.
+ */
+public final class RecoveryPhaseStrategy implements Strategy {
+    /** The maximum number of deliveries in a recovery phase. If it is reached, liveness is not checked. */
+    static final int MAX_DELIVERIES = 20_000;
+    private static final int MAX_PERIODIC_DELIVERIES = 200_000;
+
+    /** The number of initial timers that are each followed by a probe. Each probe can start a retry timer. */
+    private static final int EAGER_PROBES = 100;
+
+    /** The approximate number of later rounds of probes, which are spread over the time until the next deadline. */
+    private static final int PROBE_ROUNDS = 100;
+
+    private final Strategy before;
+    private final Workload workload;
+    private final List<Goal> goals;
+    private GoalDeadlines deadlines;
+    private long lastDelivery = -1;
+    private long beginNanos;
+    private int started;
+    private int earlierProbes;
+    private int probes;
+    private int probesLeft;
+    private boolean timerFired;
+    private long nextRoundNanos;
+    private Addressees probed;
+    private boolean completed;
+    private Violation missed;
+
+    public RecoveryPhaseStrategy(Strategy before, Workload workload, List<Goal> goals) {
+        this.before = before;
+        this.workload = workload;
+        this.goals = goals;
+    }
+
+    @Override
+    public Action choose(World world) {
+        return world.recoveryPhase().isRunning() ? next(world) : before.choose(world);
+    }
+
+    /** Returns the strategy that follows this recovery phase. Its probes continue the numbering. */
+    public RecoveryPhaseStrategy forNextRound() {
+        RecoveryPhaseStrategy next = new RecoveryPhaseStrategy(before, workload, goals);
+        next.earlierProbes = earlierProbes + probes;
+        return next;
+    }
+
+    /** Returns true if the recovery phase ran to completion, so that liveness properties can be checked. */
+    public boolean completed() {
+        return completed;
+    }
+
+    /** Returns the violation of the invariant whose deadline ended the recovery phase early, or null. */
+    public Violation missed() {
+        return missed;
+    }
+
+    private Action next(World world) {
+        if (lastDelivery < 0) {
+            lastDelivery = world.deliveries() + MAX_DELIVERIES;
+            beginNanos = world.nowNanos();
+            probed = new Addressees(world, workload);
+            probesLeft = probed.size();
+            deadlines = new GoalDeadlines(goals, beginNanos, world.recoveryPhase().overNanos());
+        }
+        Action start = start(world);
+        if (start != null) {
+            return start;
+        }
+        if (world.deliveries() >= lastDelivery + periodicDeliveries(world)) {
+            return null;
+        }
+        Action oldest = world.model().oldest();
+        return oldest != null ? oldest : whenIdle(world);
+    }
+
+    /** Returns the action that starts the next node that is down, or null. */
+    private Action start(World world) {
+        while (started < world.size()) {
+            Node node = world.nodes().get(started);
+            // Without a fault, an actor that has stopped did so deliberately, and nothing would restart it.
+            if (world.terminated(node) && !world.faultFree()) {
+                return new Crash(node.name());
+            }
+            started++;
+            if (!node.up()) {
+                return node.incarnation() == 0 ? new Boot(node.name()) : new Recover(node.name());
+            }
+        }
+        return null;
+    }
+
+    /** Returns the extra deliveries allowed for heartbeats and gossip: one for each simulated millisecond so far. */
+    private long periodicDeliveries(World world) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(world.nowNanos() - beginNanos);
+        return world.simulated() ? Math.min(millis, MAX_PERIODIC_DELIVERIES) : 0;
+    }
+
+    private Action whenIdle(World world) {
+        Workload.Draw probe = workload.probe(earlierProbes + probes);
+        if ((probe == null || probes > 0) && !deadlines.awaited()) {
+            completed = true;
+            return null;
+        }
+        Timer due = world.model().dueFirst();
+        long dueNanos = due == null ? Long.MAX_VALUE : due.deadlineNanos();
+        if (timerFired) {
+            timerFired = false;
+            planProbes(world, dueNanos);
+        }
+        if (probe != null && probesLeft > 0) {
+            probesLeft--;
+            world.census().probesBegin();
+            Node receiver = probed.inTurn(probes++, node -> probe.receivers().test(node.name()));
+            return new Command(Workload.PROBER, receiver.name(), probe.text()).masked(world);
+        }
+        Command query = deadlines.query(dueNanos);
+        if (query != null) {
+            return query.masked(world);
+        }
+        missed = deadlines.missedBefore(dueNanos);
+        if (missed != null || dueNanos > world.recoveryPhase().overNanos()) {
+            completed = true;
+            return null;
+        }
+        timerFired = true;
+        return due;
+    }
+
+    /**
+     * Sets the number of probes before the next timer. A round covers all nodes, since perhaps only one of them will
+     * reply.
+     */
+    private void planProbes(World world, long dueNanos) {
+        if (probes < probed.size() + EAGER_PROBES) {
+            probesLeft = 1;
+        } else if (dueNanos > nextRoundNanos) {
+            long deadlineNanos = deadlines.nextNanos();
+            nextRoundNanos = Math.min(deadlineNanos, world.nowNanos() + (deadlineNanos - beginNanos) / PROBE_ROUNDS);
+            probesLeft = probed.size();
+        }
+    }
+}

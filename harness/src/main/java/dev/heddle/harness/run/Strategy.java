@@ -1,0 +1,10 @@
+package dev.heddle.harness.run;
+
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.world.World;
+
+/** A policy that decides, step by step, what happens next in one execution. */
+public interface Strategy {
+    /** Returns one of the actions that are possible now, or null to end the execution. */
+    Action choose(World world);
+}

@@ -1,0 +1,202 @@
+package dev.heddle.harness.run.replay;
+
+import dev.heddle.harness.inject.BlockedReason;
+import dev.heddle.harness.inject.Match;
+import dev.heddle.harness.inject.fault.ScaleOut;
+import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.lifecycle.End;
+import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.Divergence;
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.run.Strategy;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.Intervention;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.world.Effect;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Pending;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * A strategy that follows the events of a schedule. A strict replay stops at the first event that is not possible; a
+ * lenient replay skips it.
+ *
+ * <p>In simulated time, a schedule lists only interventions. The replay starts all nodes, and everything else follows
+ * from the seed.
+ */
+public final class ScheduleReplay implements Strategy {
+    private static final int MAX_SHOWN = 1000;
+
+    private final List<Event> events;
+    private final int exact;
+    private final List<Integer> skipped = new ArrayList<>();
+    private int booted;
+    private int next;
+    private Action unconfirmed;
+    private Divergence divergence;
+
+    /** @param exact the number of leading events to replay strictly */
+    public ScheduleReplay(List<Event> events, int exact) {
+        this.events = events;
+        this.exact = exact;
+    }
+
+    public static ScheduleReplay strict(List<Event> events) {
+        return new ScheduleReplay(events, events.size());
+    }
+
+    public static ScheduleReplay lenient(List<Event> events) {
+        return new ScheduleReplay(events, 0);
+    }
+
+    @Override
+    public Action choose(World world) {
+        confirm();
+        Action action = world.simulated() ? boot(world) : null;
+        while (action == null && next < events.size() && divergence == null) {
+            Event event = nextEvent(world);
+            Action due = world.model().dueBefore(event);
+            if (due != null) {
+                return due;
+            }
+            next++;
+            if (event instanceof At at && at.event() instanceof End) {
+                return null;
+            }
+            action = find(event, world);
+            if (action != null && world.simulated() && event.last() && next < events.size()
+                    && events.get(next).ends(event)) {
+                world.recoveryPhase().continueAfterwards();
+            }
+        }
+        return action;
+    }
+
+    /**
+     * Returns the next event. A lenient replay postpones the next round if the recovery phase has taken longer than the
+     * schedule expects.
+     */
+    private Event nextEvent(World world) {
+        Event event = events.get(next);
+        return next >= exact && world.recoveryPhase().passed() && world.model().isLate(event)
+                ? new At(world.nowNanos() - World.EPOCH_NANOS, At.plain(event))
+                : event;
+    }
+
+    /** Returns the next boot, or null if there is none or a node has to be reserved first. */
+    private Boot boot(World world) {
+        while (booted < world.size() && !reservesNext(world)) {
+            Node node = world.nodes().get(booted++);
+            if (node.incarnation() == 0 && !node.reserved()) {
+                return new Boot(node.name());
+            }
+        }
+        return null;
+    }
+
+    private boolean reservesNext(World world) {
+        return next < events.size() && events.get(next).atNanos() == 0
+                && At.plain(events.get(next)) instanceof ScaleOut.Reserve reserve && reserve.possible(world);
+    }
+
+    /** Returns the action for an event. If there is none, records the skip or the divergence and returns null. */
+    private Action find(Event event, World world) {
+        boolean strict = next <= exact;
+        boolean late = world.model().isLate(event);
+        boolean early = !world.readiness().reached() && needsReadiness(At.plain(event));
+        Action action = late || early ? null : (strict ? Match.EXACT : Match.EARLIEST).find(event, world);
+        boolean forbidden = isForbidden(action, world);
+        action = forbidden ? null : action;
+        if (action == null && strict) {
+            String blockedReason =
+                    late ? "its timestamp is in the past"
+                            : early ? "the system is not ready yet"
+                                    : forbidden ? "the scenario has serverFaults(0)" : BlockedReason.of(event, world);
+            divergence =
+                    new Divergence(next, event.line(), blockedReason, world.simulated() ? List.of() : pending(world));
+        } else if (action == null) {
+            skipped.add(next);
+        } else if (strict && event.delivery() != null && !(action instanceof Pending)) {
+            unconfirmed = action;
+        }
+        return action;
+    }
+
+    /**
+     * Returns true for commands, faults and the recovery phase, which a search begins only once the system is ready.
+     */
+    public static boolean needsReadiness(Event event) {
+        return event instanceof Event.External
+                && !(event instanceof Boot || event instanceof ScaleOut.Reserve || event instanceof Preempt);
+    }
+
+    /** Records a divergence if the last action's fault did not happen. */
+    private void confirm() {
+        if (unconfirmed != null && !unconfirmed.toEvent().equals(events.get(next - 1))) {
+            divergence = new Divergence(next, events.get(next - 1).line(), "the step ended before the fault",
+                    unconfirmed instanceof Intervention ? List.of() : List.of(unconfirmed.toEvent().line()));
+        }
+        unconfirmed = null;
+    }
+
+    /** Returns the lines of the events that are possible now. */
+    private static List<String> pending(World world) {
+        List<Pending> pending = new ArrayList<>();
+        IntStream.range(0, world.network().messageCount()).mapToObj(world.network()::message).forEach(pending::add);
+        IntStream.range(0, world.timerCount()).mapToObj(world::timer).forEach(pending::add);
+        pending.addAll(world.ready());
+        return pending.stream().limit(MAX_SHOWN).map(action -> action.toEvent().line()).toList();
+    }
+
+    /** Returns the outcome of the replay: its divergence if there is one, otherwise the outcome of the execution. */
+    public Outcome finish(Outcome execution, World world) {
+        if (!(execution instanceof Outcome.Unsupported)) {
+            confirm();
+        }
+        Preempt missed = world.preemptions().unreached();
+        if (divergence == null && missed != null && execution instanceof Outcome.Passed) {
+            int location = events.stream().map(At::plain).toList().indexOf(missed) + 1;
+            if (location <= exact) {
+                divergence = new Divergence(location, events.get(location - 1).line(), missed.owner()
+                        + " did not reach that line; if the source has changed, correct the line number", List.of());
+            }
+        }
+        return divergence == null ? execution : new Outcome.Diverged(divergence);
+    }
+
+    /** Returns the event that could not be followed, or null. */
+    public Divergence divergence() {
+        return divergence;
+    }
+
+    /** Returns the 1-based positions of the events skipped so far. */
+    public List<Integer> skipped() {
+        return List.copyOf(skipped);
+    }
+
+    /** Returns true if the coordinator ran this replay in full, and all its checks held. */
+    public boolean passed(Coordinator coordinator) {
+        return coordinator.passed() && !skippedCommandOrFault();
+    }
+
+    private boolean skippedCommandOrFault() {
+        return skipped.stream().map(number -> At.plain(events.get(number - 1)))
+                .anyMatch(event -> event instanceof Event.External && !event.isRepair());
+    }
+
+    /** Returns the number of events processed so far, including skipped and impossible ones. */
+    public int reached() {
+        return next;
+    }
+
+    /** Returns true for a server fault in a world in which server faults are disabled. */
+    private static boolean isForbidden(Action action, World world) {
+        Action plain = action instanceof Intervention timed ? timed.action() : action;
+        return world.options().serverFaults().share() == 0 && plain instanceof Effect fault && fault.hitsServers(world);
+    }
+}

@@ -1,0 +1,2 @@
+/** The schedule events that refer to steps: deliveries, their times, and deviations from their order. */
+package dev.heddle.harness.schedule.event;

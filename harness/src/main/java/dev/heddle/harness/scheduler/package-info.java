@@ -1,7 +1,0 @@
-/**
- * Published algorithms that choose which thread, actor or channel runs next. They do not depend on the simulation.
- *
- * <p>To add one, implement {@link dev.heddle.harness.scheduler.Scheduler} and list it in
- * {@link dev.heddle.harness.scheduler.Turn}.
- */
-package dev.heddle.harness.scheduler;

@@ -1,0 +1,25 @@
+package dev.heddle.harness.search;
+
+/** Hands out execution numbers to search workers. Thread-safe. */
+public interface ExecutionQueue {
+    /**
+     * Returns the number of the next execution, or -1 if there is none. May block. Marks the calling thread's previous
+     * execution as finished.
+     */
+    long next();
+
+    /**
+     * Records a failure, before its execution counts as finished.
+     *
+     * @param last true if no later execution is needed
+     */
+    void found(FailingExecution failing, boolean last);
+
+    /** Returns false if optional work for a running execution should end, because of the time or an earlier failure. */
+    default boolean needs(long number) {
+        return true;
+    }
+
+    /** Stops handing out executions to this process. */
+    void stop();
+}

@@ -1,0 +1,33 @@
+package dev.heddle.harness.search;
+
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.run.replay.ReplayCost;
+import dev.heddle.harness.schedule.Schedule;
+
+/**
+ * An execution that violated an invariant or failed.
+ *
+ * @param execution the execution's number in the search, from 0
+ * @param outcome a violation, uncontrolled behavior of the target, or an error in the user's hooks
+ * @param schedule the executed events, up to the failing step
+ * @param signature the {@link FailureSignature} as a single line; empty unless the outcome is a violation
+ * @param cost the {@link ReplayCost}; 0 unless the outcome is a violation
+ * @param trial a description of the sweep trial that failed, or an empty string for a random execution
+ */
+public record FailingExecution(
+        long execution, Outcome outcome, Schedule schedule, String signature, long cost, String trial) {
+    /** Creates a failure without a failure signature. */
+    public FailingExecution(long execution, Outcome outcome, Schedule schedule) {
+        this(execution, outcome, schedule, "", 0, "");
+    }
+
+    /** Returns a string that is identical for failures of the same kind. */
+    public String signature() {
+        if (outcome instanceof Outcome.Violated v) {
+            return v.violation().signature();
+        }
+        return outcome instanceof Outcome.Faulty f
+                ? f.error().getMessage()
+                : ((Outcome.Unsupported) outcome).uncontrolled().what();
+    }
+}

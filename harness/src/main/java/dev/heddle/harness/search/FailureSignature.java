@@ -1,0 +1,76 @@
+package dev.heddle.harness.search;
+
+import dev.heddle.harness.invariant.Evidence;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.event.At;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The facts that distinguish the failures of a scenario or test from each other. Heddle cannot prove
+ * that two failures are the same bug, so a signature includes everything that is likely to differ between bugs.
+ * It uses a violation's evidence, never its description, so that a list of accepted failures survives a rewording.
+ *
+ * @param kind the property, or the class of the exception
+ * @param locations the source locations, or the kind of step that broke the property
+ * @param values the application's names and values that characterize the failure
+ * @param faults the kinds of fault that preceded the failure
+ */
+public record FailureSignature(String kind, List<String> locations, List<String> values, List<String> faults) {
+    /**
+     * The parts of a string that differ between executions of the same bug: quoted strings, bracketed contents, and
+     * numbers.
+     */
+    private static final Pattern VALUE =
+            Pattern.compile("\"[^\"]*\"|\\[[^\\[\\]]*]|\\{[^{}]*}|-?[0-9][0-9a-f.,-]*(?<![.,])");
+
+    /**
+     * Returns the signature of a violation. The step and the faults are included unless the violation's kind contains a
+     * source location.
+     *
+     * @param step the kind of message, timer or task that was handled last; empty if it does not matter
+     */
+    static FailureSignature of(Violation violation, String step, Schedule schedule) {
+        Evidence evidence = violation.evidence();
+        List<String> values =
+                stableParts(Stream.concat(evidence.values().stream(), evidence.identifiers().stream()).toList());
+        return violation.kind().contains("@") && !violation.kind().endsWith(Violation.NOWHERE)
+                ? new FailureSignature(violation.signature(), List.of(), values, List.of())
+                : new FailureSignature(violation.signature(), stableParts(List.of(step)), values, faults(schedule));
+    }
+
+    /** Returns the signature as one line, such as {@code sold-once at Book on Seat, owner after crash}. */
+    @Override
+    public String toString() {
+        return (kind + list(" at ", locations) + list(" on ", values) + list(" after ", faults))
+                .replaceAll("\\s+", " ").strip();
+    }
+
+    private static String list(String prefix, List<String> items) {
+        return items.isEmpty() ? "" : prefix + String.join(", ", items);
+    }
+
+    private static List<String> stableParts(List<String> values) {
+        return values.stream().flatMap(value -> Stream.of(withoutValues(value).split("[,;] ")))
+                .filter(part -> !part.isEmpty()).distinct().toList();
+    }
+
+    private static String withoutValues(String text) {
+        String shorter = VALUE.matcher(text).replaceAll("#");
+        return shorter.equals(text) ? text.strip().replaceAll("#+", "#") : withoutValues(shorter);
+    }
+
+    /** Returns the kinds of fault in a schedule. */
+    static List<String> faults(Schedule schedule) {
+        return schedule.events().stream().filter(FailureSignature::isFault).map(At::plain)
+                .filter(event -> !event.isRepair()).map(Event::keyword).distinct().sorted().toList();
+    }
+
+    /** Returns true for a fault. A schedule lists a fault within a delivery only if that fault actually occurred. */
+    private static boolean isFault(Event event) {
+        return At.plain(event) instanceof Event.External && (!event.faultFree() || event.delivery() != null);
+    }
+}

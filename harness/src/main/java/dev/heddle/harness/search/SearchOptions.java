@@ -1,0 +1,57 @@
+package dev.heddle.harness.search;
+
+import dev.heddle.harness.inject.lifecycle.NextRound;
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.run.RunOptions;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.search.strategy.Profile;
+import java.util.Set;
+
+/**
+ * The execution settings and limits of a search.
+ *
+ * @param header the header of every execution's schedule, with the search's seed
+ * @param invariants the ids of the invariants to check
+ * @param executions the maximum number of executions
+ * @param timeNanos the time after which no execution starts
+ * @param jobs the number of workers
+ * @param keepGoing false to stop at the first violation
+ */
+public record SearchOptions(
+        Header header,
+        Set<String> invariants,
+        RunOptions run,
+        FuzzSettings settings,
+        long executions,
+        long timeNanos,
+        int jobs,
+        boolean keepGoing) {
+    public SearchOptions {
+        invariants = Set.copyOf(invariants);
+    }
+
+    /** Returns the {@link Profile} of the round in which an execution failed, or its sweep trial, in one line. */
+    public String profileOf(FailingExecution failing) {
+        if (!failing.trial().isEmpty()) {
+            return "sweep, " + failing.trial();
+        }
+        long round = failing.schedule().events().stream().filter(event -> At.plain(event) instanceof NextRound)
+                .count();
+        Profile profile = new NumberedExecution(header.seed(), failing.execution()).profile((int) round);
+        return header.timing().simulated() ? profile.forScenario() : profile.forAsynchronousScenario();
+    }
+
+    /**
+     * Returns the kind of a failure. The search keeps one failure of each kind. Different cluster bugs often
+     * violate a property in the same way, so failures are also distinguished by fault type in time-limited executions,
+     * which have only a few faults.
+     */
+    public String kindOf(FailingExecution failing) {
+        boolean byFaults = run.limits().timed() && failing.outcome() instanceof Outcome.Violated violated
+                && violated.violation().kind().isEmpty();
+        return byFaults ? failing.signature() + " " + FailureSignature.faults(failing.schedule()) : failing.signature();
+    }
+}

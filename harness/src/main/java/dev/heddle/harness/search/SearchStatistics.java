@@ -1,0 +1,163 @@
+package dev.heddle.harness.search;
+
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.coverage.Leaks;
+import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.ExecutionEnd;
+import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.World;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * The simulated time that executions covered, including their recovery phases, and the reasons why they ended.
+ *
+ * @param ends the number of executions for each reason, omitting zero counts
+ * @param withFaults the number of executions in which a fault took effect
+ * @param remarks the number of executions with each remark
+ * @param signatures the number of executions that ended in a failure, by failure signature
+ * @param sweep the results of the sweep, whose executions count only in this matrix and in the signatures
+ */
+public record SearchStatistics(
+        long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
+        SortedMap<Remark, Long> remarks, Leaks leaks, SortedMap<String, Long> signatures, Matrix sweep) {
+    /** Empty statistics. */
+    public static final SearchStatistics NONE = ofSweep(Matrix.EMPTY, Map.of());
+
+    static SearchStatistics ofSweep(Matrix cells, Map<String, Long> signatures) {
+        return new SearchStatistics(
+                0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), Leaks.NONE, new TreeMap<>(signatures), cells);
+    }
+
+    /**
+     * Returns the statistics for the execution that a coordinator has just run.
+     *
+     * @param signature the failure signature of its violation, or an empty string
+     */
+    static SearchStatistics ofLast(Coordinator coordinator, String signature) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(coordinator.world().nowNanos() - World.EPOCH_NANOS);
+        SortedSet<String> faults = Faults.actedIn(coordinator.world());
+        Port port = coordinator.world().port();
+        faults.forEach(fault -> port.remark(new Remark(Remark.Topic.FAULT, fault)));
+        SortedMap<Remark, Long> remarks = new TreeMap<>();
+        port.takeRemarks().forEach(remark -> remarks.put(remark, 1L));
+        int commands = (int) coordinator.world().clients().stream()
+                .filter(event -> !(event instanceof ClientEvent.Replied)).count();
+        Optional<Leaks> leaks = coordinator.leftovers().map(left -> Leaks.of(left, commands));
+        for (ClientEvent event : coordinator.world().clients()) {
+            if (event instanceof ClientEvent.Replied response && !response.error()) {
+                remarks.put(new Remark(response.reply().rejection() ? Remark.Topic.REJECTED : Remark.Topic.SERVED, ""),
+                        1L);
+            }
+        }
+        if (commands > 0) {
+            remarks.put(new Remark(leaks.isPresent() ? Remark.Topic.SEEN : Remark.Topic.SOUGHT,
+                    "leaks, because no sampled execution became idle (add Property.noLeaks, or recoversWithin)"), 1L);
+        }
+        return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
+                Remark.Topic.FAULT.textsIn(remarks.keySet()).isEmpty() ? 0 : 1, remarks, leaks.orElse(Leaks.NONE),
+                new TreeMap<>(signature.isEmpty() ? Map.of() : Map.of(signature, 1L)), Matrix.EMPTY);
+    }
+
+    /** Returns the statistics for an execution that blocked on an unsimulated lock. */
+    static SearchStatistics ofAbandoned(World world) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(world.nowNanos() - World.EPOCH_NANOS);
+        String cause = "a thread blocked on a JDK lock that Heddle does not simulate";
+        Map<Remark, Long> remarks = Map.of(new Remark(Remark.Topic.SOUGHT, "executions in which " + cause), 1L,
+                new Remark(Remark.Topic.UNFINISHED, cause + "; guard the shared object with a separate lock"), 1L);
+        return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(ExecutionEnd.ABANDONED, 1L)), 0,
+                new TreeMap<>(remarks), Leaks.NONE, new TreeMap<>(), Matrix.EMPTY);
+    }
+
+    SearchStatistics plus(SearchStatistics other) {
+        if (other == NONE) {
+            return this;
+        }
+        long shortest = ends.isEmpty() ? other.shortestMillis
+                : other.ends.isEmpty() ? shortestMillis : Math.min(shortestMillis, other.shortestMillis);
+        return new SearchStatistics(totalMillis + other.totalMillis, shortest,
+                Math.max(longestMillis, other.longestMillis), sum(ends, other.ends), withFaults + other.withFaults,
+                withOneReason(sum(remarks, other.remarks)), leaks.plus(other.leaks), sum(signatures, other.signatures),
+                sweep.plus(other.sweep));
+    }
+
+    private static <K> SortedMap<K, Long> sum(SortedMap<K, Long> one, SortedMap<K, Long> other) {
+        SortedMap<K, Long> sum = new TreeMap<>(one);
+        other.forEach((key, count) -> sum.merge(key, count, Long::sum));
+        return sum;
+    }
+
+    /**
+     * Counts all of a process's startup failures under the first reason. Reasons quote the log, so there may be many
+     * variants.
+     */
+    private static SortedMap<Remark, Long> withOneReason(SortedMap<Remark, Long> remarks) {
+        Map<String, Remark> first = new HashMap<>();
+        for (Remark remark : remarks.keySet().stream().filter(one -> one.topic() == Remark.Topic.NOT_UP).toList()) {
+            Remark kept = first.putIfAbsent(remark.subject(), remark);
+            if (kept != null) {
+                remarks.merge(kept, remarks.remove(remark), Long::sum);
+            }
+        }
+        return remarks;
+    }
+
+    /** Returns the number of executions with the given remark. */
+    public long count(Remark remark) {
+        return remarks.getOrDefault(remark, 0L);
+    }
+
+    /** Returns the number of undecided executions by invariant id, omitting zero counts. */
+    public SortedMap<String, Long> undecided() {
+        SortedMap<String, Long> counts = new TreeMap<>();
+        texts(Remark.Topic.UNDECIDED).forEach(id -> counts.put(id, count(new Remark(Remark.Topic.UNDECIDED, id))));
+        return counts;
+    }
+
+    /** Returns the text of each remark on a topic, in sorted order. */
+    public List<String> texts(Remark.Topic topic) {
+        return topic.textsIn(remarks.keySet());
+    }
+
+    /** Returns the number of executions that ended for the given reason. */
+    public long count(ExecutionEnd end) {
+        return ends.getOrDefault(end, 0L);
+    }
+
+    public long meanMillis() {
+        return totalMillis / Math.max(1, ends.values().stream().mapToLong(Long::longValue).sum());
+    }
+
+    /** Returns a one-line summary. */
+    public String line() {
+        String range = shortestMillis == longestMillis
+                ? ""
+                : " (" + time(shortestMillis) + " to " + time(longestMillis) + ")";
+        return "simulated time: " + time(meanMillis()) + " per execution" + range + ends.entrySet().stream()
+                .map(count -> "; " + Quantity.of(count.getValue()) + " " + count.getKey().words()
+                        + (count.getKey() == ExecutionEnd.STUCK ? stuckHandlers() : ""))
+                .collect(Collectors.joining());
+    }
+
+    private String stuckHandlers() {
+        List<String> handlers = texts(Remark.Topic.STUCK);
+        return handlers.isEmpty() ? "" : " (" + Excerpt.ofValue(String.join(", ", handlers)) + ")";
+    }
+
+    private static String time(long millis) {
+        return millis < 1000 ? millis + " ms" : String.format(Locale.ROOT, "%,.1f s", millis / 1e3);
+    }
+}

@@ -1,0 +1,28 @@
+package dev.heddle.harness.search;
+
+/**
+ * Execution totals for all or part of a search.
+ *
+ * @param executions the number of executions that have started
+ * @param deliveries the number of deliveries in finished executions
+ * @param commands the number of client commands in these executions
+ * @param replies the number of replies to clients in these executions
+ * @param statistics the simulated time of these executions, and the reasons why they ended
+ * @param nanos the duration of the search, or of the longest part if several parts ran at the same time
+ */
+public record Tally(long executions, long deliveries, long commands, long replies, SearchStatistics statistics,
+        long nanos) {
+    /** An empty tally. */
+    public static final Tally NONE = new Tally(0, 0, 0, 0, SearchStatistics.NONE, 0);
+
+    /** Returns the sum of both tallies. */
+    public Tally plus(Tally other) {
+        return new Tally(
+                executions + other.executions, deliveries + other.deliveries, commands + other.commands,
+                replies + other.replies, statistics.plus(other.statistics), Math.max(nanos, other.nanos));
+    }
+
+    Tally lasting(long duration) {
+        return new Tally(executions, deliveries, commands, replies, statistics, duration);
+    }
+}

@@ -1,0 +1,226 @@
+package dev.heddle.harness.search;
+
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.run.replay.ReplayCost;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.search.sweep.Sweep;
+import dev.heddle.harness.search.sweep.SweepContext;
+import dev.heddle.harness.search.watchdog.HangGuard;
+import dev.heddle.harness.search.watchdog.Heartbeat;
+import dev.heddle.harness.search.watchdog.Watchdog;
+import dev.heddle.harness.world.Census;
+import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
+
+/** A worker that runs one search thread's executions, with its own coordinator and target. */
+final class Worker {
+    /** The census takes a stack trace for each actor and timer, so a long search samples its later executions. */
+    private static final int EXECUTIONS_WITH_CENSUS = 100;
+    private static final int CENSUS_INTERVAL = 17;
+
+    /** The remarks that decide the verdict by their share of the executions. Sweep trials would distort that share. */
+    private static final Set<Remark.Topic> PER_EXECUTION = Set.of(Remark.Topic.CHECKED, Remark.Topic.UNDECIDED,
+            Remark.Topic.UNFINISHED, Remark.Topic.CAME_UP, Remark.Topic.NOT_UP, Remark.Topic.HELD_BACK);
+
+    private final SearchOptions options;
+    private final ExecutionProfiler profiler;
+    private final Sweep.Findings findings;
+    private final Supervisor supervisor;
+    private final Heartbeat heartbeat = new Heartbeat();
+    /** The settings with the workload of the worker's own target, since workers may have separate class loaders. */
+    private FuzzSettings settings;
+    private volatile Coordinator coordinator;
+    private volatile long current = -1;
+    private volatile Tally tally = Tally.NONE;
+
+    /**
+     * The search, as a worker sees it.
+     *
+     * @param needed tests whether the sweep batch with a given number may continue
+     * @param superseded tests whether the search has ended at or before the execution with a given number
+     * @param failures receives each failure
+     */
+    record Supervisor(LongPredicate needed, LongPredicate superseded, Consumer<FailingExecution> failures) {}
+
+    Worker(SearchOptions options, ExecutionProfiler profiler, Sweep.Findings findings, Supervisor supervisor) {
+        this.options = options;
+        this.profiler = profiler;
+        this.findings = findings;
+        this.supervisor = supervisor;
+    }
+
+    /** Runs executions until the supplier returns a negative number. */
+    void run(Target target, LongSupplier numbers) {
+        settings = options.settings().withWorkload(target.workload());
+        List<Invariant> invariants = target.invariants(options.invariants());
+        boolean forbidsLeaks = invariants.stream().map(Invariant::id).anyMatch(Census.INVARIANT::equals);
+        try (Coordinator own = new Coordinator(target, invariants, options.run())) {
+            coordinator = own;
+            heartbeat.of(own);
+            Optional<Sweep> sweep = Optional.of(new SweepContext(own, settings, options.header().seed()))
+                    .filter(context -> Sweep.appliesTo(own.world(), settings))
+                    .map(context -> new Sweep(context, findings, new SweepListener()));
+            for (long i = numbers.getAsLong(); i >= 0; i = numbers.getAsLong()) {
+                current = i;
+                tally = tally.plus(new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0));
+                own.world().census().enable(forbidsLeaks);
+                if (sweep.isPresent() && profiler.profile(own.world(), () -> sweep.get().prepare(current))) {
+                    sweep.get().run(i);
+                }
+                own.world().census().enable(forbidsLeaks || i < EXECUTIONS_WITH_CENSUS || i % CENSUS_INTERVAL == 0);
+                if (sweep.isEmpty() || !supervisor.superseded.test(i)) {
+                    execute(i).ifPresent(supervisor.failures);
+                }
+            }
+        }
+    }
+
+    private final class SweepListener implements Sweep.Listener {
+        @Override
+        public boolean wantsMore() {
+            return supervisor.needed.test(current) && !supervisor.superseded.test(current);
+        }
+
+        @Override
+        public Runnable capture(long batch, Outcome outcome, String trial) {
+            FailingExecution failing = asFailure(batch, outcome, trial);
+            Tally last = tallyOfLast(failing.signature());
+            return () -> {
+                if (supervisor.superseded.test(batch)) {
+                    return;
+                }
+                supervisor.failures.accept(failing);
+                if (supervisor.superseded.test(batch)) {
+                    // The trial takes the place of the random execution.
+                    tally = tally.plus(last);
+                } else if (batch == current) {
+                    tally = tally.plus(ofSweep(Matrix.EMPTY, last.statistics().signatures()));
+                }
+            };
+        }
+
+        @Override
+        public void executed(Matrix cells) {
+            Port port = coordinator.world().port();
+            port.takeRemarks().stream().filter(remark -> !PER_EXECUTION.contains(remark.topic())).forEach(port::remark);
+            Faults.actedIn(coordinator.world()).forEach(fault -> port.remark(new Remark(Remark.Topic.FAULT, fault)));
+            tally = tally.plus(ofSweep(cells, Map.of()));
+        }
+
+        private static Tally ofSweep(Matrix cells, Map<String, Long> signatures) {
+            return new Tally(0, 0, 0, 0, SearchStatistics.ofSweep(cells, signatures), 0);
+        }
+    }
+
+    private Optional<FailingExecution> execute(long number) {
+        Outcome outcome = run(new NumberedExecution(options.header().seed(), number));
+        Optional<FailingExecution> failure =
+                outcome instanceof Outcome.Passed ? Optional.empty() : Optional.of(asFailure(current, outcome, ""));
+        tally = tally.plus(tallyOfLast(failure.map(FailingExecution::signature).orElse("")));
+        return failure;
+    }
+
+    private Tally tallyOfLast(String signature) {
+        List<ClientEvent> events = coordinator.world().clients();
+        long replies = events.stream().filter(ClientEvent.Replied.class::isInstance).count();
+        return new Tally(0, coordinator.world().deliveries(), events.size() - replies, replies,
+                SearchStatistics.ofLast(coordinator, signature), 0);
+    }
+
+    private Outcome run(NumberedExecution execution) {
+        try {
+            return profiler.profile(coordinator.world(), () -> execution.run(coordinator, settings, StepListener.NONE));
+        } catch (HookError error) {
+            return new Outcome.Faulty(error);
+        }
+    }
+
+    /** Returns the current execution as a failure. Other threads may call this only while the worker is hung. */
+    private FailingExecution asFailure(long number, Outcome outcome, String trial) {
+        Header h = options.header();
+        try {
+            Header own =
+                    h.withSeed(coordinator.world().seed()).withServers(coordinator.world().port().servers().values())
+                            .withViolation(outcome instanceof Outcome.Violated v ? v.violation().signature() : "");
+            Schedule schedule = new Schedule(own, coordinator.events());
+            if (!(outcome instanceof Outcome.Violated violated)) {
+                return new FailingExecution(number, outcome, schedule);
+            }
+            String step = violated.liveness() ? "" : coordinator.lastStep();
+            FailureSignature signature = FailureSignature.of(violated.violation(), step, schedule);
+            return new FailingExecution(
+                    number, outcome, schedule, signature.toString(), ReplayCost.of(coordinator), trial);
+        } catch (HookError unwritable) {
+            return new FailingExecution(number, new Outcome.Faulty(unwritable), new Schedule(h, List.of()));
+        }
+    }
+
+    /**
+     * Aborts the current execution, and returns it as a failure. Omits the events if formatting them also hangs.
+     *
+     * @param upcoming the number assigned to the failure if the worker hangs before its first execution
+     */
+    FailingExecution hung(UncontrolledBehavior uncontrolled, long upcoming) {
+        Outcome outcome = new Outcome.Unsupported(hasBegun() ? coordinator.diagnose(uncontrolled) : uncontrolled);
+        FailingExecution bare = new FailingExecution(hasBegun() ? current : upcoming, outcome,
+                new Schedule(options.header(), List.of()));
+        try {
+            return hasBegun() ? HangGuard.call(() -> asFailure(current, outcome, ""), () -> 1) : bare;
+        } catch (Exception unwritable) {
+            return bare;
+        } finally {
+            if (coordinator != null) {
+                coordinator.world().threads().abort();
+            }
+        }
+    }
+
+    /**
+     * Counts a hung execution as abandoned if it blocked on an unsimulated lock after a preemption, without a deadlock.
+     * The target is not to blame for that. Returns false for any other hang.
+     */
+    boolean tryAbandon(FailingExecution hung) {
+        boolean inconclusive = hung.outcome() instanceof Outcome.Unsupported unsupported
+                && unsupported.uncontrolled().blockedThread().isPresent()
+                && hung.schedule().events().stream().map(At::plain).anyMatch(Preempt.class::isInstance);
+        if (inconclusive) {
+            tally = tally.plus(new Tally(0, 0, 0, 0, SearchStatistics.ofAbandoned(coordinator.world()), 0));
+        }
+        return inconclusive;
+    }
+
+    /** Returns true if the worker has started its first execution. */
+    boolean hasBegun() {
+        return current >= 0;
+    }
+
+    Watchdog.Progress progress() {
+        return Watchdog.Progress.ofSteps(heartbeat);
+    }
+
+    /** Returns the running totals. Any thread may call this method. */
+    Tally tally() {
+        return tally;
+    }
+}

@@ -1,0 +1,95 @@
+package dev.heddle.harness.search.strategy;
+
+import dev.heddle.harness.inject.Move;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.Effect;
+import dev.heddle.harness.world.ServerFaults;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A helper that draws a strategy's faults so that servers get their {@linkplain ServerFaults#share share}.
+ *
+ * <p>For each move, a draw decides whether its next fault hits the servers or the application. That decision stands
+ * until such a fault is possible. The servers' fraction therefore does not grow with the number of servers, with the
+ * number of their steps, or while the application is down.
+ */
+final class FaultTurns {
+    private final Rng rng;
+    /** True for the moves whose next fault hits the servers. */
+    private final Map<Move, Boolean> serversNext = new HashMap<>();
+
+    FaultTurns(Rng rng) {
+        this.rng = rng;
+    }
+
+    /**
+     * Returns an action for a fault move, followed by any simultaneous actions. Returns an empty list if
+     * no action is possible.
+     *
+     * @param count the result of {@link Move#count}
+     */
+    List<Action> draw(Move move, int count, World world) {
+        boolean divided = !(move instanceof Move.Repair) && hasServer(world);
+        Action first = count == 0 ? null
+                : divided ? inTurn(move, count, world) : move.at(world, rng.nextInt(count), rng);
+        if (first == null) {
+            return List.of();
+        }
+        List<Action> actions = new ArrayList<>(move.atOnce(world, first, rng));
+        actions.removeIf(other -> hitsClient(other, world));
+        if (divided && (!hitsServers(first, world) || share(world) == 1)) {
+            // A server outage may include the application, but not the other way round.
+            actions.removeIf(other -> hitsServers(other, world) != hitsServers(first, world));
+        }
+        actions.add(0, first);
+        world.history().choseFault(move.name());
+        return actions;
+    }
+
+    private static boolean hasServer(World world) {
+        for (Node node : world.nodes()) {
+            if (node.isServer()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Action inTurn(Move move, int count, World world) {
+        boolean servers = serversNext.computeIfAbsent(move, key -> rng.chance(share(world)));
+        Action other = null;
+        for (int draws = Profile.DRAWS_PER_ACTION * count; draws > 0; draws--) {
+            Action action = move.at(world, rng.nextInt(count), rng);
+            if (action == null || hitsClient(action, world)) {
+                continue;
+            } else if (hitsServers(action, world) == servers) {
+                serversNext.remove(move);
+                return action;
+            }
+            other = action;
+        }
+        // Fall back to the application instead of waiting, because some faults never hit servers.
+        return servers && share(world) < 1 ? other : null;
+    }
+
+    /** Returns true for a fault on a client's own machine, which says nothing about the application. */
+    private static boolean hitsClient(Action action, World world) {
+        return action instanceof Event.External fault && fault.nodes().size() == 1
+                && world.node(fault.nodes().get(0)).isClient();
+    }
+
+    private static boolean hitsServers(Action action, World world) {
+        return action instanceof Effect effect && effect.hitsServers(world);
+    }
+
+    private static double share(World world) {
+        return world.options().serverFaults().share();
+    }
+}

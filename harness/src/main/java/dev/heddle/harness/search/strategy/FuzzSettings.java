@@ -1,0 +1,93 @@
+package dev.heddle.harness.search.strategy;
+
+import dev.heddle.harness.inject.command.CommandMove;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.fault.FaultKind;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.Limits;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The limits of a fuzzing strategy.
+ *
+ * @param workload the clients' commands
+ * @param clients the number of clients that issue them
+ * @param commands the maximum number of commands per execution; -1 lets each execution draw its own number
+ * @param faults the kinds of fault that may happen
+ * @param weights the user's weights by move name; the others are drawn
+ * @param rolloutGap the minimum time for which all nodes serve before a rollout replaces the next one
+ * @param trials the number of sweep trials before each random execution; 0 disables the sweep
+ */
+public record FuzzSettings(Workload workload, int clients, int commands, Set<FaultKind> faults,
+        Map<String, Double> weights, Duration rolloutGap, int trials) {
+    /**
+     * The default gap. With a shorter one, every cluster with a singleton would hit a known Akka defect
+     * (docs/bugs-found.md), which the {@code shutdown} fault finds.
+     */
+    public static final Duration ROLLOUT_GAP = Duration.ofSeconds(20);
+
+    /** The default number of sweep trials for each round of a random execution. */
+    private static final long TRIALS_PER_ROUND = 4;
+
+    /** The name of the move that restarts a node. */
+    static final String RECOVER = "recover";
+    private static final double MAX_WEIGHT = 1e9;
+
+    public FuzzSettings {
+        faults = Set.copyOf(faults);
+        weights = Map.copyOf(weights);
+        if (clients < 1 && workload != Workload.NONE) {
+            throw new IllegalArgumentException("a workload needs at least one client, was " + clients);
+        }
+        weights.forEach((move, weight) -> {
+            if (!(weight >= 0 && weight <= MAX_WEIGHT)) {
+                throw new IllegalArgumentException(
+                        "the weight of '" + move + "' must be between 0 and " + MAX_WEIGHT + ", was " + weight);
+            }
+        });
+    }
+
+    /** Creates settings with the default rollout gap, and without a sweep. */
+    public FuzzSettings(
+            Workload workload, int clients, int commands, Set<FaultKind> faults, Map<String, Double> weights) {
+        this(workload, clients, commands, faults, weights, ROLLOUT_GAP, 0);
+    }
+
+    /** Returns the default number of sweep trials before each random execution with the given limits. */
+    public static int trialsFor(Limits limits) {
+        return (int) Math.min(Integer.MAX_VALUE, TRIALS_PER_ROUND * limits.rounds());
+    }
+
+    /** Returns false if the user has set the weight of the move with this name to zero. */
+    public boolean allows(String move) {
+        return weights.getOrDefault(move, 1.0) > 0;
+    }
+
+    /** Returns true if the move with this name belongs to an enabled fault, and does not have a weight of zero. */
+    public boolean enables(String move) {
+        return allows(move) && Faults.ofMove(move).filter(faults::contains).isPresent();
+    }
+
+    /** Returns true if the search may add commands where it wants them, because the user has set no limit. */
+    boolean allowsExtraCommands() {
+        return commands < 0 && allows(CommandMove.NAME);
+    }
+
+    /** Returns false if the user wants crashed nodes to stay down. */
+    public boolean restarts() {
+        return allows(RECOVER);
+    }
+
+    public FuzzSettings withWorkload(Workload other) {
+        return new FuzzSettings(other, clients, commands, faults, weights, rolloutGap, trials);
+    }
+
+    FuzzSettings withFaults(Predicate<FaultKind> kept) {
+        return new FuzzSettings(workload, clients, commands, faults.stream().filter(kept).collect(Collectors.toSet()),
+                weights, rolloutGap, trials);
+    }
+}

@@ -1,0 +1,152 @@
+package dev.heddle.harness.search.strategy;
+
+import dev.heddle.harness.search.interleaving.Turn;
+import dev.heddle.harness.search.interleaving.Turn.Algorithm;
+import dev.heddle.harness.support.random.LogUniform;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.delivery.SimulatedTime;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * All numbers of the search. The components are drawn for each execution or round, which leaves out some heuristics
+ * and varies the others over orders of magnitude (swarm testing; Groce et al., ISSTA 2012). A rate of 0 disables its
+ * heuristic. The evidence for each heuristic is in docs/search.md.
+ *
+ * @param size the maximum number of commands, and of preemptions and delays; it doubles with each execution
+ * @param turn the algorithm that orders a test's threads
+ * @param stallRate the probability that a test's step is stalled
+ * @param preemptionRate the share of a round's preemptions that one source location may get; in a test, the
+ *     probability that a wait ends spuriously if that is enabled
+ * @param timerRate the probability that commands and faults wait for an application timer
+ * @param callRate the probability of a fault during a call to a service
+ * @param packetRate the probability of an impairment at a packet
+ * @param cascade the number of serious faults that closely follow each other; 0 to time them independently
+ */
+public record Profile(int size, Turn turn, double stallRate,
+        double preemptionRate, double timerRate, double callRate, double packetRate, int cascade) {
+
+    /** The probabilities of all biased coin flips. */
+    static final double RARELY = 0.3;
+    static final double OFTEN = 0.6;
+    static final double MOSTLY = 0.8;
+
+    /** The range of all rates, and the factor by which a hit lowers a rate so that the system still makes progress. */
+    static final LogUniform RATE = new LogUniform(0.03, 0.6);
+    static final double DECAY = 0.6;
+
+    /** The size of the first execution and of the largest, and the most commands in a round. */
+    static final int MIN_SIZE = 16;
+    static final int MAX_SIZE = 2048;
+    static final int MAX_COMMANDS = 100;
+
+    /** The most perturbations that are expected to combine in one bug (Lu et al., ASPLOS 2008). */
+    static final int MAX_DEPTH = 4;
+
+    /** The algorithms of consecutive executions. */
+    private static final List<Algorithm> PORTFOLIO = List.of(Algorithm.POS, Algorithm.TSVD, Algorithm.PCT,
+            Algorithm.POS, Algorithm.TSVD, Algorithm.SURW);
+    private static final int TRAP_GROUPS = 8;
+    private static final int SHALLOW_TURNS = 8;
+
+    /** The total delay that a program must tolerate, and the fraction of undisturbed time that is credited back. */
+    static final long DELAY_BUDGET_NANOS = 60_000_000;
+    static final double DELAY_REFILL = 0.1;
+
+    /** The most preemptions in a round. */
+    static final int MAX_PREEMPTIONS = 100;
+
+    /** The factor for rates at routine points: library steps, timers, and memory that no other thread has used. */
+    static final double ROUTINE = 0.15;
+
+    /** The distance between a perturbation and the event that it is aimed at. */
+    static final LogUniform INSTANT_NANOS = new LogUniform(1e4, SimulatedTime.STALL_NANOS);
+
+    /** The distance between related commands and faults. */
+    static final LogUniform MOMENT_NANOS = new LogUniform(2e6, 1e10);
+
+    /** The time between two faults on open connections, and before a rollout. */
+    static final LogUniform PERIOD_NANOS = new LogUniform(2e9, 6e10);
+
+    /** The longest gap between independent perturbations, as a multiple of the reaction time. */
+    static final LogUniform GAP_REACTIONS = new LogUniform(0.25, 4);
+
+    /** The longest gap within a cascade, and the quiet time after it, as multiples of the reaction time. */
+    static final double CASCADE_GAP_REACTIONS = 2.0 / 3;
+    static final int AFTERMATH_REACTIONS = 2;
+
+    /** The most perturbations around one timer or fault, and the most steps between two in quick succession. */
+    static final int MAX_BURST = 5;
+
+    /** The shortest timer that is aimed at. Perturbations hit shorter ones often enough by chance. */
+    static final long MIN_TIMER_NANOS = 100_000_000;
+
+    /** The number of messages from servers that are attributed to each command. */
+    static final int MESSAGES_PER_COMMAND = 16;
+
+    /** The attempts, for each candidate, to draw a fault that hits the right side: the servers or the application. */
+    static final int DRAWS_PER_ACTION = 8;
+
+    /** The profile of full size without any heuristic. */
+    static final Profile PLAIN =
+            new Profile(MAX_SIZE, new Turn(Algorithm.POS, 0, 1, 1), 0, 0, 0, 0, 0, 0);
+
+    /** Draws the profile for the execution with the given 0-based number. */
+    public static Profile draw(long number, Rng rng) {
+        return new Profile((int) Math.min(MAX_SIZE, (long) MIN_SIZE << Math.min(number, Integer.SIZE)),
+                turn(number), rate(RARELY, rng),
+                rate(OFTEN, rng), rate(RARELY, rng), rate(OFTEN, rng), RATE.next(rng),
+                rng.chance(OFTEN) ? Math.max(2, rng.nextBetween(1, MAX_DEPTH)) : 0);
+    }
+
+    /** Returns the turn at the given 0-based position in the portfolio's cycle. */
+    static Turn turn(long number) {
+        int slot = (int) (number % PORTFOLIO.size());
+        Algorithm algorithm = PORTFOLIO.get(slot);
+        long turn = number / PORTFOLIO.size() * Collections.frequency(PORTFOLIO, algorithm)
+                + Collections.frequency(PORTFOLIO.subList(0, slot), algorithm);
+        return new Turn(algorithm, turn, MAX_DEPTH, TRAP_GROUPS);
+    }
+
+    private static double rate(double share, Rng rng) {
+        return rng.chance(share) ? RATE.next(rng) : 0;
+    }
+
+    /** Draws a signed distance from an event. Most are negative, because a command takes time to arrive. */
+    static long offsetNanos(LogUniform distances, Rng rng) {
+        return (long) distances.next(rng) * (rng.chance(MOSTLY) ? -1 : 1);
+    }
+
+    /**
+     * Returns true to switch threads also where the survey has not looked: inside the JDK, and at memory that seemed
+     * private. Only POS can do so. It waits for some turns, because such schedules are longer and less portable.
+     */
+    boolean goesBeyondSurvey() {
+        return turn.algorithm() == Algorithm.POS && turn.number() >= SHALLOW_TURNS;
+    }
+
+    /** Returns the numbers that apply to an existing test, in one line. */
+    public String forTest() {
+        return String.format(Locale.ROOT, "%s, turn %d, size %d, stalls %.2f", turn.algorithm(), turn.number(), size,
+                stallRate);
+    }
+
+    /** Returns the numbers that apply to a scenario in simulated time, in one line. */
+    public String forScenario() {
+        return String.format(Locale.ROOT,
+                "size %d, preemptions %.2f, timers %.2f, calls %.2f, packets %.2f, cascade %d",
+                size, preemptionRate, timerRate, callRate, packetRate, cascade);
+    }
+
+    /** Returns the numbers that apply to a scenario in asynchronous time, in one line. */
+    public String forAsynchronousScenario() {
+        return String.format(Locale.ROOT, "%s, size %d, preemptions %.2f", ordersMessages() ? "POS" : "random walk",
+                size, preemptionRate);
+    }
+
+    /** Returns true if the algorithm orders messages in asynchronous time. Only POS beats a random walk there. */
+    boolean ordersMessages() {
+        return turn.algorithm() == Algorithm.POS;
+    }
+}

@@ -1,0 +1,84 @@
+package dev.heddle.harness.search.strategy;
+
+import dev.heddle.harness.inject.Move;
+import dev.heddle.harness.inject.command.CommandMove;
+import dev.heddle.harness.inject.fault.Shutdown.Upgrade;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.host.AppVersion;
+import dev.heddle.harness.world.host.NodeProcess;
+import java.util.List;
+
+/**
+ * The source of upgrades, which replace the nodes one at a time in random order. Like an orchestrator, it proceeds only
+ * when all running nodes are serving again. Some rollouts are rolled back, midway or after the last node.
+ */
+final class Rollout implements PerturbationSource {
+    private final FuzzSettings settings;
+    private final CommandMove commands;
+    private final Rng rng;
+    private final boolean turnsBack;
+
+    /** The direction of the next step, or null once the rollout is over. */
+    private Move move = Upgrade.FORWARD;
+    private boolean planned;
+
+    Rollout(FuzzSettings settings, CommandMove commands, Rng rng) {
+        this.commands = commands;
+        this.settings = settings;
+        this.rng = rng;
+        turnsBack = rng.chance(Profile.RARELY) && settings.allows(Upgrade.BACK.name());
+    }
+
+    /** Returns true if upgrades are enabled, and a node has two versions. */
+    static boolean isPossible(World world, FuzzSettings settings) {
+        return settings.faults().contains(Upgrade.KIND) && settings.allows(Upgrade.FORWARD.name())
+                && world.nodes().stream().anyMatch(node -> node.deployed() != AppVersion.ONLY);
+    }
+
+    @Override
+    public void plan(World world, Agenda agenda) {
+        if (planned || move == null || !allServe(world)) {
+            return;
+        }
+        planned = true;
+        double gapNanos = world.nodes().stream().anyMatch(node -> node.incarnation() > 1)
+                ? settings.rolloutGap().toNanos() + Profile.MOMENT_NANOS.next(rng)
+                : Profile.PERIOD_NANOS.next(rng) / 2;
+        // The round's other commands are often used up before both versions run.
+        for (int i = 0; i < Profile.MAX_BURST && settings.allowsExtraCommands(); i++) {
+            agenda.add(Agenda.later(world.nowNanos(), rng.nextDouble() * gapNanos), () -> commands.extra(world, rng));
+        }
+        agenda.add(Agenda.later(world.nowNanos(), gapNanos), () -> {
+            planned = false;
+            if (move.count(world) == 0 && settings.allows(Upgrade.BACK.name())) {
+                // An earlier round already upgraded all nodes.
+                move = Upgrade.BACK;
+            }
+            return allServe(world) && move.count(world) > 0 ? List.of(step(world)) : List.of();
+        });
+    }
+
+    private static boolean allServe(World world) {
+        return world.nodes().stream().filter(node -> node.up() && node.deployed() != AppVersion.ONLY).allMatch(
+                node -> node.version() == node.deployed() && ((NodeProcess) node.handle()).isServing());
+    }
+
+    private Action step(World world) {
+        int left = move.count(world);
+        Action action = move.at(world, rng.nextInt(left), rng);
+        world.history().choseFault(move.name());
+        if (settings.rolloutGap().toSeconds() > 0) {
+            world.port().remark(new Remark(Remark.Topic.SOUGHT, "rollouts that replace the next node after less than "
+                    + settings.rolloutGap().toSeconds() + " s (see the rolloutGap setting)"));
+        }
+        if (turnsBack && move == Upgrade.FORWARD && rng.nextInt(left) == 0) {
+            move = Upgrade.BACK;
+        } else if (left == 1) {
+            move = null;
+        }
+        return action;
+    }
+}

@@ -1,0 +1,205 @@
+package dev.heddle.harness.search.strategy;
+
+import dev.heddle.harness.inject.command.CommandMove;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.inject.fault.NetworkFault;
+import dev.heddle.harness.inject.lifecycle.BeginRecovery;
+import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.run.Limits;
+import dev.heddle.harness.run.Strategy;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.Depth;
+import dev.heddle.harness.schedule.event.Intervention;
+import dev.heddle.harness.search.interleaving.Survey;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.SimulatedTime;
+import dev.heddle.harness.world.host.Impairment;
+import dev.heddle.harness.world.thread.Granularity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The search's strategy for one round of a scenario. It starts the nodes, waits until they are ready, perturbs them,
+ * and then ends the execution or begins the recovery phase.
+ *
+ * <p>In simulated time, steps happen when they are due, and {@linkplain PerturbationSource sources} add commands and
+ * faults to an agenda. In asynchronous time, each step is drawn.
+ */
+public final class Round implements Strategy {
+
+    /** The limits within which a system must become ready. */
+    private static final Limits UNTIL_READY = Limits.ofTime(Duration.ofMinutes(10));
+
+    /**
+     * The length and pace of a round.
+     *
+     * @param reaction the time that the target takes to react to a fault; zero in asynchronous time, or if unknown
+     * @param recoveryMillis the length of the recovery phase; 0 for none
+     * @param recoveryShare the probability of a recovery phase, which begins at a random point before the limits
+     */
+    public record Bounds(Limits limits, Duration reaction, int recoveryMillis, double recoveryShare) {}
+
+    private final FuzzSettings settings;
+    private final Bounds bounds;
+    private final Profile profile;
+    private final Rng rng;
+    private final boolean cascades;
+    private final RandomStrategy moves;
+    private final List<PerturbationSource> sources = new ArrayList<>();
+
+    /** The start of the recovery phase, or null if the round has none. */
+    private final BeginRecovery recovery;
+
+    /** The fraction of the limits after which the perturbations end. */
+    private final double length;
+    private long maxDeliveries;
+
+    /** Null before the first choice. */
+    private RoundInterleaving interleaving;
+
+    /** Null until the system is ready. */
+    private Agenda agenda;
+    private long quietUntilNanos;
+
+    public Round(FuzzSettings settings, Bounds bounds, Profile profile, Rng rng) {
+        this.settings = settings;
+        this.bounds = bounds;
+        this.profile = profile;
+        this.rng = rng.fork();
+        Limits limits = bounds.limits();
+        cascades = profile.cascade() > 0 && !bounds.reaction().isZero() && limits.timed()
+                && Cascade.isPossible(settings);
+        moves = new RandomStrategy(cascades ? Cascade.withMinorFaults(settings) : settings,
+                Math.min(Profile.MAX_COMMANDS, profile.size()), rng);
+        Rng end = this.rng.fork();
+        boolean recovers = bounds.recoveryMillis() > 0 && end.chance(bounds.recoveryShare());
+        recovery = recovers ? new BeginRecovery(bounds.recoveryMillis()) : null;
+        length = recovers ? end.nextDouble() : 1;
+        maxDeliveries = (long) (length * limits.deliveries());
+    }
+
+    /** Returns a strategy in simulated time with only independent commands and faults, which can start at any step. */
+    public static Strategy endless(FuzzSettings settings, Duration reaction, Rng rng) {
+        Bounds bounds = new Bounds(Limits.ofDeliveries(Long.MAX_VALUE), reaction, 0, 0);
+        return new Round(settings, bounds, Profile.PLAIN, rng);
+    }
+
+    @Override
+    public Action choose(World world) {
+        if (interleaving == null) {
+            interleaving = new RoundInterleaving(world, profile, rng.fork());
+            world.preemptions().search(interleaving);
+            if (profile.goesBeyondSurvey() && profile.turn().plannedGranularity() == Granularity.LIBRARIES) {
+                world.preemptions().depth(Depth.LIBRARIES);
+            }
+            if (profile.ordersMessages()) {
+                moves.orderMessagesBy(profile.turn().scheduler(new Survey(), rng.fork()));
+            }
+        }
+        if (agenda == null && world.readiness().booting()) {
+            Action start = moves.choose(world);
+            return world.simulated() && !(start instanceof Boot) ? new Intervention(0, start) : start;
+        } else if (!world.readiness().reached()) {
+            return warmUp(world);
+        } else if (agenda == null) {
+            beginPerturbing(world);
+        }
+        boolean over = world.readiness().deliveries() >= maxDeliveries || world.nowNanos() >= agenda.endNanos();
+        Action action = over ? null : world.simulated() ? nextDue(world) : moves.choose(world);
+        return action != null ? action : end(world);
+    }
+
+    /** Returns the next step in a fair order, or null if the system will not become ready. */
+    public static Action warmUp(World world) {
+        if (world.deliveries() >= UNTIL_READY.deliveries()
+                || world.nowNanos() - World.EPOCH_NANOS >= UNTIL_READY.nanos()) {
+            return null;
+        }
+        Action oldest = world.model().oldest();
+        return oldest != null ? oldest : world.model().dueFirst();
+    }
+
+    private void beginPerturbing(World world) {
+        Limits limits = bounds.limits();
+        long now = world.nowNanos();
+        agenda = new Agenda(world, limits.timed() ? now + (long) (length * limits.nanos()) : Long.MAX_VALUE);
+        if (!world.simulated()) {
+            return;
+        }
+        long limitNanos = limits.timed() ? now + limits.nanos() : Long.MAX_VALUE;
+        sources.add(new AtGaps(moves, bounds.reaction(), profile, rng.fork()));
+        if (settings.allows(CommandMove.NAME)) {
+            // As a source, it begins only after the quiet period.
+            sources.add((any, planned) -> interleaving.overlapWith(moves.commands(), planned));
+        }
+        if (cascades) {
+            Cascade cascade = new Cascade(world, settings, bounds.reaction(), rng.fork());
+            recoverAt(Math.min(limitNanos, cascade.plan(profile.cascade(), limits, agenda)));
+        }
+        // Without a reaction time, the gaps between faults are measured in steps, and so they hit calls anyway.
+        if (!bounds.reaction().isZero()) {
+            aimAtTraffic();
+        }
+        if (Rollout.isPossible(world, settings) && rng.chance(Profile.MOSTLY)) {
+            sources.add(new Rollout(settings, moves.commands(), rng.fork()));
+            recoverAt(limitNanos);
+        } else if (!cascades && limits.timed() && settings.workload() != Workload.NONE && rng.chance(Profile.RARELY)) {
+            // Many systems serve only some time after their start, and do not signal when.
+            quietUntilNanos = now + (long) (rng.nextDouble() * (agenda.endNanos() - now));
+        }
+    }
+
+    /** Moves the start of the recovery phase, if there is one. */
+    private void recoverAt(long nanos) {
+        if (recovery != null) {
+            agenda.endAt(nanos);
+            maxDeliveries = bounds.limits().deliveries() / 2;
+        }
+    }
+
+    private void aimAtTraffic() {
+        if (profile.callRate() > 0) {
+            sources.add(new AtCalls(settings, profile.callRate(), rng.fork()));
+        }
+        // Some properties are checked only in rounds without faults, so those rounds must not become too rare.
+        if ((cascades || profile.callRate() > 0) && rng.chance(Profile.MOSTLY)) {
+            impair(Faults.ALL.stream().filter(settings.faults()::contains)
+                    .flatMap(kind -> kind.impairments().stream()));
+        }
+        if (!rng.chance(Profile.OFTEN)) {
+            impair(NetworkFault.ORDINARY.stream());
+        }
+    }
+
+    private void impair(Stream<Impairment> impairments) {
+        List<Impairment> allowed = impairments.filter(impairment -> settings.allows(impairment.id())).toList();
+        if (!allowed.isEmpty()) {
+            sources.add(new AtPackets(allowed, profile.packetRate(), rng.fork()));
+        }
+    }
+
+    private Action nextDue(World world) {
+        if (world.time().nextNanos() > quietUntilNanos) {
+            quietUntilNanos = 0;
+            for (PerturbationSource source : sources) {
+                source.plan(world, agenda);
+            }
+        }
+        return agenda.next();
+    }
+
+    /** Returns the start of the recovery phase, a step that is due before it, or null to end the execution. */
+    private Action end(World world) {
+        if (!world.simulated()) {
+            return recovery;
+        }
+        long now = world.nowNanos();
+        long latestNanos = Math.min(world.time().nextNanos(), now + SimulatedTime.STALL_NANOS);
+        return latestNanos == now ? world.time().next()
+                : recovery == null ? null : world.time().between(now, latestNanos, recovery);
+    }
+}

@@ -1,0 +1,159 @@
+package dev.heddle.harness.search.strategy;
+
+import dev.heddle.harness.inject.command.CommandMove;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.search.interleaving.Scheduler;
+import dev.heddle.harness.search.interleaving.Survey;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.Preemptions;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.SimulatedTime;
+import dev.heddle.harness.world.thread.ChoicePoint;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The thread interleaving in one round of a scenario. As in a test, a {@link Scheduler} chooses at each shared access
+ * whether the code continues, and after each step whether preempted code resumes. Latencies order all other steps.
+ *
+ * <p>A scenario has no single default schedule to survey in advance, but it repeats its work. So the round is surveyed
+ * as it runs, and a new scheduler takes over whenever the number of near misses has doubled.
+ *
+ * <p>Independently timed commands rarely overlap. So at some accesses that may race, the code waits for a new command.
+ */
+public final class RoundInterleaving implements Preemptions.Preemptor {
+    private record Wait(long sinceNanos, Pending resumption) {}
+
+    private final World world;
+    private final double rate;
+    private final Rng rng;
+    private final Survey survey = new Survey();
+    private final DelayBudget budget = new DelayBudget();
+
+    /** The preemptions that have not been charged to the budget yet, oldest first. */
+    private final Deque<Wait> waits = new ArrayDeque<>();
+
+    /** The preemptions so far at each location that may race. All other operations share the empty location. */
+    private final Map<String, Integer> preemptionsAt = new HashMap<>();
+    private final double maxPerLocation;
+    private int preemptionsLeft;
+
+    private int nearMisses;
+    private Scheduler scheduler;
+
+    /** The operation at which the running code has just been preempted, and the point that runs instead; or null. */
+    private ChoicePoint preempted;
+    private ChoicePoint successor;
+
+    /** The source of commands for preempted code to wait for, and the agenda to add them to; or null. */
+    private CommandMove commands;
+    private Agenda agenda;
+
+    /** The latest resumption that waits for a command, and so must not run early; or null. */
+    private Pending awaitingCommand;
+
+    public RoundInterleaving(World world, Profile profile, Rng rng) {
+        this.world = world;
+        this.rng = rng;
+        rate = profile.preemptionRate();
+        preemptionsLeft = rate == 0 ? 0 : Math.min(profile.size(), Profile.MAX_PREEMPTIONS);
+        maxPerLocation = rate * preemptionsLeft;
+    }
+
+    /** Lets preemptions add commands from now on. */
+    void overlapWith(CommandMove source, Agenda target) {
+        commands = source;
+        agenda = target;
+    }
+
+    @Override
+    public boolean isActive() {
+        return preemptionsLeft > 0;
+    }
+
+    @Override
+    public boolean preempts(Preemptions.Reached operation, BooleanSupplier canStop) {
+        int occurrence = world.preemptions().countInStep(operation);
+        boolean nearMiss = operation.sharing() == Preemptions.Sharing.CONFLICTING;
+        boolean shared = operation.sharing() != Preemptions.Sharing.NONE;
+        if (shared) {
+            Surveys.add(operation, world, survey);
+        }
+        if (scheduler == null || nearMiss && ++nearMisses >= Profile.MIN_SIZE && Integer.bitCount(nearMisses) == 1) {
+            scheduler = Profile.turn(rng.nextInt(Profile.MAX_SIZE)).scheduler(survey, rng);
+        }
+        boolean mayRace = nearMiss || shared && operation.site().writes();
+        String location = mayRace ? operation.site().location() : "";
+        // Some other operations are admitted as well, because a race may be possible only on the first access.
+        boolean admitted = preemptionsAt.getOrDefault(location, 0) < (mayRace ? maxPerLocation : Profile.MAX_DEPTH)
+                && (mayRace || rng.chance(shared ? rate : Profile.ROUTINE / occurrence));
+        // Each choice looks at all ready steps, so a loop that keeps adding steps would take quadratic time.
+        boolean floods = Math.min(occurrence, world.ready().size()) > Profile.MAX_PREEMPTIONS;
+        if (!admitted || floods || !isActive() || !mayDelay()) {
+            return false;
+        }
+        ChoicePoint own = Surveys.choicePoint(operation, world);
+        ChoicePoint chosen = choose(own, mayRace);
+        if (chosen == own || !world.preemptions().insertBeforeStep(
+                new Preempt(operation.owner().name(), operation.site().location(), occurrence), canStop)) {
+            return false;
+        }
+        preemptionsLeft--;
+        preemptionsAt.merge(location, 1, Integer::sum);
+        preempted = own;
+        successor = chosen;
+        if (chosen == null) {
+            agenda.add(world.nowNanos(), () -> commands.next(world, rng));
+        }
+        return true;
+    }
+
+    /** Returns the point that runs next, or null to wait for a new command. */
+    private ChoicePoint choose(ChoicePoint own, boolean mayRace) {
+        boolean awaits = awaitingCommand != null && awaitingCommand.isQueued();
+        if (mayRace && !awaits && commands != null && commands.count(world) > 0 && rng.chance(rate)) {
+            return null;
+        }
+        return awaits || !world.model().hasWorkSoon()
+                ? own
+                : scheduler.choose(Stream.concat(Stream.of(own), enabledPoints()).toList());
+    }
+
+    private boolean mayDelay() {
+        while (!waits.isEmpty() && !waits.element().resumption().isQueued()) {
+            Wait ended = waits.remove();
+            budget.spend(ended.sinceNanos(), Math.min(SimulatedTime.dueNanos(ended.resumption()),
+                    ended.sinceNanos() + SimulatedTime.STALL_NANOS));
+        }
+        return budget.allowsStall(world.nowNanos());
+    }
+
+    private Stream<ChoicePoint> enabledPoints() {
+        Stream<Pending> steps = world.simulated()
+                ? world.time().dueBy(world.nowNanos() + SimulatedTime.STALL_NANOS).stream()
+                : IntStream.range(0, world.model().choices()).mapToObj(world.model()::choice);
+        return steps.filter(step -> step != awaitingCommand).map(Pending::choicePoint);
+    }
+
+    @Override
+    public Pending resumesEarly(List<Pending> waiting) {
+        if (preempted != null) {
+            Pending newest = waiting.get(waiting.size() - 1);
+            newest.resumes(preempted);
+            waits.add(new Wait(world.nowNanos(), newest));
+            awaitingCommand = successor == null ? newest : awaitingCommand;
+            preempted = null;
+        } else {
+            List<ChoicePoint> enabled = enabledPoints().toList();
+            successor = scheduler == null || enabled.isEmpty() ? null : scheduler.choose(enabled);
+        }
+        return waiting.stream().filter(step -> step.choicePoint() == successor).findFirst().orElse(null);
+    }
+}

@@ -1,0 +1,195 @@
+package dev.heddle.harness.search.strategy;
+
+import dev.heddle.harness.inject.fault.NetworkFault;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.Depth;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.search.interleaving.Scheduler;
+import dev.heddle.harness.search.interleaving.Survey;
+import dev.heddle.harness.search.interleaving.Turn;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.Preemptions;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Deviations;
+import dev.heddle.harness.world.delivery.Packet;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.Resumption;
+import dev.heddle.harness.world.delivery.SimulatedTime;
+import dev.heddle.harness.world.delivery.Timer;
+import dev.heddle.harness.world.thread.ChoicePoint;
+import dev.heddle.harness.world.thread.Granularity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The search's perturbations in one execution of existing tests. It lets a {@link Scheduler} order each test's steps
+ * and shared accesses, and records the choices as {@link Deviations} from the default schedule.
+ *
+ * <p>The delays are typical of a busy machine. Each is at most {@link SimulatedTime#STALL_NANOS}, and their sum is
+ * limited, so that they do not use up a test's timeouts. The algorithms' guarantees hold within these limits.
+ */
+public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preemptor {
+    private final World world;
+    private final Profile profile;
+    private final long seed;
+    private final Surveys surveys;
+
+    private int test = -1;
+    private Rng rng;
+    private Scheduler scheduler;
+    private Granularity granularity;
+    private AtPackets packets;
+    private DelayBudget budget;
+
+    /** True if timers and stalled steps may overtake the steps that are ready. */
+    private boolean looksAhead;
+
+    /** The number of points to skip, so that all parts of a long test get perturbed in some execution. */
+    private long skipped;
+
+    /** The number of deviations at which the running test returns to the default schedule. */
+    private int maxDeviations;
+
+    /** The operation at which the running code has just been preempted, and the point that runs instead; or null. */
+    private ChoicePoint preempted;
+    private ChoicePoint successor;
+
+    private ThreadSearch(World world, Profile profile, long seed, Surveys surveys) {
+        this.world = world;
+        this.profile = profile;
+        this.seed = seed;
+        this.surveys = surveys;
+    }
+
+    /** Starts the search before any code runs. Returns the action to run before each step. */
+    public static Runnable start(World world, Profile profile, long seed, Surveys surveys) {
+        ThreadSearch search = new ThreadSearch(world, profile, seed, surveys);
+        world.deviations().search(search);
+        world.preemptions().search(search);
+        world.preemptions().depth(depth(profile));
+        return search::beforeStep;
+    }
+
+    private static Depth depth(Profile profile) {
+        if (profile.turn().algorithm() == Turn.Algorithm.TSVD) {
+            // Each test has its own sequence of traps.
+            return Depth.LIBRARIES;
+        }
+        Granularity wanted = profile.turn().plannedGranularity();
+        return wanted == Granularity.MEMORY ? Depth.APPLICATION
+                : profile.goesBeyondSurvey() ? Depth.JDK
+                        : wanted == Granularity.LIBRARIES ? Depth.LIBRARIES : Depth.APPLICATION;
+    }
+
+    private void followTests() {
+        if (test != surveys.runningTest()) {
+            test = surveys.runningTest();
+            Survey survey = surveys.current();
+            rng = Rng.ofExecution(seed, test);
+            Turn.Setup setup = profile.turn().setup(survey, rng);
+            scheduler = setup.scheduler();
+            granularity = setup.granularity();
+            int length = survey.length(granularity);
+            packets = new AtPackets(world.network().impairments().onLoopback(), profile.packetRate(), rng.fork());
+            budget = new DelayBudget();
+            looksAhead = profile.turn().algorithm() == Turn.Algorithm.TSVD || rng.chance(Profile.OFTEN);
+            boolean maySkip = length > Profile.MAX_SIZE && !setup.countsVisits();
+            skipped = maySkip && rng.chance(Profile.OFTEN) ? rng.nextInt(length) : 0;
+            maxDeviations = world.deviations().count() + profile.size();
+        }
+    }
+
+    private boolean mayDeviate() {
+        followTests();
+        return skipped <= 0 && world.deviations().count() < maxDeviations
+                && budget.allowsReordering(world.nowNanos());
+    }
+
+    /** Chooses the next step, and postpones the steps that are due before it. */
+    private void beforeStep() {
+        ChoicePoint chosen = successor;
+        successor = null;
+        skipped--;
+        if (world.time().next() == null || chosen == null && !mayDeviate()) {
+            return;
+        }
+        List<Pending> steps = enabledSteps(world.time().nextNanos());
+        List<ChoicePoint> points = steps.stream().map(Pending::choicePoint).toList();
+        int index = points.indexOf(chosen != null ? chosen : scheduler.choose(points));
+        if (index > 0) {
+            budget.spend(Math.max(world.nowNanos(), world.time().nextNanos() - Deviations.USUAL_WAIT_NANOS),
+                    SimulatedTime.dueNanos(steps.get(index)));
+            steps.subList(0, index).forEach(step -> world.time().postpone(step, steps.get(index)));
+        }
+    }
+
+    private List<Pending> enabledSteps(long fromNanos) {
+        boolean mayWait = looksAhead && budget.allowsStall(fromNanos);
+        return world.time().enabledBy(fromNanos + (mayWait ? SimulatedTime.STALL_NANOS : Deviations.USUAL_WAIT_NANOS));
+    }
+
+    @Override
+    public boolean preempts(Preemptions.Reached operation, BooleanSupplier canStop) {
+        String location = operation.site().location();
+        int occurrence = operation.owner().count(location);
+        if (!isChoicePoint(operation) || Surveys.runsAlone(operation, world) || skipped-- > 0 || !mayDeviate()) {
+            return false;
+        }
+        ChoicePoint own = Surveys.choicePoint(operation, world);
+        List<ChoicePoint> points = new ArrayList<>(List.of(own));
+        enabledSteps(world.nowNanos()).forEach(step -> points.add(step.choicePoint()));
+        ChoicePoint chosen = scheduler.choose(points);
+        if (chosen == own || !canStop.getAsBoolean()) {
+            return false;
+        }
+        preempted = own;
+        successor = chosen;
+        world.deviations().add(new Preempt(operation.owner().name(), location, occurrence));
+        return true;
+    }
+
+    private boolean isChoicePoint(Preemptions.Reached operation) {
+        followTests();
+        if (!profile.goesBeyondSurvey()) {
+            return operation.sharing() != Preemptions.Sharing.NONE && granularity.includes(operation.site());
+        }
+        return granularity.includes(operation.site()) || Granularity.LIBRARIES.includes(operation.site());
+    }
+
+    @Override
+    public int postponement(Pending pending) {
+        if (pending instanceof Resumption && preempted != null) {
+            pending.resumes(preempted);
+            preempted = null;
+            return 0;
+        }
+        boolean routine = pending.isInternal() || pending instanceof Timer timer && timer.armed();
+        // A container's many steps would use up the budget. Stalling the client has the same effect.
+        if (!mayDeviate() || pending.receiver().isOnServer() || !budget.allowsStall(world.nowNanos())
+                || !rng.chance(profile.stallRate() * (routine ? Profile.ROUTINE : 1))) {
+            return 0;
+        }
+        // The schedulers cover short delays. Stalls are long, so that a few of them outlast a short sleep.
+        long nanos = (long) (rng.nextDouble() * SimulatedTime.STALL_NANOS);
+        budget.spend(world.nowNanos(), world.nowNanos() + nanos);
+        return (int) TimeUnit.NANOSECONDS.toMicros(nanos);
+    }
+
+    @Override
+    public boolean wakesSpuriously() {
+        return mayDeviate() && rng.chance(profile.preemptionRate());
+    }
+
+    @Override
+    public Event impair(Packet packet) {
+        followTests();
+        NetworkFault fault = packets.at(packet, world);
+        if (fault == null) {
+            return null;
+        }
+        fault.applyTo(world);
+        return fault.atPacket(world.network().impairments().arrivals(packet.source(), packet.destination()) + 1);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.heddle.harness.search.sweep;
+
+import dev.heddle.harness.search.sweep.Matrix.Row;
+import dev.heddle.harness.search.sweep.Matrix.Stage;
+import dev.heddle.harness.search.sweep.SweepContext.Span;
+import dev.heddle.harness.world.call.CallSite;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The behavior of a system without faults. It does not change once the surveys have been added. */
+final class Baseline {
+    /** The trials with one fault, in the order of their calls. */
+    final List<FaultTrial> trials = new ArrayList<>();
+
+    /** The calls that an idle system repeats, and those of them that it repeats every few seconds from its start. */
+    final Set<CallSite> polls = new HashSet<>();
+    final Set<CallSite> frequentPolls = new HashSet<>();
+
+    /** The calls that get no reply, even without a fault. */
+    final Set<CallSite> unanswered = new HashSet<>();
+
+    private final Set<CallSite> steadyCalls = new HashSet<>();
+    private final Set<CallSite> startupCalls = new HashSet<>();
+
+    /** The kinds of timer that expire without a fault, such as idle timeouts. Their calls are already known. */
+    final Set<String> routineTimers = new HashSet<>();
+
+    /** The actors and threads that have a timer even if the system is idle. */
+    final Set<String> backgroundOwners = new HashSet<>();
+
+    /** The longest wait for a call that a request has caused. */
+    long longestGapNanos;
+
+    /** The longest time from a request to the last call that it has caused. */
+    long longestReactionNanos;
+
+    /** True if all requests were answered. */
+    boolean repliesToRequests = true;
+
+    /** Adds a completed phase without faults. The system is assumed to be idle in its second half. */
+    void add(Observations survey, SweepContext context) {
+        long idleNanos = survey.lastRequestNanos + (survey.endNanos - survey.lastRequestNanos) / 2;
+        survey.timers.stream().filter(set -> set.timer().armed() || set.timer().hasFired())
+                .forEach(set -> routineTimers.add(set.kind()));
+        context.world().armed().forEach(timer -> backgroundOwners.add(Observations.ownerOf(timer.owner())));
+        survey.overdueCalls().forEach(unanswered::add);
+        repliesToRequests &= survey.openRequests == 0;
+        survey.calls.stream().collect(Collectors.groupingBy(Sighting::site, LinkedHashMap::new, Collectors.toList()))
+                .values().forEach(calls -> addIfPoll(calls, idleNanos, context));
+        long previousNanos = survey.lastRequestNanos;
+        for (Sighting seen : survey.calls) {
+            boolean poll = polls.contains(seen.site());
+            boolean started = seen.requests() > 0 || poll && survey.requests == 0;
+            if (started ? steadyCalls.add(seen.site()) : !poll && startupCalls.add(seen.site())) {
+                Stage stage = poll ? Stage.POLL : started ? Stage.REQUEST : Stage.STARTUP;
+                Row row = new Row(stage, trials.size(), seen.site(), poll ? "" : seen.call().trigger());
+                trials.addAll(FaultTrial.withoutFaults(seen.requests()).extendedAt(row, seen, context));
+            }
+            if (!poll && seen.nanos() > previousNanos) {
+                longestGapNanos = Math.max(longestGapNanos, seen.nanos() - previousNanos);
+                longestReactionNanos = Math.max(longestReactionNanos, seen.nanos() - survey.lastRequestNanos);
+                previousNanos = seen.nanos();
+            }
+        }
+    }
+
+    private void addIfPoll(List<Sighting> calls, long idleNanos, SweepContext context) {
+        Sighting first = calls.get(0);
+        long lastNanos = calls.get(calls.size() - 1).nanos();
+        if (lastNanos > idleNanos && lastNanos - first.nanos() > context.nanos(Span.GAP)
+                && !steadyCalls.contains(first.site())) {
+            polls.add(first.site());
+            if (first.requests() == 0 && IntStream.range(1, calls.size())
+                    .allMatch(i -> calls.get(i).nanos() - calls.get(i - 1).nanos() <= context.nanos(Span.CALM))) {
+                frequentPolls.add(first.site());
+            }
+        }
+    }
+
+    /** Returns true if the surveys saw a call only during startup, or never. */
+    boolean isUnusual(CallSite site) {
+        return !steadyCalls.contains(site) && !polls.contains(site);
+    }
+
+    boolean knows(CallSite site) {
+        return !isUnusual(site) || startupCalls.contains(site);
+    }
+}

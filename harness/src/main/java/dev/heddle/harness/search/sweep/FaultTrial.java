@@ -1,0 +1,119 @@
+package dev.heddle.harness.search.sweep;
+
+import dev.heddle.harness.inject.fault.CallFault;
+import dev.heddle.harness.inject.fault.CallFault.Injection;
+import dev.heddle.harness.inject.fault.CallFault.Moment;
+import dev.heddle.harness.search.sweep.Matrix.Cell;
+import dev.heddle.harness.search.sweep.Matrix.CellStatus;
+import dev.heddle.harness.search.sweep.Matrix.Row;
+import dev.heddle.harness.search.sweep.Matrix.Stage;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.harness.world.call.Call;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The plan for one cell of the matrix: some requests, and one or two faults. Workers share these plans, so they do not
+ * refer to any execution.
+ *
+ * @param requests the number of requests that lead to the first fault's call
+ * @param faults the faults in order; empty for a survey, which only records calls
+ */
+record FaultTrial(int requests, List<PlannedFault> faults) {
+    /**
+     * A fault at the next call from a site.
+     *
+     * @param answered true if the call has a reply
+     * @param step the {@linkplain Sighting#step step} of the call, if the trial is the first in its execution
+     * @param parties the call's participants in that case
+     */
+    record PlannedFault(
+            Row row, CallFault fault, Injection injection, boolean answered, long step, Call.Parties parties) {
+        /** Returns true if further requests are sent while this fault holds up its call. */
+        boolean isOvertaken() {
+            return fault == CallFault.SLOW && row.stage() == Stage.REQUEST;
+        }
+
+        private String words() {
+            return "'" + fault.words() + "' at " + row.site().words()
+                    + (row.source().isEmpty() ? "" : " (" + row.source() + ")");
+        }
+    }
+
+    static FaultTrial withoutFaults(int requests) {
+        return new FaultTrial(requests, List.of());
+    }
+
+    /** Returns this trial with one more fault, for each enabled way in which the given call can fail. */
+    List<FaultTrial> extendedAt(Row row, Sighting seen, SweepContext context) {
+        // Like an orchestrator, the sweep upgrades only a healthy system.
+        boolean healthy = row.stage() == Stage.REQUEST || row.stage() == Stage.POLL && seen.requests() > 0;
+        return Stream.of(CallFault.values()).filter(fault -> healthy || fault != CallFault.UPGRADE_AFTER)
+                .flatMap(fault -> fault.injection(seen.call(), context.world(), context.settings()::enables).stream()
+                        .map(injection -> new PlannedFault(row, fault, injection,
+                                seen.call().reply() != null, seen.step(), seen.call().parties())))
+                .map(added -> new FaultTrial(requests, Stream.concat(faults.stream(), Stream.of(added)).toList()))
+                .toList();
+    }
+
+    /** Returns the trials that add a second fault at each distinct call of this trial's recovery. */
+    List<FaultTrial> secondFaults(List<Sighting> calls, SweepContext context) {
+        Map<Row, Sighting> rows = new LinkedHashMap<>();
+        calls.stream().filter(call -> call.recovery() != null)
+                .forEach(call -> rows.putIfAbsent(new Row(call.recovery(), 0, call.site(), ""), call));
+        return rows.keySet().stream().flatMap(row -> extendedAt(row, rows.get(row), context).stream()).toList();
+    }
+
+    /**
+     * Returns the trial's cell. It does not depend on an earlier fault, except that a slow failover races with the
+     * return of the crashed node, and that a restart exposes a failed write. Both depend on how far the node had got.
+     */
+    Matrix.CellId id() {
+        boolean races = last().row.stage() == Stage.FAILOVER && last().fault == CallFault.SLOW;
+        boolean exposes = faults.size() > 1 && faults.get(0).parties.write() != null && faults.get(0).fault.isError();
+        return new Matrix.CellId(last().row, last().fault,
+                races || exposes ? "after call " + faults.get(0).row.position() : "");
+    }
+
+    PlannedFault last() {
+        return faults.get(faults.size() - 1);
+    }
+
+    FaultTrial withoutLast() {
+        return new FaultTrial(requests, faults.subList(0, faults.size() - 1));
+    }
+
+    /** Returns this trial with a second fault that matches no step. */
+    FaultTrial unreachable() {
+        PlannedFault old = last();
+        return new FaultTrial(requests, List.of(faults.get(0),
+                new PlannedFault(old.row, old.fault, old.injection, old.answered, Long.MAX_VALUE, old.parties)));
+    }
+
+    /** Returns true if the trial must be the first in its execution. */
+    boolean needsFreshStart() {
+        return faults.stream().anyMatch(one -> one.row.stage() == Stage.STARTUP
+                || one.injection.moment() == Moment.STEP || one.fault == CallFault.UPGRADE_AFTER);
+    }
+
+    /** Returns a number that is lower for trials that are more likely to fail. */
+    int rank() {
+        Row row = last().row;
+        // A second restart takes long, and erases the state that the first fault has left.
+        int stage = !row.stage().isRecovery() ? row.stage().ordinal() : last().fault.restartsNode() ? 2 : 0;
+        return last().fault.rank() + 2 * (row.site().purpose().consequence().ordinal() + stage);
+    }
+
+    Cell untried() {
+        return new Cell(id(), last().step < 0 ? CellStatus.EXCLUDED : CellStatus.NOT_TRIED, "");
+    }
+
+    /** Returns a one-line description of the trial, up to the given number of faults. */
+    String words(int injected) {
+        return injected == 0 ? Quantity.of(requests, "request") + " without faults"
+                : faults.stream().limit(injected).map(PlannedFault::words).collect(Collectors.joining(", then "));
+    }
+}

@@ -1,0 +1,164 @@
+package dev.heddle.harness.search.sweep;
+
+import dev.heddle.harness.inject.ExternalAction;
+import dev.heddle.harness.inject.fault.CallFault;
+import dev.heddle.harness.inject.fault.CallFault.Moment;
+import dev.heddle.harness.inject.fault.Recover;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.search.sweep.FaultTrial.PlannedFault;
+import dev.heddle.harness.search.sweep.Matrix.Stage;
+import dev.heddle.harness.search.sweep.SweepContext.Deadline;
+import dev.heddle.harness.search.sweep.SweepContext.Span;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.call.Call;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Packet;
+import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.SimulatedTime;
+import dev.heddle.harness.world.disk.DiskError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The life of one planned fault in an execution: it waits for its call, is injected, and is repaired. */
+final class Injector {
+    private final PlannedFault plan;
+    private final SweepContext context;
+    private final World world;
+    private final List<Call> calls = new ArrayList<>();
+
+    private Action injected;
+    private String caller;
+    private Node victim;
+    private int incarnation;
+    private long injectedNanos;
+    private long durationNanos;
+    private Deadline repairDue;
+
+    Injector(PlannedFault plan, SweepContext context) {
+        this.plan = plan;
+        this.context = context;
+        world = context.world();
+    }
+
+    void see(Sighting seen) {
+        Stage stage = plan.row().stage();
+        if (seen.site().equals(plan.row().site()) && (!stage.isRecovery() || stage == seen.recovery())) {
+            calls.add(seen.call());
+        }
+    }
+
+    /** Returns the fault if it belongs before the next step, which has the given number. Otherwise, returns null. */
+    Action injectBefore(long step, long nanos) {
+        Moment moment = plan.injection().moment();
+        if (moment == Moment.STEP) {
+            return step == plan.step() ? inject(plan.parties(), world.time().next(), nanos) : null;
+        }
+        for (Call call : calls) {
+            Call.Leg leg = moment == Moment.REQUEST || !plan.answered() ? call.request() : call.reply();
+            if (call.isReplyToClient()) {
+                return inject(call.parties(), null, nanos);
+            } else if (leg != null && (moment == Moment.EFFECT && !plan.answered()
+                    ? !world.isPending(leg.step()) : arrivesNext(leg.step()))) {
+                calls.retainAll(List.of(call));
+                return inject(call.parties(), leg.step(), nanos);
+            }
+        }
+        return null;
+    }
+
+    /** Returns true for the next step, and for a packet that arrives together with it, as part of one long write. */
+    private boolean arrivesNext(Pending leg) {
+        return leg == world.time().next() || leg instanceof Packet packet && packet.channel() != null
+                && world.time().next() instanceof Packet next && next.channel() == packet.channel()
+                && SimulatedTime.dueNanos(packet) <= world.time().nextNanos();
+    }
+
+    private Action inject(Call.Parties parties, Pending leg, long nanos) {
+        long sessionNanos = world.port().calls().sessionNanos(world.node(parties.caller()));
+        durationNanos = Math.max(context.nanos(Span.OUTAGE),
+                plan.fault() == CallFault.SLOW ? 0 : sessionNanos + context.nanos(Span.CALM));
+        // The duration of a pause is part of the fault, and scenarios need to tolerate at most a minute.
+        long millis = TimeUnit.NANOSECONDS.toMillis(Math.min(durationNanos, 2 * context.nanos(Span.OUTAGE)));
+        CallFault.Aim aim = new CallFault.Aim(world, parties, leg, millis);
+        Action fault = plan.injection().action().apply(aim);
+        if (fault == null || fault instanceof ExternalAction external && !external.possible(world)) {
+            return null;
+        }
+        world.history().choseFault(plan.injection().move());
+        injected = fault;
+        caller = parties.caller();
+        victim = world.node(aim.victim());
+        incarnation = victim.incarnation();
+        injectedNanos = nanos;
+        repairDue = new Deadline(nanos + durationNanos, context.after(Span.OUTAGE, nanos).deliveries());
+        return fault;
+    }
+
+    /** Returns the action that ends the fault, or null if none is needed. */
+    private ExternalAction repairAction() {
+        if (plan.fault().restartsNode()) {
+            return victim.up() || !context.settings().restarts() ? null : new Recover(victim.name());
+        }
+        return injected instanceof ExternalAction external && context.settings().allows("heal")
+                ? external.repair() : null;
+    }
+
+    /** Returns the time of the repair, or {@link Long#MAX_VALUE} if none is to come. */
+    long repairNanos() {
+        return repairDue == null || repairAction() == null ? Long.MAX_VALUE : repairDue.dueNanos(world);
+    }
+
+    ExternalAction repair() {
+        repairDue = null;
+        return repairAction();
+    }
+
+    /** Moves an outstanding repair forward, so that the system recovers while a second fault is in effect. */
+    void repairSoon(long nanos) {
+        repairDue = repairDue == null ? null : context.after(Span.GAP, nanos);
+    }
+
+    /** Returns the time by which the system has noticed the fault. */
+    long noticedNanos() {
+        boolean instant = plan.fault().isError() && repairAction() == null;
+        return injectedNanos + (instant ? 0 : durationNanos);
+    }
+
+    /** Returns the stage of recovery from this fault that has caused a call, or null if the call is ordinary. */
+    Stage recoveryThatCauses(Call call, Baseline baseline) {
+        if (call.isReplyToClient()) {
+            // Only a restart shows whether the reply ignores a failed write.
+            return plan.parties().write() != null && plan.fault().isError() ? Stage.RETRY : null;
+        }
+        boolean repeatsAnyway = plan.row().stage() == Stage.POLL || plan.isOvertaken();
+        boolean retry = call.site().equals(plan.row().site()) && !repeatsAnyway && !calls.isEmpty();
+        // Other nodes may be about to make the same calls anyway.
+        boolean concurrent = baseline.knows(call.site()) && !call.parties().caller().equals(caller)
+                && world.nowNanos() < injectedNanos + context.nanos(Span.GAP);
+        if (injected == null || concurrent || !retry && !baseline.isUnusual(call.site())) {
+            return null;
+        }
+        return !victim.up() ? Stage.FAILOVER : victim.incarnation() > incarnation ? Stage.RESTART : Stage.RETRY;
+    }
+
+    boolean hadEffect() {
+        if (plan.fault().restartsNode()) {
+            boolean missedWrite = plan.parties().write() != null && calls.isEmpty()
+                    && (plan.fault() == CallFault.CRASH_AFTER || plan.fault() == CallFault.POWER_LOSS_AFTER);
+            return !missedWrite && (!victim.up() || victim.incarnation() > incarnation);
+        } else if (plan.fault() == CallFault.SLOW) {
+            return calls.stream().limit(1).flatMap(call -> Stream.of(call.request(), call.reply())).anyMatch(
+                    leg -> leg != null && SimulatedTime.dueNanos(leg.step()) > injectedNanos + durationNanos / 2);
+        }
+        return victim.failingCall() == 0 && !victim.disk().isDue(DiskError.WRITE)
+                && !world.network().impairments().hasUnused();
+    }
+
+    /** Returns the fault as in a schedule, or only its name if that would require formatting a message. */
+    String line() {
+        return injected instanceof ExternalAction external ? external.line()
+                : plan.injection().move() + " " + victim.name();
+    }
+}

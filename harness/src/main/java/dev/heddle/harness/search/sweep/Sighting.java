@@ -1,0 +1,18 @@
+package dev.heddle.harness.search.sweep;
+
+import dev.heddle.harness.world.call.Call;
+import dev.heddle.harness.world.call.CallSite;
+
+/**
+ * A call, with the circumstances in which an execution made it.
+ *
+ * @param step the number of the last step, up to the call's own, before which a fault was possible; -1 if
+ *     the call preceded the scenario's readiness condition
+ * @param requests the number of requests that the phase had sent
+ * @param recovery the stage of recovery that caused the call, or null if the call needs no fault
+ */
+record Sighting(Call call, long nanos, long step, int requests, Matrix.Stage recovery) {
+    CallSite site() {
+        return call.site();
+    }
+}

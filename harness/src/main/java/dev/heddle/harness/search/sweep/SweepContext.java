@@ -1,0 +1,100 @@
+package dev.heddle.harness.search.sweep;
+
+import dev.heddle.harness.inject.command.CommandMove;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.Limits;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.world.Readiness;
+import dev.heddle.harness.world.World;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The scenario that one worker sweeps, and all numbers of the sweep. Durations shrink with the length of a round.
+ *
+ * @param seed the search's seed
+ */
+public record SweepContext(Coordinator coordinator, FuzzSettings settings, long seed) {
+    /** The number of requests in the larger survey, and after each trial. */
+    static final int SURVEY_REQUESTS = 8;
+    private static final int CHECK_REQUESTS = 4;
+
+    /** The most trials in one execution, whose history must fit into memory. */
+    static final int TRIALS_PER_START = 12;
+
+    /** The length of a round that has only a delivery limit. The spans have their full length in such a round. */
+    private static final long ROUND_SECONDS = 90;
+
+    /** The periods for which a trial waits. */
+    enum Span {
+        /** The time between two requests. */
+        GAP(1),
+        /** The shortest time without calls after which a system is quiet. */
+        CALM(5),
+        /** The time in which a system notices a failure, unless it has a longer session timeout. */
+        OUTAGE(30),
+        /** The longest delay before a retry that a trial waits for. */
+        BACKOFF(600);
+
+        private final long seconds;
+
+        Span(long seconds) {
+            this.seconds = seconds;
+        }
+    }
+
+    /** A point in an execution, which is reached at a time or after a number of deliveries, whichever comes first. */
+    record Deadline(long nanos, long deliveries) {
+        long dueNanos(World world) {
+            return world.deliveries() >= deliveries ? world.nowNanos() : nanos;
+        }
+    }
+
+    World world() {
+        return coordinator.world();
+    }
+
+    private Limits limits() {
+        return coordinator.options().limits();
+    }
+
+    private long roundNanos() {
+        return limits().timed() ? limits().nanos() : TimeUnit.SECONDS.toNanos(ROUND_SECONDS);
+    }
+
+    long nanos(Span span) {
+        return Math.min(TimeUnit.SECONDS.toNanos(1), roundNanos() / ROUND_SECONDS) * span.seconds;
+    }
+
+    /** Returns the end of a span that begins at the given time. */
+    Deadline after(Span span, long fromNanos) {
+        return new Deadline(fromNanos + nanos(span),
+                world().deliveries() + 1 + limits().deliveries() / ROUND_SECONDS * span.seconds);
+    }
+
+    /** Returns the point at which a fraction of the current round is over. It leaves room for a recovery phase. */
+    Deadline partOfRound(double fraction) {
+        Readiness ready = world().readiness();
+        long deliveries = limits().deliveries() - limits().deliveries() / ROUND_SECONDS * Span.CALM.seconds - 1;
+        return new Deadline(world().nowNanos() - ready.elapsedNanos() + (long) (fraction * roundNanos()),
+                world().deliveries() - ready.deliveries() + (long) (fraction * deliveries));
+    }
+
+    /** Returns the most commands in one execution. Properties may rely on the scenario's limit. */
+    int maxCommands() {
+        return settings.workload() == Workload.NONE || !settings.allows(CommandMove.NAME) ? 0
+                : settings.commands() < 0 ? Integer.MAX_VALUE : settings.commands();
+    }
+
+    /** Returns the number of requests that follow a trial, or overtake its slow call. */
+    int checkRequests() {
+        return maxCommands() == Integer.MAX_VALUE ? CHECK_REQUESTS : Math.min(1, maxCommands());
+    }
+
+    /** Returns false if a recovery phase between two rounds could restart something that the scenario leaves down. */
+    boolean allowsRounds() {
+        return settings.restarts() && !limits().singleRound()
+                && (coordinator.target().recoveryMillis() > 0
+                        || !coordinator.target().preferences().reaction().isZero());
+    }
+}

@@ -1,2 +1,0 @@
-/** The masking of passwords and other secrets in everything that Heddle shows or saves. */
-package dev.heddle.harness.secret;

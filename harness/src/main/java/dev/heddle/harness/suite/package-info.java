@@ -1,2 +1,0 @@
-/** The types that the runner, the adapter and the test frameworks share to run existing tests. */
-package dev.heddle.harness.suite;

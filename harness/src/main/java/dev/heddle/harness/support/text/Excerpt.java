@@ -1,0 +1,76 @@
+package dev.heddle.harness.support.text;
+
+import dev.heddle.harness.support.secret.Secrets;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.regex.Pattern;
+
+/**
+ * Shortened forms of application values, which keep report lines readable. Secrets are masked first,
+ * because an excerpt may cut off the keys that identify them.
+ */
+public final class Excerpt {
+    /** The maximum length of a value that is shown in full. */
+    private static final int MAX_VALUE = 160;
+    /** The number of characters that are kept on each side of a difference, and at the beginning of a string. */
+    private static final int CONTEXT = 30;
+
+    /** The most bytes that are examined, and the most binary ones that text may have, such as a length prefix. */
+    private static final int MAX_BYTES = 512;
+    private static final int MAX_BINARY_BYTES = 4;
+    private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}\\uFFFD&&[^\\s]]");
+    /** Matches a long word, which may be a token, and the rest of a login command. Masking needs a key for both. */
+    private static final Pattern CREDENTIAL = Pattern.compile("(?is)[\\w+/-]{16,}|(?<=\\b(auth|pass|login)\\s).*");
+
+    private Excerpt() {}
+
+    /** Returns the beginning of a buffer's remaining bytes as quoted text, or their number if they are binary. */
+    public static String ofBytes(ByteBuffer bytes) {
+        String text = StandardCharsets.UTF_8
+                .decode(bytes.slice(bytes.position(), Math.min(bytes.remaining(), MAX_BYTES))).toString();
+        long binary = BINARY.matcher(text).results().count();
+        if (binary > MAX_BINARY_BYTES || 2 * binary > text.length()) {
+            // Four or eight bytes that begin with zeros are probably a length or an offset.
+            ByteBuffer data = bytes.slice();
+            long number =
+                    data.limit() == Integer.BYTES ? data.getInt() : data.limit() == Long.BYTES ? data.getLong() : -1;
+            return bytes.remaining() + (bytes.remaining() == 1 ? " byte" : " bytes")
+                    + (number >>> 24 == 0 ? " (" + number + ")" : "");
+        }
+        String readable = withoutTokens(BINARY.matcher(text).replaceAll("·"));
+        return '"' + of(Escapes.escape(readable), 2 * CONTEXT) + '"';
+    }
+
+    /** Returns raw traffic without its secrets, and without the words that may be secrets although they have no key. */
+    public static String withoutTokens(String text) {
+        return CREDENTIAL.matcher(Secrets.mask(text)).replaceAll("…");
+    }
+
+    /** Returns the text or, if it has more than {@code length} characters, its beginning and an ellipsis. */
+    public static String of(String whole, int length) {
+        String text = Secrets.mask(whole);
+        return text.length() <= length
+                ? text
+                : text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length) + "…";
+    }
+
+    /** Returns the text of a value, or its beginning if it is long. */
+    public static String ofValue(String text) {
+        return of(text, MAX_VALUE);
+    }
+
+    /**
+     * Returns a one-line excerpt that shows where a string first differs from another. Omits the common parts of long
+     * strings, and escapes line breaks, because they may be the difference.
+     */
+    public static String contrasted(String text, String other) {
+        String line = Escapes.escape(Secrets.mask(text));
+        int differs = Arrays.mismatch(line.toCharArray(), Escapes.escape(Secrets.mask(other)).toCharArray());
+        int from = differs - CONTEXT;
+        int to = differs + CONTEXT;
+        return (from <= 2 * CONTEXT ? "" : line.substring(0, CONTEXT) + "…")
+                + line.substring(from <= 2 * CONTEXT ? 0 : from, Math.min(to, line.length()))
+                + (to < line.length() ? "…" : "");
+    }
+}

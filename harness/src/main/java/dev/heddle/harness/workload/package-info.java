@@ -1,2 +1,0 @@
-/** The commands that clients send during a search. */
-package dev.heddle.harness.workload;

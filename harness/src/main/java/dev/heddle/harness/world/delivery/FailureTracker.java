@@ -1,0 +1,226 @@
+package dev.heddle.harness.world.delivery;
+
+import dev.heddle.harness.invariant.ChangedMessage;
+import dev.heddle.harness.invariant.DataRace;
+import dev.heddle.harness.invariant.Deadlock;
+import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.LostMessage;
+import dev.heddle.harness.invariant.SqlErrors;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.Intervention;
+import dev.heddle.harness.world.error.InjectedException;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** A record of the failures in a step: exceptions, mutated messages and uncontrolled behavior. */
+public final class FailureTracker {
+    private final NodeSet nodes;
+    private final LongSupplier clock;
+    private final List<UncontrolledBehavior> refusals = new ArrayList<>();
+    private Failure failure;
+    private ChangedMessage changed;
+    private List<LostMessage> lost = List.of();
+    private UncontrolledBehavior uncontrolled;
+    private Deadlock deadlock;
+    private DataRace race;
+    private boolean injecting;
+    private boolean injected;
+    private boolean faultFree;
+    private long lastFaultNanos;
+
+    /** @param clock returns the simulated time in nanoseconds */
+    public FailureTracker(NodeSet nodes, LongSupplier clock) {
+        this.nodes = nodes;
+        this.clock = clock;
+    }
+
+    public void clear() {
+        forgetStep();
+        uncontrolled = null;
+        refusals.clear();
+        faultFree = true;
+        injecting = false;
+        injected = false;
+        lastFaultNanos = 0;
+    }
+
+    private void forgetStep() {
+        failure = null;
+        changed = null;
+        deadlock = null;
+        race = null;
+        lost = List.of();
+    }
+
+    public void nextStep(Action action) {
+        forgetStep();
+        faultFree = faultFree && (action instanceof Pending || action.toEvent().faultFree());
+        if (action instanceof Intervention timed && !action.toEvent().faultFree()) {
+            lastFaultNanos = StepContext.EPOCH_NANOS + timed.nanos();
+        }
+    }
+
+    /** Records a crash or an injected exception in the running handler. */
+    public void faultInHandler() {
+        faultFree = false;
+        lastFaultNanos = clock.getAsLong();
+    }
+
+    /** Records that a command was sent to a node that is down. */
+    public void commandLost() {
+        faultFree = false;
+    }
+
+    /** Records that a fault may happen at any step of the execution. */
+    public void expectFaults() {
+        faultFree = false;
+    }
+
+    /** Returns true if nothing was lost and no fault was injected. */
+    public boolean faultFree() {
+        return faultFree;
+    }
+
+    /**
+     * Returns the simulated time of the last fault, or the end of a pause or DNS failure if that is later; 0 if there
+     * was none.
+     */
+    public long lastFaultNanos() {
+        return nodes.all().stream().mapToLong(node -> Math.max(node.pausedUntilNanos, node.host().dnsFailsUntilNanos()))
+                .reduce(lastFaultNanos, Math::max);
+    }
+
+    /** Returns the first uncaught exception of this step, or null. */
+    public Failure failure() {
+        return failure;
+    }
+
+    /**
+     * Records the first exception of the step. Ignores consequences of injected faults and exceptions from crashed
+     * nodes.
+     */
+    public void failed(Failure uncaught) {
+        boolean down = uncaught.node() >= 0 && !nodes.all().get(uncaught.node()).up();
+        if (!down && !refusals.isEmpty() && UncontrolledBehavior.isRefusal(uncaught.cause())) {
+            uncontrolled(refusals.get(refusals.size() - 1));
+        } else if (failure == null && !down && !InjectedException.causes(uncaught.cause())) {
+            failure = uncaught;
+        }
+    }
+
+    /**
+     * Returns true if a driver reports an unreachable database server, and a fault can explain that. A connection pool
+     * reports no SQLSTATE if it has closed a broken connection.
+     */
+    public boolean isOutage(Throwable thrown) {
+        return !faultFree && nodes.all().stream().filter(Node::limitsConnections).anyMatch(
+                server -> SqlErrors.meansUnavailable(thrown) || SqlErrors.hasState(thrown, Objects::isNull)
+                        || server.wasFull() && SqlErrors.meansFull(thrown));
+    }
+
+    /** Returns the deadlock that arose in this step, or null. */
+    public Deadlock deadlock() {
+        return deadlock;
+    }
+
+    public void deadlocked(Deadlock found) {
+        deadlock = found;
+    }
+
+    /** Returns the first data race that arose in this step, or null. */
+    public DataRace race() {
+        return race;
+    }
+
+    public void raced(DataRace found) {
+        race = race == null ? found : race;
+    }
+
+    /** Returns the mutated message that the step delivered, or null. */
+    public ChangedMessage changed() {
+        return changed;
+    }
+
+    /** Records a message that is about to be delivered, if its text has changed since it was sent. */
+    void delivers(Message message) {
+        String received = message.changedText();
+        if (received == null || received.equals(message.text())) {
+            return;
+        }
+        List<String> nodes = Stream.of(message.from(), message.to())
+                .filter(endpoint -> endpoint.node() != null)
+                .map(endpoint -> endpoint.node().name())
+                .distinct()
+                .toList();
+        changed = new ChangedMessage(
+                nodes, message.from().name(), message.to().name(), message.kind(), message.text(), received);
+    }
+
+    /** Returns the messages that the target dropped in this step. */
+    public List<LostMessage> lostMessages() {
+        return lost;
+    }
+
+    /**
+     * Records a lost message or write. After the first fault, only writes count, because a correct system may lose
+     * messages then.
+     */
+    public void lost(LostMessage message) {
+        if (faultFree || message.reason() == LostMessage.Reason.REPLIED_EARLY) {
+            lost = Stream.concat(lost.stream(), Stream.of(message)).toList();
+        }
+    }
+
+    /** Returns the first uncontrolled behavior of the target, or null. */
+    public UncontrolledBehavior uncontrolled() {
+        return uncontrolled;
+    }
+
+    /** Records uncontrolled behavior; only the first occurrence is kept. */
+    public void uncontrolled(UncontrolledBehavior behavior) {
+        if (uncontrolled == null) {
+            uncontrolled = behavior;
+        }
+    }
+
+    /** Returns the distinct calls that were blocked with an ordinary exception, most recent last. */
+    public List<UncontrolledBehavior> refusals() {
+        return refusals;
+    }
+
+    public void refused(UncontrolledBehavior refusal) {
+        refusals.removeIf(known -> known.what().equals(refusal.what()));
+        refusals.add(refusal);
+    }
+
+    /** Makes the next handler throw an exception. */
+    public void inject() {
+        injecting = true;
+    }
+
+    /** Cancels the injected exception. Returns true if no handler has thrown it. */
+    public boolean withdraw() {
+        boolean unused = injecting;
+        injecting = false;
+        return unused;
+    }
+
+    /** Called when a handler begins. Throws the injected exception, if there is one. */
+    public void enters() {
+        if (injecting) {
+            injecting = false;
+            injected = true;
+            faultInHandler();
+            throw new InjectedException();
+        }
+    }
+
+    /** Returns true if a handler has thrown an injected exception. */
+    public boolean hasInjected() {
+        return injected;
+    }
+}

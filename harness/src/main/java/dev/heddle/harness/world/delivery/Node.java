@@ -1,0 +1,325 @@
+package dev.heddle.harness.world.delivery;
+
+import dev.heddle.harness.support.random.NodeRandom;
+import dev.heddle.harness.world.disk.NodeDisk;
+import dev.heddle.harness.world.host.AppVersion;
+import dev.heddle.harness.world.host.NetworkHost;
+
+/** A node: a top-level actor and all its descendants, which crash together. */
+public final class Node {
+    private final String name;
+    private final int index;
+    private final NodeDisk disk = new NodeDisk();
+    private final NodeRandom random = new NodeRandom();
+    private final NetworkHost host = new NetworkHost();
+    private Endpoint endpoint;
+    private int incarnation;
+    private boolean up;
+    private boolean reserved;
+    private boolean server;
+    private boolean service;
+    private boolean client;
+    private AppVersion deployed = AppVersion.ONLY;
+    private AppVersion version = AppVersion.ONLY;
+    private Object handle;
+    private long crashSeed;
+    private boolean lostPower;
+    private boolean usesTcp;
+    private boolean wasFull;
+    private boolean limitsConnections;
+    private long fullUntilNanos;
+    /** The time until which the node is paused. */
+    long pausedUntilNanos;
+    boolean wasPaused;
+    boolean wasSlow;
+    /** The extra latency of the next call to a database or service. */
+    long slowCallNanos;
+    /** The start and end of the period during which work has been continuously waiting for a thread. */
+    long busySinceNanos;
+    long busyUntilNanos;
+    private int failingCall;
+    private long skewNanos;
+    private long monotonicNanos;
+
+    Node(String name, int index) {
+        this.name = name;
+        this.index = index;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Returns the node's 0-based index. */
+    public int index() {
+        return index;
+    }
+
+    /** Returns the endpoint of the top-level actor. */
+    public Endpoint endpoint() {
+        return endpoint;
+    }
+
+    /** Returns true if the node has been paused since its last start. */
+    public boolean wasPaused() {
+        return wasPaused;
+    }
+
+    /** Returns true if a fault in this round has paused this incarnation, or delayed a message to or from it. */
+    public boolean wasSlow() {
+        return wasSlow;
+    }
+
+    /** Returns the number of starts: 0 before the boot, 1 after it. */
+    public int incarnation() {
+        return incarnation;
+    }
+
+    /** Returns true from the time the node starts until it crashes. A node that is down has no effect on others. */
+    public boolean up() {
+        return up;
+    }
+
+    /** Returns true if the node did not start with the other nodes, and has not been added yet. */
+    public boolean reserved() {
+        return reserved;
+    }
+
+    /** Keeps the node from starting with the other nodes. */
+    public void reserve() {
+        reserved = true;
+    }
+
+    /** Returns true if the node is infrastructure, such as a broker, and not part of the application. */
+    public boolean isServer() {
+        return server;
+    }
+
+    /** Makes the node {@linkplain #isServer a server} for all executions. */
+    public void markAsServer() {
+        server = true;
+    }
+
+    /**
+     * Returns true if the node is a server that the application calls, such as a database. Call faults affect its
+     * requests and replies, explanations show its work, and its clock is never skewed.
+     */
+    public boolean isService() {
+        return service;
+    }
+
+    /** Makes the node {@linkplain #isService a service} for all executions. */
+    public void markAsService() {
+        server = true;
+        service = true;
+    }
+
+    /**
+     * Returns true if the node runs client code. It counts as a server, because it is not part
+     * of the application. Only network faults affect it.
+     */
+    public boolean isClient() {
+        return client;
+    }
+
+    /** Makes the node {@linkplain #isClient a client} for all executions. */
+    public void markAsClient() {
+        server = true;
+        client = true;
+    }
+
+    /**
+     * Returns true for a server such as a broker, which is expensive to start and whose internals are left out of
+     * explanations.
+     */
+    public boolean isBlackBox() {
+        return server && !service && !client;
+    }
+
+    public NetworkHost host() {
+        return host;
+    }
+
+    /** Returns true if a fault has exhausted the connections to the node's server in this execution. */
+    boolean wasFull() {
+        return wasFull;
+    }
+
+    /** Records that a server on this node accepts only a limited number of connections. */
+    public void limitConnections() {
+        limitsConnections = true;
+    }
+
+    public boolean limitsConnections() {
+        return limitsConnections;
+    }
+
+    /** Returns the time until which clients outside the scenario hold all free connections to the node's server. */
+    public long fullUntilNanos() {
+        return fullUntilNanos;
+    }
+
+    public void fullUntilNanos(long nanos) {
+        fullUntilNanos = nanos;
+        wasFull |= nanos > 0;
+    }
+
+    /** Returns the version with which the node last started. */
+    public AppVersion version() {
+        return version;
+    }
+
+    /** Returns the version with which the node will next start. */
+    public AppVersion deployed() {
+        return deployed;
+    }
+
+    /** Sets the version for the next start. A node that has two versions begins each execution with the old one. */
+    public void deploy(AppVersion next) {
+        deployed = next;
+    }
+
+    public NodeDisk disk() {
+        return disk;
+    }
+
+    /** Records that the node has a TCP connection to another node. */
+    public void usesTcp() {
+        usesTcp = true;
+    }
+
+    /** Returns true if a power loss would differ from killing the process, because of files or connections. */
+    public boolean dependsOnPower() {
+        return usesTcp || disk.hasFiles();
+    }
+
+    /** Turns the upcoming crash into a power loss. */
+    public void losePower() {
+        lostPower = true;
+    }
+
+    /** Returns true if the node has lost power and not yet restarted. */
+    public boolean hasLostPower() {
+        return lostPower;
+    }
+
+    /** Returns a seed that determines what is lost when this incarnation crashes. */
+    public long crashSeed() {
+        return crashSeed;
+    }
+
+    /** Returns the random source of the current incarnation. */
+    public NodeRandom random() {
+        return random;
+    }
+
+    /** Returns the adapter's object for this node, or null. */
+    public Object handle() {
+        return handle;
+    }
+
+    /** Sets the adapter's object for this node. It is removed when the node stops. */
+    public void handle(Object adaptersOwn) {
+        handle = adaptersOwn;
+    }
+
+    /**
+     * Returns the position of the message that will fail among the node's upcoming service requests and replies, where
+     * 1 is the next. Returns 0 if none will fail.
+     */
+    public int failingCall() {
+        return failingCall;
+    }
+
+    public void failingCall(int number) {
+        failingCall = number;
+    }
+
+    /** Counts a service request or reply. Returns true if it fails. */
+    boolean failsCall() {
+        return failingCall > 0 && --failingCall == 0;
+    }
+
+    /** Returns the offset of the node's clocks from the true time; negative if they are behind. */
+    public long skewNanos() {
+        return skewNanos;
+    }
+
+    /** Sets the offset of the node's clocks, which survives crashes. */
+    public void skewNanos(long ahead) {
+        skewNanos = ahead;
+    }
+
+    /** Returns the node's wall-clock reading at the given true time. */
+    public long wallNanos(long trueNanos) {
+        return trueNanos + skewNanos;
+    }
+
+    /** Returns the node's monotonic clock reading at the given true time. It never decreases within an incarnation. */
+    public long monotonicNanos(long trueNanos) {
+        monotonicNanos = Math.max(monotonicNanos, trueNanos + skewNanos);
+        return monotonicNanos;
+    }
+
+    void wipe(Endpoint fresh, long seed) {
+        endpoint = fresh;
+        incarnation = 0;
+        deployed = deployed == AppVersion.NEW ? AppVersion.OLD : deployed;
+        version = deployed;
+        lostPower = false;
+        usesTcp = false;
+        limitsConnections = false;
+        wasFull = false;
+        up = false;
+        reserved = false;
+        handle = null;
+        pausedUntilNanos = 0;
+        wasPaused = false;
+        wasSlow = false;
+        slowCallNanos = 0;
+        failingCall = 0;
+        busyUntilNanos = 0;
+        skewNanos = 0;
+        disk.wipe();
+        host.wipe();
+        random.reset(seed, index, 0);
+    }
+
+    void up(long seed) {
+        up = true;
+        reserved = false;
+        incarnation++;
+        version = deployed;
+        lostPower = false;
+        fullUntilNanos = 0;
+        monotonicNanos = Long.MIN_VALUE;
+        pausedUntilNanos = 0;
+        wasPaused = false;
+        wasSlow = false;
+        // Index 0 is free for this purpose, because the node's own random numbers start at index 1.
+        crashSeed = NodeRandom.draw(seed, index, incarnation, 0);
+        disk.mount();
+        random.reset(seed, index, incarnation);
+    }
+
+    void down() {
+        up = false;
+        disk.crash(crashSeed);
+    }
+
+    /** Runs code as if the node were down, so that it has no effect on others. */
+    public void asIfDown(Runnable body) {
+        boolean before = up;
+        up = false;
+        try {
+            body.run();
+        } finally {
+            up = before;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

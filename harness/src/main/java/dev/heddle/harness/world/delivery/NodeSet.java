@@ -1,0 +1,56 @@
+package dev.heddle.harness.world.delivery;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The simulated nodes, and a count of how many are up. */
+public final class NodeSet {
+    private final List<Node> nodes;
+    private int upCount;
+
+    public NodeSet(List<String> names) {
+        List<Node> named = new ArrayList<>();
+        for (String name : names) {
+            named.add(new Node(name, named.size()));
+        }
+        nodes = List.copyOf(named);
+    }
+
+    /** Resets all nodes for a new execution. */
+    public void wipe(Endpoints endpoints, long seed) {
+        for (Node node : nodes) {
+            node.wipe(endpoints.add(node.name(), node), seed);
+        }
+        upCount = 0;
+    }
+
+    public List<Node> all() {
+        return nodes;
+    }
+
+    public int upCount() {
+        return upCount;
+    }
+
+    public void up(Node node, long seed) {
+        node.up(seed);
+        upCount++;
+    }
+
+    /** Marks a node as down. From now on it has no effect on others. */
+    public void down(Node node) {
+        node.down();
+        upCount--;
+    }
+
+    /** Returns the i-th node that is up, or the i-th that is down. */
+    public Node thatIs(boolean up, int i) {
+        int left = i;
+        for (int n = 0; n < nodes.size(); n++) {
+            if (nodes.get(n).up() == up && left-- == 0) {
+                return nodes.get(n);
+            }
+        }
+        throw new IndexOutOfBoundsException(i);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.heddle.harness.world.delivery;
+
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.Fire;
+
+/** An actor's armed timer. The adapter re-arms a periodic timer each time it fires. */
+public abstract non-sealed class Timer extends Pending {
+    private final long deadlineNanos;
+    int index = -1;
+    boolean ofApplication;
+
+    /** @param deadlineNanos the simulated time at which it is due */
+    protected Timer(Endpoint owner, long deadlineNanos) {
+        super(owner);
+        this.deadlineNanos = StepContext.bounded(deadlineNanos);
+    }
+
+    /** Returns the actor that armed the timer. */
+    public final Endpoint owner() {
+        return receiver();
+    }
+
+    /** Returns the simulated time at which the timer is due, in nanoseconds. */
+    public final long deadlineNanos() {
+        return deadlineNanos;
+    }
+
+    /** Returns true if the timer sends a message that is handled even if the timer is cancelled after it expires. */
+    public boolean outlivesCancelling() {
+        return false;
+    }
+
+    /** Returns true if the timer is re-armed each time it fires. */
+    public boolean isPeriodic() {
+        return false;
+    }
+
+    /** Returns true if application code ran in the step that armed the timer. */
+    public final boolean isOfApplication() {
+        return ofApplication && !owner().node().isService();
+    }
+
+    /** Returns false if the timer's code waits for a thread like a task, so that it runs a little late. */
+    protected boolean isExact() {
+        return true;
+    }
+
+    /** Returns true until the timer expires, is cancelled or its node crashes. */
+    public final boolean armed() {
+        return index >= 0;
+    }
+
+    public final boolean hasFired() {
+        return delivered;
+    }
+
+    @Override
+    public final Event toEvent() {
+        return new Fire(owner().name(), text(), occurrence());
+    }
+}

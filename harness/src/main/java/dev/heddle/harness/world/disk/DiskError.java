@@ -1,0 +1,21 @@
+package dev.heddle.harness.world.disk;
+
+import java.util.Locale;
+
+/** A kind of disk error that can be injected. */
+public enum DiskError {
+    /** The next read fails. */
+    READ,
+    /** The next write or sync fails, without any effect. */
+    WRITE,
+    /** At the next crash, part of the unsynced tail survives, and its last record is torn. */
+    TORN,
+
+    /** No file can be created or extended until the node's next crash. */
+    FULL;
+
+    /** Returns the name used in schedules. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

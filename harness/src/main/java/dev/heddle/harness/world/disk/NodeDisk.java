@@ -1,0 +1,230 @@
+package dev.heddle.harness.world.disk;
+
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.disk.DiskPoint.Operation;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The disk of one node: a journal of records, of which a prefix is synced.
+ *
+ * <p>A crash loses the unsynced tail and nothing else. Records are stored by reference, so they must be immutable.
+ * Writes of a node that has crashed in the middle of a handler are ignored. An operation throws a {@link DiskException}
+ * if a {@link DiskError} has been injected.
+ */
+public final class NodeDisk {
+    private final ArrayList<Object> journal = new ArrayList<>();
+    private final Set<DiskError> due = EnumSet.noneOf(DiskError.class);
+    private int synced;
+    private boolean mounted;
+    private boolean used;
+    private boolean faulty;
+    private boolean hasFiles;
+    private Operation crashOperation;
+    private int operationsLeft;
+    private Runnable onCrash;
+    private Observer observer;
+
+    /** The number of writes and syncs that succeed before an injected write error. */
+    private int writesToSkip;
+
+    /** A listener for writes and syncs. */
+    public interface Observer {
+        /** Called before an operation that a write error can hit. */
+        void attemptsWrite();
+
+        /** @param name a short description, such as {@code rename a file} */
+        void completed(Operation operation, String name);
+    }
+
+    /** Sets the observer for the rest of the execution. */
+    public void observe(Observer listener) {
+        observer = listener;
+    }
+
+    /** Appends a record to the unsynced tail. */
+    public void write(Object immutableRecord) {
+        if (mounted) {
+            fail(DiskError.WRITE, "the write failed");
+            journal.add(immutableRecord);
+            done(Operation.WRITE, "write a record");
+        }
+    }
+
+    /** Makes everything written so far durable. */
+    public void sync() {
+        if (mounted) {
+            fail(DiskError.WRITE, "the sync failed");
+            synced = journal.size();
+            done(Operation.SYNC, "sync the disk");
+        }
+    }
+
+    /**
+     * Keeps the leading records and deletes the rest. The deletion is immediately durable and counts as a write. Stores
+     * use it to remove a {@link TornRecord}.
+     */
+    public void truncate(int kept) {
+        if (mounted) {
+            fail(DiskError.WRITE, "the truncation failed");
+            keep(kept);
+            synced = Math.min(synced, kept);
+            done(Operation.WRITE, "truncate the records");
+        }
+    }
+
+    /**
+     * Returns a read-only live view of all records, oldest first, including unsynced ones. After a crash the last one
+     * may be a {@link TornRecord}.
+     */
+    public List<Object> records() {
+        if (mounted) {
+            fail(DiskError.READ, "the read failed");
+        }
+        return Collections.unmodifiableList(journal);
+    }
+
+    /** Returns the number of records, including unsynced ones. Never fails. */
+    public int writtenCount() {
+        return journal.size();
+    }
+
+    /** Returns the number of leading records that survive a crash. */
+    public int syncedCount() {
+        return synced;
+    }
+
+    /** Returns true if the node has read or written the disk in this execution. */
+    public boolean wasUsed() {
+        return used;
+    }
+
+    private void fail(DiskError error, String what) {
+        if (fails(error)) {
+            StepNotes.note(Note.Kind.SETBACK, () -> Clause.of("gets a disk error (%s)", what));
+            throw new DiskException(what);
+        }
+    }
+
+    /** Called before an operation. Returns true if it fails because this error has been injected. */
+    public boolean fails(DiskError error) {
+        used = true;
+        if (observer != null && error == DiskError.WRITE) {
+            observer.attemptsWrite();
+        }
+        return due.contains(error) && (error != DiskError.WRITE || writesToSkip-- == 0) && due.remove(error);
+    }
+
+    /** Records that the node changes files. Unlike records, unsynced file changes are lost only on power loss. */
+    public void changesFiles() {
+        hasFiles = true;
+    }
+
+    /** Returns true if the node has changed files in this execution. */
+    public boolean hasFiles() {
+        return hasFiles;
+    }
+
+    /** Called after an operation. Throws a {@link ProcessEnded} if the node crashes at this point. */
+    public void done(Operation operation, String name) {
+        if (observer != null) {
+            observer.completed(operation, name);
+        }
+        if (crashOperation == operation && --operationsLeft == 0) {
+            crashOperation = null;
+            onCrash.run();
+            throw new ProcessEnded();
+        }
+    }
+
+    private void keep(int count) {
+        journal.subList(Math.min(count, journal.size()), journal.size()).clear();
+    }
+
+    // ---- called by the world ----
+
+    /** Injects an error that happens once. */
+    public void fault(DiskError error) {
+        fault(error, 1);
+    }
+
+    /** @param write the position of the write or sync that a write error hits, where 1 is the next */
+    public void fault(DiskError error, int write) {
+        writesToSkip = error == DiskError.WRITE ? write - 1 : writesToSkip;
+        due.add(error);
+        faulty = true;
+    }
+
+    /** Returns true if an error has been injected in this execution. */
+    public boolean isFaulty() {
+        return faulty;
+    }
+
+    /** Removes all injected errors that have not happened yet. */
+    public void clearErrors() {
+        due.clear();
+    }
+
+    /** Returns true if an error has been injected and has not happened yet. */
+    public boolean isDue(DiskError error) {
+        return due.contains(error);
+    }
+
+    /**
+     * Crashes the node at a point in the handler that is about to run.
+     *
+     * @param action called at the crash, to stop the node from having any further effect
+     */
+    public void crashAt(DiskPoint point, Runnable action) {
+        crashOperation = point.operation();
+        operationsLeft = point.count();
+        onCrash = action;
+    }
+
+    /** Removes the crash point if it was not reached. */
+    public void cancelCrash() {
+        crashOperation = null;
+    }
+
+    /** Allows a starting node to write. */
+    public void mount() {
+        mounted = true;
+    }
+
+    /**
+     * Discards the unsynced tail, or only part of it if a torn write was injected, and ignores writes until the next
+     * mount.
+     *
+     * @param draw a random number that decides how much of a torn tail survives
+     */
+    public void crash(long draw) {
+        mounted = false;
+        due.remove(DiskError.FULL);
+        int tail = journal.size() - synced;
+        if (due.remove(DiskError.TORN) && tail > 0) {
+            keep(synced + 1 + (int) Long.remainderUnsigned(draw, tail));
+            journal.set(journal.size() - 1, new TornRecord());
+        } else {
+            keep(synced);
+        }
+        synced = journal.size();
+    }
+
+    /** Deletes all records and injected errors, as before the first boot. */
+    public void wipe() {
+        mounted = false;
+        used = false;
+        faulty = false;
+        hasFiles = false;
+        observer = null;
+        journal.clear();
+        due.clear();
+        crashOperation = null;
+        synced = 0;
+    }
+}

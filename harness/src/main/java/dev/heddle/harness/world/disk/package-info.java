@@ -1,0 +1,2 @@
+/** The simulated durable storage of the nodes under test. */
+package dev.heddle.harness.world.disk;

@@ -1,0 +1,157 @@
+package dev.heddle.harness.world.log;
+
+import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.StableText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The lines that the application logs and prints in a step. They are kept only while an execution is recorded. */
+public final class ApplicationLog {
+    private static final int MAX_LINES = 1_000;
+    private static final int MAX_TEXT = 10_000;
+    private static final int MAX_RECENT = 2_000;
+    private static final Pattern LEVEL =
+            Pattern.compile("\\b(?:(?<error>ERROR|SEVERE|FATAL)|WARN|WARNING|INFO|DEBUG)\\b");
+    private static final Pattern EXCEPTION = Pattern.compile("\\w\\.[A-Z]\\w*(Exception|Error)\\b");
+
+    private static final Pattern ERROR_WORD =
+            Pattern.compile("(?i)\\b(error|fatal|failed|usage):|\\b(failed to|cannot|could not|unable to)\\b");
+
+    private static volatile Supplier<ApplicationLog> ofThread = () -> null;
+
+    private final List<LogLine> lines = new ArrayList<>();
+    private final StringBuilder unfinished = new StringBuilder();
+    private final StringBuilder recent = new StringBuilder();
+    private final StepNotes notes = new StepNotes();
+    private Supplier<?> source = () -> null;
+    private Consumer<String> onError = line -> {};
+    private boolean recording;
+
+    /** Sets the function that implements {@link #current}. */
+    public static void locateBy(Supplier<ApplicationLog> function) {
+        ofThread = function;
+    }
+
+    /** Returns the log of the calling thread, or null if the thread is not running application code. */
+    public static ApplicationLog current() {
+        return ofThread.get();
+    }
+
+    /** Sets the function that returns the running actor. */
+    public void source(Supplier<?> running) {
+        source = running;
+    }
+
+    /** Sets the listener for errors that the application logs or prints, even if no lines are recorded. */
+    public void onError(Consumer<String> listener) {
+        onError = listener;
+    }
+
+    /** Starts or stops recording lines. */
+    public void record(boolean on) {
+        recording = on;
+        notes.begin(false, "");
+        recent.setLength(0);
+        clear();
+    }
+
+    /** Returns false if lines are ignored, so that their text need not be created. */
+    public boolean recording() {
+        return recording;
+    }
+
+    public void nextStep() {
+        if (recording) {
+            clear();
+        }
+    }
+
+    private void clear() {
+        lines.clear();
+        unfinished.setLength(0);
+    }
+
+    /** @param cause an exception that was logged, or null */
+    public void add(String level, String text, Throwable cause) {
+        String line = cause == null ? text : text + ": " + StableText.of((Object) cause);
+        if (level.equals("ERROR")) {
+            remember(line + "\n");
+            onError.accept(line);
+        }
+        addFrom(source.get(), level, line);
+    }
+
+    /** @param actor the source of the line, whose string form is its name, or null for the system */
+    public void addFrom(Object actor, String level, String text) {
+        if (recording && lines.size() < MAX_LINES) {
+            String stable = Secrets.mask(StableText.of(text));
+            notes.add(level.equals(LogLine.DISK) ? Note.Kind.LOSS : Note.Kind.LOG, Clause.value(stable), level);
+            lines.add(new LogLine(actor == null ? "system" : actor.toString(), level, stable.length() <= MAX_TEXT
+                    ? stable
+                    : stable.substring(0, MAX_TEXT) + "… (length " + stable.length() + ")"));
+        }
+    }
+
+    /** Keeps printed text or a logged error, even if no lines are recorded. It may explain why a process ends. */
+    private void remember(String text) {
+        if (!text.startsWith("\tat ")) {
+            recent.append(text, 0, Math.min(text.length(), MAX_RECENT));
+        }
+        if (recent.length() > 4 * MAX_RECENT) {
+            recent.delete(0, recent.length() - 2 * MAX_RECENT);
+        }
+    }
+
+    /** Returns the last lines that were {@linkplain #remember remembered} in this execution, without stack frames. */
+    public List<String> recent() {
+        return recent.toString().lines().map(String::strip).map(Secrets::mask)
+                .filter(line -> !line.isEmpty() && !line.startsWith("at ") && !line.startsWith("... ")).toList();
+    }
+
+    /** Accepts text that the application wrote to a standard stream. The level is OUT or ERR. */
+    void printed(String level, String text) {
+        remember(text);
+        if (isError(level, text)) {
+            onError.accept(text);
+        }
+        print(level, text);
+    }
+
+    /** Classifies the text by the level that a logging library printed, or by keywords if there is none. */
+    private static boolean isError(String stream, String text) {
+        Matcher level = LEVEL.matcher(text);
+        return level.find() ? level.group("error") != null
+                : EXCEPTION.matcher(text).find() || stream.equals("ERR") && ERROR_WORD.matcher(text).find();
+    }
+
+    /** Adds printed text, line by line. Breaks a line that grows too long. */
+    public void print(String level, String text) {
+        if (recording) {
+            unfinished.append(text);
+            for (int end = unfinished.indexOf("\n"); end >= 0; end = unfinished.indexOf("\n")) {
+                add(level, unfinished.substring(0, end).stripTrailing(), null);
+                unfinished.delete(0, end + 1);
+            }
+            if (unfinished.length() >= MAX_TEXT) {
+                print(level, "\n");
+            }
+        }
+    }
+
+    /** Returns the lines of the current step. */
+    public List<LogLine> lines() {
+        if (!unfinished.isEmpty()) {
+            print("OUT", "\n");
+        }
+        return List.copyOf(lines);
+    }
+
+    public StepNotes notes() {
+        return notes;
+    }
+}

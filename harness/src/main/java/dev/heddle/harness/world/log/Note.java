@@ -1,0 +1,97 @@
+package dev.heddle.harness.world.log;
+
+import dev.heddle.harness.support.text.Clause;
+
+/**
+ * A detail of a step that is needed only for explanations. Taking notes is slow, so searches and traces skip them.
+ *
+ * @param clause an action without its actor, such as {@code closes its connection with n2}, unless the kind says
+ *     otherwise
+ * @param about the id of the note's subject, as defined by its kind, or an empty string
+ */
+public record Note(Kind kind, Clause clause, String about, Site site) {
+    /** The id of the value that holds the partitions assigned to a node by its consumer group. */
+    public static final String ASSIGNMENT = "<assignment>";
+
+    /** The id of the application version that a process starts. */
+    public static final String VERSION = "<version>";
+
+    /** The id prefix for database tables. */
+    public static final String TABLE = "<table>";
+
+    /** The id prefix for thread-local variables. */
+    public static final String THREAD_LOCAL = "<thread-local>";
+
+    /** The id of the {@link Kind#LINE} note that marks the position of a reply to a client. */
+    public static final String REPLY = "<reply>";
+
+    /** The kinds of note. If a step has too many for one sentence, those that come first here are kept. */
+    public enum Kind {
+        /** A message or data that is lost. */
+        LOSS,
+        /** Something that is refused or called off: an error status, a dead connection, a cancelled timer. */
+        SETBACK,
+        /**
+         * A change to a value that a node exposes, or that a property reads. The note's subject is the value's name.
+         */
+        CHANGE,
+        /** An action that is worth reporting even if a library performs it, such as closing a connection. */
+        EVENT,
+        /** Any other action. The note's subject is the affected file or actor, if any. */
+        ACTION,
+        /** An access to a variable, which is the note's subject. */
+        WRITE,
+        READ,
+        /** The creation of a message, timer or task. For a timer, the note's value is the delay in nanoseconds. */
+        CREATION,
+        /** A log line. The note's value is the message, and its subject is the log level. */
+        LOG,
+        WAIT,
+        /**
+         * The start of something that should end, such as a request or a stay in a stash. The note's subject is a
+         * unique id. Its clause is shown only if no {@link #COMPLETION} with that id follows.
+         */
+        EXPECTATION,
+        COMPLETION,
+        /** The start or the end of a handler. The note's subject is the actor that runs from then on. */
+        ACTOR,
+        /** A wait or the end of a task, which may have started in an earlier step. */
+        TASK,
+        /** An executed line of application code. */
+        LINE,
+        /** A read of a configured duration. The note holds the setting's path and its value in nanoseconds. */
+        SETTING,
+        /** Like {@link #SETTING}, for a duration that has its default value. */
+        DEFAULT_SETTING,
+        /** The loss of the request or reply that the step would have delivered between a node and a service. */
+        FAILED_CALL,
+        /** The origin of an unhandled exception. */
+        THROW,
+        /** An exception that may fail a test. The note's value is the kind of the resulting violation. */
+        FAILURE
+    }
+
+    /**
+     * A source location in the application's code.
+     *
+     * @param location the file and the line, such as {@code Cart.java:41}, or an empty string
+     * @param callee the name of the method that the line called, or an empty string
+     */
+    public record Site(String location, String callee) {
+        public static final Site NONE = new Site("", "");
+    }
+
+    public String location() {
+        return site.location;
+    }
+
+    /** Returns the value of a note that holds a single value and no text. */
+    public String value() {
+        return (String) clause.arguments().get(0);
+    }
+
+    /** Returns the duration of a setting, or the delay of a new timer. */
+    public long nanos() {
+        return (Long) clause.arguments().get(0);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.heddle.harness.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class GoalDeadlinesTest {
+    private final List<String> evaluated = new ArrayList<>();
+    private String unsatisfied = "billed";
+
+    @Test
+    void satisfiedGoalsAreEvaluatedAgainOnlyOnceTheAwaitedGoalHolds() {
+        GoalDeadlines deadlines = new GoalDeadlines(List.of(goal("published"), goal("billed")), 0, 1_000_000_000);
+        assertTrue(deadlines.awaited());
+        assertTrue(deadlines.awaited());
+        assertEquals(List.of("published", "billed", "billed"), evaluated);
+
+        unsatisfied = "published";
+        assertTrue(deadlines.awaited());
+        unsatisfied = "";
+        assertFalse(deadlines.awaited());
+    }
+
+    private Goal goal(String name) {
+        return new Goal(null, () -> evaluated.add(name) && name.equals(unsatisfied), () -> null, List::of);
+    }
+}

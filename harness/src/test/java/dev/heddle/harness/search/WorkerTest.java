@@ -1,0 +1,53 @@
+package dev.heddle.harness.search;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.search.sweep.Sweep;
+import dev.heddle.harness.toy.Bug;
+import dev.heddle.harness.toy.ToyTarget;
+import dev.heddle.harness.world.Census;
+import dev.heddle.harness.world.TargetSystem;
+import dev.heddle.harness.world.World;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WorkerTest {
+    private record Silent(String id) implements Invariant {
+        @Override
+        public Monitor newMonitor() {
+            return (cluster, acted) -> null;
+        }
+    }
+
+    private record Checked(ToyTarget toy, List<String> nodes, List<Invariant> invariants) implements Target {
+        @Override
+        public List<Invariant> invariants(Collection<String> ids) {
+            return invariants;
+        }
+
+        @Override
+        public TargetSystem open(World world) {
+            return toy.open(world);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other, 99, true", "other, 100, false", "other, 102, true", Census.INVARIANT + ", 100, true"})
+    void laterExecutionsAreSampledForLeaksUnlessLeaksAreForbidden(String invariant, long execution, boolean counted) {
+        Set<Boolean> seen = new HashSet<>();
+        ToyTarget toy = ToyTarget.of(3, Bug.NONE).withOnStart((world, node) -> seen.add(world.census().isEnabled()));
+        Target target = new Checked(toy, toy.nodes(), List.of(new Silent(invariant)));
+        new Worker(SearchSetup.of(Bug.NONE, 1).options(), ExecutionProfiler.silent(), new Sweep.Findings(),
+                new Worker.Supervisor(number -> true, number -> false, failure -> {}))
+                .run(target, LongStream.of(execution, -1).iterator()::nextLong);
+        assertEquals(Set.of(counted), seen);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.heddle.harness.search.strategy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.inject.command.CommandMove;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.toy.Bench;
+import dev.heddle.harness.world.host.AppVersion;
+import dev.heddle.harness.world.host.NodeProcess;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RolloutTest {
+
+    /** Returns the time between the first two upgrades. */
+    private static long gapNanos(Duration minimum, long seed) {
+        Bench bench = new Bench(3, NetworkKind.FIFO, Timing.SIMULATED);
+        bench.world.nodes().forEach(node -> node.deploy(AppVersion.OLD));
+        bench.boot();
+        Agenda agenda = new Agenda(bench.world, Long.MAX_VALUE);
+        Rollout rollout = new Rollout(new FuzzSettings(Workload.NONE, 0, 0, Set.of(), Map.of(), minimum, 0),
+                new CommandMove(Workload.NONE, 0), new Rng(seed));
+        List<Long> times = new ArrayList<>();
+        while (times.size() < 2) {
+            bench.world.nodes().forEach(node -> node.handle((NodeProcess) () -> {}));
+            rollout.plan(bench.world, agenda);
+            Action upgrade = agenda.next();
+            bench.apply(upgrade);
+            times.add(bench.world.nowNanos());
+            String node = upgrade.toEvent().nodes().get(0);
+            assertTrue(bench.follow("crash " + node) && bench.follow("recover " + node));
+        }
+        return times.get(1) - times.get(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20})
+    void theShortestGapBetweenUpgradesIsTheConfiguredOne(int seconds) {
+        long shortest = LongStream.range(0, 50).map(seed -> gapNanos(Duration.ofSeconds(seconds), seed)).min()
+                .orElseThrow();
+        assertEquals(seconds, TimeUnit.NANOSECONDS.toSeconds(shortest));
+    }
+}

@@ -1,0 +1,146 @@
+package dev.heddle.system.suite;
+
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.DataRace;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Violation;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A program that runs tests in a simulated JVM. It handles one execution at a time. */
+public final class TestProgram {
+    /** The path suffixes of the directories and jars in which builds keep their tests. */
+    private static final Pattern OF_TESTS =
+            Pattern.compile("(/(test|it)-classes|/test(Fixtures)?|/\\w+Test|-(tests?|test-fixtures)\\.jar!)/$");
+
+    private final Class<?> type;
+    private final TestFramework framework;
+    private final TestSelection selection;
+    private final Predicate<String> application;
+    private volatile TestProgress progress = new TestProgress(() -> 0);
+
+    /** @param application accepts the names of the user's own classes */
+    public TestProgram(Class<?> type, TestFramework framework, TestSelection selection, Predicate<String> application) {
+        this.type = type;
+        this.framework = framework;
+        this.selection = selection;
+        this.application = application;
+    }
+
+    /**
+     * Returns the factor by which a test's limits are extended in an execution. Only the default schedule, whose seed
+     * is 0, uses the unscaled limits. Otherwise a test that nearly reaches a limit in the default schedule would exceed
+     * it in other schedules, and appear to be flaky.
+     */
+    public static int patience(long seed) {
+        return seed == 0 ? 1 : 3;
+    }
+
+    public ClassLoader loader() {
+        return type.getClassLoader();
+    }
+
+    /** Begins an execution, and returns its progress. */
+    public TestProgress begin(LongSupplier step) {
+        progress = new TestProgress(step);
+        return progress;
+    }
+
+    /** Returns the progress of the latest execution. */
+    public TestProgress progress() {
+        return progress;
+    }
+
+    /** Runs the tests on the calling thread. */
+    public void run() {
+        if (selection.tests().equals(List.of(TestSelection.LIST))) {
+            framework.list(type, progress);
+        } else {
+            framework.run(type, selection, progress);
+        }
+    }
+
+    /** Returns the innermost line of the user's code in a stack, as {@code RoomsTest.java:38}, or an empty string. */
+    public String location(StackTraceElement[] stack) {
+        return Stream.of(stack)
+                .filter(frame -> frame.getLineNumber() > 0 && application.test(frame.getClassName()))
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                .findFirst().orElse("");
+    }
+
+    /**
+     * Returns true if one side of a race is in test code. That includes a test which calls into an actor's
+     * objects, as white-box tests do.
+     */
+    public boolean takesPartIn(DataRace race) {
+        boolean withActor = race.sides().size() == 1 || race.sides().stream().anyMatch(DataRace.Side::inActor);
+        return race.sides().stream().anyMatch(side -> side.stack().stream()
+                .limit(withActor && !side.inActor() ? Long.MAX_VALUE : 1)
+                .anyMatch(frame -> isTestCode(frame.getClassName())));
+    }
+
+    private boolean isTestCode(String className) {
+        String resource = className.replace('.', '/') + ".class";
+        String url = Objects.toString(loader().getResource(resource), "");
+        return (className + "$").startsWith(type.getName() + "$")
+                || OF_TESTS.matcher(url.substring(0, Math.max(0, url.length() - resource.length()))).find();
+    }
+
+    /** Returns the description of a test's failure. */
+    public TestFailure failure(TestResult result) {
+        return result.uncontrolled() == null
+                ? TestFailure.of(result.thrown(), this::location)
+                : TestFailure.ofExcess(result.uncontrolled(), this::location);
+    }
+
+    /** Returns the invariant that a test's threads do not have the given problem. */
+    public Invariant threadsFinish(TestCheck check) {
+        return new Invariant() {
+            @Override
+            public String id() {
+                return ThreadProblem.INVARIANT;
+            }
+
+            @Override
+            public Monitor newMonitor() {
+                return new Monitor() {
+                    @Override
+                    public Violation afterStep(Cluster cluster, int acted) {
+                        return null;
+                    }
+
+                    @Override
+                    public Violation atEnd(Cluster cluster, boolean afterRecovery) {
+                        return progress.threadProblems().stream().filter(problem -> problem.check().equals(check))
+                                .findFirst().map(problem -> problem.failure().violation()).orElse(null);
+                    }
+                };
+            }
+        };
+    }
+
+    /** Returns the invariant that a test does not fail. */
+    public Invariant passes(String test) {
+        return new Invariant() {
+            @Override
+            public String id() {
+                return TestFailure.INVARIANT;
+            }
+
+            @Override
+            public Monitor newMonitor() {
+                return (cluster, acted) -> {
+                    TestResult result = progress.result(test);
+                    return result == null || result.status() != TestResult.Status.FAILED
+                            ? null
+                            : failure(result).violation();
+                };
+            }
+        };
+    }
+}

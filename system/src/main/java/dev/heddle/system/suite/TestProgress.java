@@ -1,0 +1,286 @@
+package dev.heddle.system.suite;
+
+import dev.heddle.harness.invariant.DataRace;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.jvm.LeftoverWork;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * The tests of a class in one execution: those that are planned, the running test, and the results so far. Thread-safe,
+ * because a watchdog may end an execution that is still running.
+ */
+public final class TestProgress {
+    /** The name under which a failure of the whole class is reported, such as a set-up failure. */
+    public static final String FIXTURE = "(fixture)";
+
+    private final LongSupplier step;
+    private final LeftoverWork leftovers = new LeftoverWork();
+    private final Set<String> planned = new LinkedHashSet<>();
+    private final Map<String, List<String>> tags = new HashMap<>();
+    private final Map<String, TestResult> results = new LinkedHashMap<>();
+    private final Map<String, UncontrolledBehavior> denials = new HashMap<>();
+    private final Map<String, Clause> deadlocks = new HashMap<>();
+    private final Set<String> concurrent = new HashSet<>();
+    /** The step in which the last test ended, and the last step that created work for another thread or an actor. */
+    private long lastEndStep;
+    private volatile long lastWorkStep = -1;
+    private String running;
+    /** The test name for each reported result. */
+    private final List<String> reported = new ArrayList<>();
+    private ThreadReport threads;
+    private volatile int count;
+    private UncontrolledBehavior uncontrolled;
+    /** The location at which the running test hung or tried to exit the JVM, or null. */
+    private Throwable fatal;
+    private Throwable race;
+    private final Set<Remark> remarks = new HashSet<>();
+    private Clause deadlock;
+
+    /** The last call that was blocked with an ordinary exception, and whether the running test made it. */
+    private UncontrolledBehavior denial;
+    private boolean deniedNow;
+
+    private boolean complete;
+
+    /** True once the results are final. A thread that was abandoned as hung may still report results. */
+    private boolean over;
+
+    /** @param step returns the number of the current step */
+    public TestProgress(LongSupplier step) {
+        this.step = step;
+        lastEndStep = step.getAsLong();
+    }
+
+    // ---- called by frameworks ----
+
+    /** Reports a test that is going to run. Not every framework knows its tests in advance. */
+    public synchronized void planned(String test) {
+        planned.add(test);
+    }
+
+    /** Reports a planned test with its tags or categories. */
+    public synchronized void listed(String test, List<String> ownTags) {
+        planned(test);
+        tags.put(test, ownTags);
+    }
+
+    /** Returns the tags of a test that has been {@link #listed}. */
+    public synchronized List<String> tags(String test) {
+        return tags.getOrDefault(test, List.of());
+    }
+
+    /** Reports the start of a test. Not every framework does so. */
+    public synchronized void started(String test) {
+        running = test;
+    }
+
+    /** @param thrown the reason for a failure or a skip, or null */
+    public synchronized void finished(String test, TestResult.Status status, Throwable thrown) {
+        if (over) {
+            return;
+        }
+        if (deniedNow) {
+            denials.put(test, denial);
+        }
+        if (deadlock != null) {
+            deadlocks.put(test, deadlock);
+        }
+        // A test may be skipped because a blocked call failed.
+        if (denial != null && (status != TestResult.Status.PASSED || fatal != null)
+                && (deniedNow || thrown != null && UncontrolledBehavior.isRefusal(thrown))) {
+            refused(denial);
+        }
+        results.merge(test, revised(status, thrown),
+                (first, second) -> second.status().compareTo(first.status()) > 0 ? second : first);
+        if (lastWorkStep >= lastEndStep) {
+            concurrent.add(test);
+        }
+        lastEndStep = step.getAsLong();
+        running = null;
+        uncontrolled = null;
+        fatal = null;
+        race = null;
+        deadlock = null;
+        deniedNow = false;
+        reported.add(test);
+        count++;
+        leftovers.endTest();
+    }
+
+    /** Returns the framework's result, unless the simulation detected a blocked call, a hang, an exit or a race. */
+    private TestResult revised(TestResult.Status status, Throwable thrown) {
+        if (uncontrolled != null) {
+            return new TestResult(
+                    uncontrolled.exceedsLimit() ? TestResult.Status.FAILED : TestResult.Status.UNSUPPORTED,
+                    uncontrolled.culprit(), uncontrolled);
+        } else if (fatal != null) {
+            return new TestResult(TestResult.Status.FAILED, fatal, null);
+        } else if (race != null && status == TestResult.Status.PASSED) {
+            return new TestResult(TestResult.Status.FAILED, race, null);
+        }
+        return new TestResult(status, thrown, null);
+    }
+
+    // ---- called by the simulation ----
+
+    public LeftoverWork leftovers() {
+        return leftovers;
+    }
+
+    /** Reports a message, a task or a timer for any receiver other than the test thread. */
+    public void createdWork() {
+        lastWorkStep = step.getAsLong();
+    }
+
+    /** Marks the next test to finish as unsupported, or fails it if the behavior exceeds a limit. */
+    public synchronized void refused(UncontrolledBehavior behavior) {
+        uncontrolled = uncontrolled == null ? behavior : uncontrolled;
+    }
+
+    /** Marks the next test to finish as unsupported unless it passes, because it may have needed the blocked call. */
+    public synchronized void denied(UncontrolledBehavior behavior) {
+        denial = behavior;
+        deniedNow = true;
+    }
+
+    /** Fails the test that finishes next, because it would never have ended by itself. */
+    public synchronized void hangs(Throwable where) {
+        fatal = where;
+    }
+
+    /** Fails the test that finishes next, because it would have terminated the build's JVM. */
+    public synchronized void exits(Throwable where) {
+        fatal = fatal == null ? where : fatal;
+    }
+
+    /** Fails the test that finishes next, unless it fails for another reason. */
+    public synchronized void raced(DataRace found) {
+        if (race == null) {
+            race = new DataRace.DataRaceError(found);
+        }
+    }
+
+    public synchronized void remark(Collection<Remark> more) {
+        remarks.addAll(more);
+    }
+
+    /** Records a deadlock for the test that finishes next. The test does not fail, as it may expect the deadlock. */
+    public synchronized void deadlocked(Clause description) {
+        deadlock = deadlock == null ? description : deadlock;
+    }
+
+    /** Ends an execution that cannot continue. Blames the running test, unless an earlier one may be the cause. */
+    public synchronized void abandoned(UncontrolledBehavior behavior) {
+        if (results.values().stream().allMatch(result -> result.uncontrolled() == null)) {
+            refused(behavior);
+        }
+        ended(false);
+    }
+
+    /**
+     * Reports the end of the execution. An unreported hang or unsupported operation is attributed to the running test.
+     *
+     * @param returned true if the framework has run all tests
+     */
+    public synchronized void ended(boolean returned) {
+        complete |= returned;
+        if (uncontrolled != null || fatal != null || race != null) {
+            finished(running == null ? FIXTURE : running, TestResult.Status.FAILED, race);
+        }
+        over = true;
+    }
+
+    /** Records the final state of the threads, unless it is already known. */
+    public synchronized void threadsChecked(ThreadReport report) {
+        threads = threads == null ? report : threads;
+    }
+
+    // ---- results ----
+
+    /** Returns the final state of the threads, if the execution has checked them. */
+    public synchronized Optional<ThreadReport> threads() {
+        return Optional.ofNullable(threads);
+    }
+
+    public List<ThreadProblem> threadProblems() {
+        return threads().map(ThreadReport::problems).orElse(List.of());
+    }
+
+    /** Returns true if a test has {@linkplain #started started}, and has not finished. */
+    public synchronized boolean isInTest() {
+        return running != null;
+    }
+
+    /**
+     * Returns the test that ran next after the given {@link #count} of results, or else the last test that ran. Returns
+     * empty if that test did not pass.
+     */
+    public synchronized Optional<String> passedTestAt(int position) {
+        Predicate<String> ran = test -> results.get(test).status() != TestResult.Status.SKIPPED;
+        return reported.subList(position, reported.size()).stream().filter(ran).findFirst()
+                .or(() -> reported.stream().filter(ran).reduce((earlier, later) -> later))
+                .filter(test -> results.get(test).status() == TestResult.Status.PASSED);
+    }
+
+    /** Returns true if the framework has run all tests. */
+    public synchronized boolean isComplete() {
+        return complete;
+    }
+
+    /** Returns the number of results that were reported. Any thread may call this method. */
+    public int count() {
+        return count;
+    }
+
+    /** Returns the names of the planned tests, in order. */
+    public synchronized List<String> planned() {
+        return List.copyOf(planned);
+    }
+
+    /** Returns the results by test name, in the order in which the tests ran. */
+    public synchronized Map<String, TestResult> results() {
+        return new LinkedHashMap<>(results);
+    }
+
+    /** Returns true if anything ran concurrently with the test thread during a test or a fixture. */
+    public boolean isConcurrent() {
+        return lastWorkStep >= 0;
+    }
+
+    /** Returns the tests in which other code could run concurrently with the test thread, including during setup. */
+    public synchronized Set<String> concurrentTests() {
+        return Set.copyOf(concurrent);
+    }
+
+    /** Returns a test's last {@linkplain #denied blocked} call, or null. */
+    public synchronized UncontrolledBehavior denial(String test) {
+        return denials.get(test);
+    }
+
+    /** Returns the description of the first deadlock during a test, or null. */
+    public synchronized Clause deadlock(String test) {
+        return deadlocks.get(test);
+    }
+
+    /** Returns the result of a test, or null if it has none. */
+    public synchronized TestResult result(String test) {
+        return results.get(test);
+    }
+
+    public synchronized List<Remark> remarks() {
+        return List.copyOf(remarks);
+    }
+}

@@ -1,0 +1,2 @@
+/** The types that the runner, the adapter and the test frameworks share to run existing tests. */
+package dev.heddle.system.suite;
