@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 
 /** The threads that the application has started in one process. Unlike {@link Workers}, each has a real thread. */
 public final class ApplicationThreads {
-    /** The number of waits above which a thread is assumed to be waiting in a loop. */
-    private static final int FEW_WAITS = 5;
 
     private final SimulatedProcess process;
     private final SimulatedJvm jvm;
@@ -178,12 +176,6 @@ public final class ApplicationThreads {
             return thread.state != State.ENDED && (!isInBoundedPool()
                     || live().takeWhile(other -> other != thread)
                             .noneMatch(other -> other.executor == thread.executor));
-        }
-
-        @Override
-        public boolean expires() {
-            return !thread.waitsForever()
-                    && (thread.executor == null ? thread.suspensions < FEW_WAITS : !isInBoundedPool());
         }
 
         private boolean isInBoundedPool() {

@@ -5,7 +5,6 @@ import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.harness.support.random.Mix64;
-import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
@@ -306,10 +305,6 @@ public final class SimulatedJvm {
         accesses.nearMisses.clear();
         world.preemptions().forgetObjects();
         runOutside(accesses.notes::clear);
-    }
-
-    public Census census() {
-        return world.census();
     }
 
     /**

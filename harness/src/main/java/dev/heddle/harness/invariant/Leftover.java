@@ -7,6 +7,5 @@ import dev.heddle.harness.support.text.Clause;
  *
  * @param what their kind and origin, such as {@code threads created at Server.java:12}
  * @param count the number of resources. Resources that were created together, such as a pool's workers, count once.
- * @param lasting the number that will not be released by a timer
  */
-public record Leftover(String node, Clause what, int count, int lasting) {}
+public record Leftover(String node, Clause what, int count) {}

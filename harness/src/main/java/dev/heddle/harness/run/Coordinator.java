@@ -5,13 +5,13 @@ import dev.heddle.harness.inject.lifecycle.End;
 import dev.heddle.harness.inject.lifecycle.NextRound;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
-import dev.heddle.harness.invariant.Leftover;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.schedule.event.Intervention;
+import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
@@ -21,7 +21,6 @@ import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -48,7 +47,6 @@ public final class Coordinator implements AutoCloseable {
     /** True if a state check was skipped because a thread was preempted. */
     private boolean unchecked;
     private ExecutionEnd end;
-    private List<Leftover> leftovers;
 
     /** @param invariants the target's invariants to check */
     public Coordinator(Target target, List<Invariant> invariants, RunOptions options) {
@@ -57,6 +55,7 @@ public final class Coordinator implements AutoCloseable {
         world = new World(new WorldOptions(target.nodes(), options.network(), options.timing(),
                 target.preferences().maxClockSkew(), target.serverFaults()));
         world.operator().secrets().sampleBy(() -> WorkloadSample.of(target.workload()));
+        world.census().enable(invariants.stream().map(Invariant::id).anyMatch(Census.INVARIANT::equals));
         monitors = new Monitors(invariants, world);
         open();
     }
@@ -70,7 +69,6 @@ public final class Coordinator implements AutoCloseable {
         // Stopping the nodes of the previous execution can hang as well, so it counts as a step.
         heartbeat.setOpaque(++totalSteps);
         end = ExecutionEnd.FAILURE;
-        leftovers = null;
         try {
             if (!stopped()) {
                 return new Outcome.Unsupported(world.uncontrolled());
@@ -169,10 +167,6 @@ public final class Coordinator implements AutoCloseable {
             if (stuck) {
                 world.port().remark(new Remark(Remark.Topic.STUCK, handler));
             }
-            if (action == null && (strategy.completed() || stuck || end() == ExecutionEnd.IDLE)) {
-                // Threads terminate when the loop exits, so count them now.
-                leftovers = world.census().isEnabled() ? world.census().leftovers() : null;
-            }
             return action == null ? roundEnded() : null;
         }
 
@@ -184,7 +178,6 @@ public final class Coordinator implements AutoCloseable {
                 return result;
             }
             monitors.endRound();
-            leftovers = null;
             world.recoveryPhase().pass();
             strategy = strategy.forNextRound();
             return chosen();
@@ -285,11 +278,6 @@ public final class Coordinator implements AutoCloseable {
         } finally {
             heartbeat.setOpaque(0L);
         }
-    }
-
-    /** Returns the resources that the last execution left behind, or empty without quiescence or a census. */
-    public Optional<List<Leftover>> leftovers() {
-        return Optional.ofNullable(leftovers);
     }
 
     /** Returns the kind of message, timer or task that the last step handled, or an empty string. */

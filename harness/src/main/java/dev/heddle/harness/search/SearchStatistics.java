@@ -3,7 +3,6 @@ package dev.heddle.harness.search;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.invariant.coverage.Leaks;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.search.sweep.Matrix;
@@ -15,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -33,13 +31,13 @@ import java.util.stream.Collectors;
  */
 public record SearchStatistics(
         long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
-        SortedMap<Remark, Long> remarks, Leaks leaks, SortedMap<String, Long> signatures, Matrix sweep) {
+        SortedMap<Remark, Long> remarks, SortedMap<String, Long> signatures, Matrix sweep) {
     /** Empty statistics. */
     public static final SearchStatistics NONE = ofSweep(Matrix.EMPTY, Map.of());
 
     static SearchStatistics ofSweep(Matrix cells, Map<String, Long> signatures) {
         return new SearchStatistics(
-                0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), Leaks.NONE, new TreeMap<>(signatures), cells);
+                0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>(signatures), cells);
     }
 
     /**
@@ -54,21 +52,14 @@ public record SearchStatistics(
         faults.forEach(fault -> port.remark(new Remark(Remark.Topic.FAULT, fault)));
         SortedMap<Remark, Long> remarks = new TreeMap<>();
         port.takeRemarks().forEach(remark -> remarks.put(remark, 1L));
-        int commands = (int) coordinator.world().clients().stream()
-                .filter(event -> !(event instanceof ClientEvent.Replied)).count();
-        Optional<Leaks> leaks = coordinator.leftovers().map(left -> Leaks.of(left, commands));
         for (ClientEvent event : coordinator.world().clients()) {
             if (event instanceof ClientEvent.Replied response && !response.error()) {
                 remarks.put(new Remark(response.reply().rejection() ? Remark.Topic.REJECTED : Remark.Topic.SERVED, ""),
                         1L);
             }
         }
-        if (commands > 0) {
-            remarks.put(new Remark(leaks.isPresent() ? Remark.Topic.SEEN : Remark.Topic.SOUGHT,
-                    "leaks, because no sampled execution became idle (add Property.noLeaks, or recoversWithin)"), 1L);
-        }
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
-                Remark.Topic.FAULT.textsIn(remarks.keySet()).isEmpty() ? 0 : 1, remarks, leaks.orElse(Leaks.NONE),
+                Remark.Topic.FAULT.textsIn(remarks.keySet()).isEmpty() ? 0 : 1, remarks,
                 new TreeMap<>(signature.isEmpty() ? Map.of() : Map.of(signature, 1L)), Matrix.EMPTY);
     }
 
@@ -79,7 +70,7 @@ public record SearchStatistics(
         Map<Remark, Long> remarks = Map.of(new Remark(Remark.Topic.SOUGHT, "executions in which " + cause), 1L,
                 new Remark(Remark.Topic.UNFINISHED, cause + "; guard the shared object with a separate lock"), 1L);
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(ExecutionEnd.ABANDONED, 1L)), 0,
-                new TreeMap<>(remarks), Leaks.NONE, new TreeMap<>(), Matrix.EMPTY);
+                new TreeMap<>(remarks), new TreeMap<>(), Matrix.EMPTY);
     }
 
     SearchStatistics plus(SearchStatistics other) {
@@ -90,7 +81,7 @@ public record SearchStatistics(
                 : other.ends.isEmpty() ? shortestMillis : Math.min(shortestMillis, other.shortestMillis);
         return new SearchStatistics(totalMillis + other.totalMillis, shortest,
                 Math.max(longestMillis, other.longestMillis), sum(ends, other.ends), withFaults + other.withFaults,
-                withOneReason(sum(remarks, other.remarks)), leaks.plus(other.leaks), sum(signatures, other.signatures),
+                withOneReason(sum(remarks, other.remarks)), sum(signatures, other.signatures),
                 sweep.plus(other.sweep));
     }
 

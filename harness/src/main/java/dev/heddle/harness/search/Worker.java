@@ -21,7 +21,6 @@ import dev.heddle.harness.search.sweep.SweepContext;
 import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.search.watchdog.Heartbeat;
 import dev.heddle.harness.search.watchdog.Watchdog;
-import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
@@ -35,10 +34,6 @@ import java.util.function.LongSupplier;
 
 /** A worker that runs one search thread's executions, with its own coordinator and target. */
 final class Worker {
-    /** The census takes a stack trace for each actor and timer, so a long search samples its later executions. */
-    private static final int EXECUTIONS_WITH_CENSUS = 100;
-    private static final int CENSUS_INTERVAL = 17;
-
     /** The remarks that decide the verdict by their share of the executions. Sweep trials would distort that share. */
     private static final Set<Remark.Topic> PER_EXECUTION = Set.of(Remark.Topic.CHECKED, Remark.Topic.UNDECIDED,
             Remark.Topic.UNFINISHED, Remark.Topic.CAME_UP, Remark.Topic.NOT_UP, Remark.Topic.HELD_BACK);
@@ -74,7 +69,6 @@ final class Worker {
     void run(Target target, LongSupplier numbers) {
         settings = options.settings().withWorkload(target.workload());
         List<Invariant> invariants = target.invariants(options.invariants());
-        boolean forbidsLeaks = invariants.stream().map(Invariant::id).anyMatch(Census.INVARIANT::equals);
         try (Coordinator own = new Coordinator(target, invariants, options.run())) {
             coordinator = own;
             heartbeat.of(own);
@@ -84,11 +78,9 @@ final class Worker {
             for (long i = numbers.getAsLong(); i >= 0; i = numbers.getAsLong()) {
                 current = i;
                 tally = tally.plus(new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0));
-                own.world().census().enable(forbidsLeaks);
                 if (sweep.isPresent() && profiler.profile(own.world(), () -> sweep.get().prepare(current))) {
                     sweep.get().run(i);
                 }
-                own.world().census().enable(forbidsLeaks || i < EXECUTIONS_WITH_CENSUS || i % CENSUS_INTERVAL == 0);
                 if (sweep.isEmpty() || !supervisor.superseded.test(i)) {
                     execute(i).ifPresent(supervisor.failures);
                 }

@@ -2,43 +2,36 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.invariant.Leftover;
 import dev.heddle.harness.support.text.Clause;
-import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.History;
 import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.StepContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * The resources that the application has created in an execution and may fail to release, such as actors and threads.
  */
 public final class Census {
 
-    /** The time within which a pending timer is assumed to release its resources. */
-    public static final long SOON_NANOS = TimeUnit.MINUTES.toNanos(10);
-
-    /** The id of the invariant that needs the census in every execution. */
+    /** The id of the invariant that needs the census. */
     public static final String INVARIANT = "no-leaks";
     private static final int FIRST_PRUNING = 256;
 
-    private final World world;
+    private final StepContext context;
+    private final History history;
+    private final ClientHistory clients;
     private final List<Entry> entries = new ArrayList<>();
     private int pruneAt;
     private boolean probed;
-    private boolean enabled = true;
+    private boolean enabled;
 
     /** A resource that can leak. */
     public interface Item {
 
         boolean exists();
-
-        /** Returns true if a timeout may release the item. */
-        default boolean expires() {
-            return false;
-        }
 
         /** Returns the number of messages queued in the item. */
         default int backlog() {
@@ -76,8 +69,10 @@ public final class Census {
         }
     }
 
-    Census(World world) {
-        this.world = world;
+    Census(StepContext context, History history, ClientHistory clients) {
+        this.context = context;
+        this.history = history;
+        this.clients = clients;
     }
 
     void clear() {
@@ -93,7 +88,7 @@ public final class Census {
 
     /** Returns true if new items must be {@linkplain #add added}. False in existing tests, which have no commands. */
     public boolean isEnabled() {
-        return enabled && !world.deviations().areEnabled();
+        return enabled && !context.deviations().areEnabled();
     }
 
     /**
@@ -108,7 +103,7 @@ public final class Census {
             entries.removeIf(entry -> !entry.exists());
             pruneAt = FIRST_PRUNING + 2 * entries.size();
         }
-        Object batch = world.clients().isEmpty() || probed ? null : world.history().steps();
+        Object batch = clients.events().isEmpty() || probed ? null : history.steps();
         entries.add(new Entry(node, node.incarnation(), new Label(kind, origin), batch, item));
     }
 
@@ -119,12 +114,6 @@ public final class Census {
 
     void probesEnd() {
         probed = false;
-    }
-
-    /** Returns true if an actor or thread has a one-shot timer that is due soon. */
-    public boolean hasTimeout(Endpoint owner) {
-        return world.armed().stream().anyMatch(timer -> timer.owner() == owner && !timer.isPeriodic()
-                && timer.deadlineNanos() - world.nowNanos() < SOON_NANOS);
     }
 
     /** Returns the items that exist now, by node and origin. */
@@ -139,20 +128,14 @@ public final class Census {
             int backlog = entry.item.backlog();
             if (backlog > 0) {
                 Clause waiting = Clause.of("%s waiting for %s", "messages", entry.label.clause());
-                leftovers.add(new Leftover(entry.node.name(), waiting, backlog, mayEnd(entry) ? 0 : backlog));
+                leftovers.add(new Leftover(entry.node.name(), waiting, backlog));
             }
         }
-        groups.forEach((key, group) -> leftovers.add(new Leftover(key.getKey(), key.getValue(), batches(group.stream()),
-                batches(group.stream().filter(entry -> !mayEnd(entry))))));
+        groups.forEach((key, group) -> leftovers.add(new Leftover(key.getKey(), key.getValue(), batches(group))));
         return leftovers;
     }
 
-    /** Returns true if a timeout may release an item, or if its node still has work that may do so. */
-    private boolean mayEnd(Entry entry) {
-        return entry.item.expires() || world.ready().stream().anyMatch(work -> work.receiver().node() == entry.node);
-    }
-
-    private static int batches(Stream<Entry> entries) {
-        return (int) entries.map(Entry::batch).distinct().count();
+    private static int batches(List<Entry> entries) {
+        return (int) entries.stream().map(Entry::batch).distinct().count();
     }
 }

@@ -60,7 +60,7 @@ public final class World {
     private final Network network;
     private final Timers timers = new Timers();
     private final Preemptions preemptions = new Preemptions(this);
-    private final Census census = new Census(this);
+    private final Census census;
     private final Readiness readiness;
     private final RecoveryPhase recoveryPhase;
     private final Port port;
@@ -81,6 +81,7 @@ public final class World {
         network = new Network(options.network(), nodes.all().size(), context::nowNanos);
         pendingEvents = new PendingEvents(options.timing(), size(), network, timers, history, failures, context);
         deliveries = new Deliveries(pendingEvents, context, history, failures);
+        census = new Census(context, history, clients);
         readiness = new Readiness(context, nodes.all());
         recoveryPhase = new RecoveryPhase(nodes.all(), pendingEvents);
         port = new Port(endpoints, pendingEvents, clients, failures, context, log);

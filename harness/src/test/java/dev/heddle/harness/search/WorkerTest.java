@@ -40,8 +40,8 @@ class WorkerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"other, 99, true", "other, 100, false", "other, 102, true", Census.INVARIANT + ", 100, true"})
-    void laterExecutionsAreSampledForLeaksUnlessLeaksAreForbidden(String invariant, long execution, boolean counted) {
+    @CsvSource({"other, 0, false", Census.INVARIANT + ", 0, true", Census.INVARIANT + ", 100, true"})
+    void resourcesAreCountedOnlyIfLeaksAreForbidden(String invariant, long execution, boolean counted) {
         Set<Boolean> seen = new HashSet<>();
         ToyTarget toy = ToyTarget.of(3, Bug.NONE).withOnStart((world, node) -> seen.add(world.census().isEnabled()));
         Target target = new Checked(toy, toy.nodes(), List.of(new Silent(invariant)));

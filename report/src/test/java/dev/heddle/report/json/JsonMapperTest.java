@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.invariant.coverage.Leaks;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
@@ -31,7 +30,7 @@ class JsonMapperTest {
     void aTallyIsReadAsItWasWritten() {
         var row = new Matrix.Row(Matrix.Stage.POLL, 1, new CallSite("n*", "db", CallPurpose.of("get"), "A.java:1"), "");
         SearchStatistics extent = new SearchStatistics(3, 1, 2, new TreeMap<>(Map.of(ExecutionEnd.values()[0], 2L)), 1,
-                new TreeMap<>(Map.of(new Remark(Remark.Topic.NOT_UP, "n1", "a\tb"), 2L)), Leaks.of("threads", 10, 4),
+                new TreeMap<>(Map.of(new Remark(Remark.Topic.NOT_UP, "n1", "a\tb"), 2L)),
                 new TreeMap<>(Map.of("a cause", 1L)),
                 new Matrix(List.of(new Matrix.Cell(new Matrix.CellId(row, CallFault.SLOW, ""),
                         Matrix.CellStatus.PASSED, "pause n1 3s"))));

@@ -105,7 +105,6 @@ public record FuzzResult(
             lines.add("not checked: " + String.join("; ", evidence.gaps()));
         }
         if (failures.isEmpty()) {
-            search.tally().statistics().leaks().lines().forEach(leak -> lines.add("possible leak: " + leak));
             lines.addAll(caveats().lines());
         } else {
             search.tally().statistics().texts(Remark.Topic.REFUSED)

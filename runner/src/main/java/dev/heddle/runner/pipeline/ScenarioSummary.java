@@ -71,7 +71,6 @@ public record ScenarioSummary(FuzzResult result) {
             sections.add(new UnreachedCode(result.search().code().summary(), sources));
         }
         Stream.of(new Section.Notes("Not covered", result.notCovered()),
-                new Section.Notes("Possible leaks", tally.statistics().leaks().lines()),
                 new Section.Notes("Data races that may be intended", result.caveats().races()))
                 .filter(notes -> !notes.lines().isEmpty()).forEach(sections::add);
         sections.add(new Section.Table("Properties", List.of("property", "executions that tested it"),

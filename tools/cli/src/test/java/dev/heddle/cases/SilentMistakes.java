@@ -170,11 +170,6 @@ public final class SilentMistakes {
         return desk(desk -> archive.client().keep(1).thenApply(kept -> racy ? desk.count++ : 0)).uses(archive);
     }
 
-    static Scenario restless() {
-        return Scenario.of(node("desk", n -> new Desk(desk -> desk.getContext().setReceiveTimeout(MINUTE))))
-                .clientsSend(rng -> "go");
-    }
-
     static Scenario probedChildren() {
         return Scenario.of(node("desk", n -> new Desk(desk -> desk.spawn(true)))).clientsSend(rng -> "go")
                 .check(Property.repliesAgain(MINUTE, rng -> "go"), Property.noLeaks(MINUTE, 0));
@@ -197,14 +192,18 @@ public final class SilentMistakes {
         return desk(desk -> require(desk.lock.tryLock()));
     }
 
-    static Scenario leaks() {
-        return desk(desk -> {
-            desk.spawn(false);
-            desk.stash();
-            new Thread(LockSupport::park).start();
-            desk.getContext().getSystem().scheduler()
-                    .scheduleAtFixedRate(MINUTE, MINUTE, () -> {}, desk.getContext().getDispatcher());
-        });
+    static Scenario leakedMessages() {
+        return desk(Desk::stash).check(Property.noLeaks(MINUTE, 23));
+    }
+
+    static Scenario leakedTimers() {
+        return desk(desk -> desk.getContext().getSystem().scheduler()
+                .scheduleAtFixedRate(MINUTE, MINUTE, () -> {}, desk.getContext().getDispatcher()))
+                .check(Property.noLeaks(MINUTE, 2));
+    }
+
+    static Scenario uncheckedLeak() {
+        return desk(desk -> desk.spawn(false));
     }
 
     static Scenario leakedConnections() {
@@ -215,11 +214,11 @@ public final class SilentMistakes {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-        });
+        }).check(Property.noLeaks(MINUTE, 5));
     }
 
     static Scenario forbiddenLeak() {
-        return desk(desk -> desk.spawn(false)).check(Property.noLeaks(MINUTE, 2));
+        return uncheckedLeak().check(Property.noLeaks(MINUTE, 2));
     }
 
     static Scenario expiringChildren() {
@@ -235,7 +234,7 @@ public final class SilentMistakes {
             if (desk.count++ < 5) {
                 desk.spawn(false);
             }
-        });
+        }).check(Property.noLeaks(MINUTE, 5));
     }
 
     static Scenario visibleChildren() {

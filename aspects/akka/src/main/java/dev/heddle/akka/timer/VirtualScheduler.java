@@ -6,9 +6,7 @@ import akka.actor.Scheduler;
 import com.typesafe.config.Config;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
-import dev.heddle.akka.actor.LiveActor;
 import dev.heddle.akka.text.Texts;
-import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
@@ -30,6 +28,9 @@ import scala.runtime.BoxedUnit;
  * contents.
  */
 public final class VirtualScheduler implements Scheduler, Closeable {
+    /** The shortest delay with which a one-shot timer counts as a resource that can leak. */
+    private static final long LEAKING_DELAY_NANOS = TimeUnit.MINUTES.toNanos(10);
+
     private final ActorHost host;
     private final Port port;
     private final long tickNanos;
@@ -72,8 +73,8 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         AkkaTimer timer = new AkkaTimer(plan, SimulatedThread.currentOwner(), deadline(delayNanos), null);
         timer.origin = port.log().notes().site();
         port.arm(timer);
-        if (delayNanos >= Census.SOON_NANOS) {
-            plan.process().track("timers", LiveActor.belonging(timer::armed, host.jvm().census()));
+        if (delayNanos >= LEAKING_DELAY_NANOS) {
+            plan.process().track("timers", timer::armed);
         }
         return timer;
     }
@@ -97,7 +98,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         PeriodicTimer timer = new PeriodicTimer(plan, firings -> firings == 0 ? first
                 : fixedRate ? tickAfter(due + firings * periodNanos) : deadline(periodNanos));
         timer.arm(SimulatedThread.currentOwner(), 0);
-        plan.process().track("periodic timers", LiveActor.belonging(timer::isRunning, host.jvm().census()));
+        plan.process().track("periodic timers", timer::isRunning);
         return timer;
     }
 

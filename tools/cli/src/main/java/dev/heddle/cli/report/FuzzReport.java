@@ -46,7 +46,6 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("refused", tally().statistics().texts(Remark.Topic.REFUSED))
                 .put("notCovered", result.notCovered())
                 .put("races", result.caveats().races())
-                .put("leaks", tally().statistics().leaks().lines())
                 .put("undecided", tally().statistics().undecided())
                 .put("unchecked", result.evidence().gaps())
                 .put("faultsWithoutEffect", result.idleFaults())

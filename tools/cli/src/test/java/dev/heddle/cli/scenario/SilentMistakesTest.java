@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A search finds races, leaks and narrow windows without a property for them, and says what it has not covered. */
+/** A search finds races and narrow windows without a property for them, and says what it has not covered. */
 @Tag("long")
 class SilentMistakesTest {
     static final String CLUSTER = BundledJars.unpack("cluster", BundledJars.AKKA).stream().map(Path::toString)
@@ -103,10 +103,10 @@ class SilentMistakesTest {
     }
 
     @Test
-    void thingsThatGrowWithTheCommandsAreListed() {
-        expect(passes("leaks"), "possible leak: 24 PerRequest actors created at _ are left after 24 commands",
-                "threads created at _", "periodic timers created at _", "24 messages waiting for");
-        expect(passes("leakedConnections"), "connections created at _");
+    void timersMessagesAndConnectionsCanLeak() {
+        finds("leakedTimers", "periodic timers created at _");
+        finds("leakedMessages", "24 messages waiting for");
+        finds("leakedConnections", "connections created at _");
     }
 
     @Test
@@ -120,13 +120,14 @@ class SilentMistakesTest {
 
     @Test
     void aPropertyTurnsALeakIntoAViolation() {
-        finds("lateLeak", "24 threads");
+        finds("lateLeak", "24 threads created at _");
         finds("forbiddenLeak", "no-leaks violated by desk", "PerRequest actors created at _");
     }
 
     @Test
-    void aSystemThatNeverRestsIsNotCheckedForLeaks() {
-        expect(passes("restless"), "not covered: leaks");
+    void leaksAreNotMentionedWithoutTheProperty() {
+        String output = passes("uncheckedLeak");
+        assertFalse(output.contains("leak"), output);
     }
 
     @Test
