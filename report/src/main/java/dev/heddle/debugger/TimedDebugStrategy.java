@@ -52,7 +52,7 @@ final class TimedDebugStrategy implements DebugStrategy {
         // Recovery phase steps between two rounds are chosen elsewhere, but must be counted too.
         firstStep = firstStep < 0 ? world.history().steps() : firstStep;
         long steps = world.history().steps() - firstStep;
-        Action action = steps >= range.fuzzFrom && !world.recoveryPhase().begun() ? fuzzed.choose(world) : null;
+        Action action = steps >= range.fuzzFrom && world.phases().isBeforeRecovery() ? fuzzed.choose(world) : null;
         if (action == null && steps < range.last) {
             action = replay.choose(world);
         }

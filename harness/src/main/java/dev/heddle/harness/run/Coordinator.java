@@ -1,37 +1,28 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.inject.command.WorkloadSample;
-import dev.heddle.harness.inject.lifecycle.End;
-import dev.heddle.harness.inject.lifecycle.NextRound;
-import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
-import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
-import dev.heddle.harness.schedule.event.At;
-import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
+import dev.heddle.harness.world.WorldView;
 import dev.heddle.harness.world.delivery.Pending;
-import dev.heddle.harness.world.delivery.SimulatedTime;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
- * The driver that runs executions of one target, one after the other, on one thread.
+ * The loop that chooses a step, applies it and checks the invariants. It runs the executions of one target, one after
+ * the other.
  *
  * <p>Not thread-safe, except that a watchdog may call {@link #heartbeat}, {@link #diagnose} and {@link #world}.
  */
 public final class Coordinator implements AutoCloseable {
-    private static final long MILLISECOND = 1_000_000;
     /** The number of steps between full consistency checks, which are too slow to run after every step. */
     private static final int STEPS_PER_SELF_CHECK = 64;
 
@@ -44,8 +35,6 @@ public final class Coordinator implements AutoCloseable {
     private long totalSteps;
     private long steps;
     private boolean used;
-    /** True if a state check was skipped because a thread was preempted. */
-    private boolean unchecked;
     private ExecutionEnd end;
 
     /** @param invariants the target's invariants to check */
@@ -56,7 +45,7 @@ public final class Coordinator implements AutoCloseable {
                 target.preferences().maxClockSkew(), target.serverFaults()));
         world.operator().secrets().sampleBy(() -> WorkloadSample.of(target.workload()));
         world.census().enable(invariants.stream().map(Invariant::id).anyMatch(Census.INVARIANT::equals));
-        monitors = new Monitors(invariants, world);
+        monitors = new Monitors(invariants, () -> new WorldView(world), world::uncontrolled);
         open();
     }
 
@@ -70,183 +59,119 @@ public final class Coordinator implements AutoCloseable {
         heartbeat.setOpaque(++totalSteps);
         end = ExecutionEnd.FAILURE;
         try {
-            if (!stopped()) {
+            UncontrolledBehavior beforeStopping = world.uncontrolled();
+            stopNodes();
+            if (world.uncontrolled() != beforeStopping) {
                 return new Outcome.Unsupported(world.uncontrolled());
             }
             prepare(seed);
             world.log().record(listener.recordsLog());
             listener.begins(world);
-            Execution execution =
-                    new Execution(new RecoveryPhaseStrategy(strategy, target.workload(), monitors.goals()), listener);
-            execution.run();
-            monitors.end();
-            system.executionEnded();
-            if (execution.outcome instanceof Outcome.Passed) {
-                end = execution.end();
-            }
-            return execution.outcome;
+            PhaseDriver.Plan plan = new PhaseDriver.Plan(target, strategy, options);
+            return new Execution(new PhaseDriver(plan, world, system, monitors), listener).run();
         } finally {
             world.log().notes().begin(false, "");
             heartbeat.setOpaque(0L);
         }
     }
 
-    /** The loop of one execution: choose, apply, check. */
+    /** The loop of one execution. */
     private final class Execution {
+        private final PhaseDriver driver;
         private final StepListener listener;
-        private final Predicate<Cluster> ready = target.newReadiness();
-        private RecoveryPhaseStrategy strategy;
-        private long stepsBeforeReady;
-        private Action action;
-        private Outcome outcome;
-        /** The number of steps reported to the listener. */
-        private long reported;
-        private boolean stuck;
+        private Outcome outcome = new Outcome.Passed();
+        private long reportedSteps;
 
-        Execution(RecoveryPhaseStrategy strategy, StepListener listener) {
-            this.strategy = strategy;
+        Execution(PhaseDriver driver, StepListener listener) {
+            this.driver = driver;
             this.listener = listener;
-            world.readiness().set(ready == null && system.hasStarted());
         }
 
-        /**
-         * Runs the execution. If the scenario's code fails during a step, that step is still reported to a listener
-         * that records the log.
-         */
-        void run() {
+        Outcome run() {
             try {
                 world.run(this::next);
             } catch (HookError error) {
-                if (listener.recordsLog() && reported < steps) {
-                    reportFailedStep(error);
-                }
+                reportFailedStep(error);
                 throw error;
             }
+            monitors.end();
+            system.executionEnded();
+            if (isPassing()) {
+                end = driver.end();
+            }
+            return outcome;
         }
 
+        /**
+         * Runs one turn of the loop, and returns false if the execution is over.
+         *
+         * <p>A turn begins by checking the previous step. If a handler waits, {@link World#apply} does not return, and
+         * another thread takes the next turn.
+         */
+        private boolean next() {
+            check();
+            if (!isPassing()) {
+                return false;
+            }
+            Action action = choose();
+            if (action == null) {
+                return false;
+            }
+            apply(action);
+            return true;
+        }
+
+        /** Returns the next action, or null if there is none. At the end of a round, runs the final checks first. */
+        private Action choose() {
+            Action action = driver.choose();
+            while (action == null) {
+                outcome = driver.checkRound();
+                if (!isPassing() || !driver.continuesAfterRound()) {
+                    return null;
+                }
+                driver.passRound();
+                action = driver.choose();
+            }
+            return action;
+        }
+
+        private void apply(Action action) {
+            steps++;
+            heartbeat.setOpaque(++totalSteps);
+            world.apply(action);
+        }
+
+        private void check() {
+            world.endStep();
+            assert steps % STEPS_PER_SELF_CHECK != 0 || world.assertConsistent();
+            if (steps == 0) {
+                return;
+            }
+            driver.stepEnded();
+            reportStep();
+            outcome = monitors.checkStep(world.acted(), system.isPreempted());
+        }
+
+        private boolean isPassing() {
+            return outcome instanceof Outcome.Passed;
+        }
+
+        private void reportStep() {
+            reportedSteps = steps;
+            listener.stepped(world.history().current(), world);
+        }
+
+        /** Reports a step in which the scenario's own code failed, because its log may explain the error. */
         private void reportFailedStep(HookError error) {
+            if (!listener.recordsLog() || reportedSteps == steps) {
+                return;
+            }
             try {
-                system.observe(() -> listener.stepped(world.history().current(), world));
+                system.observe(this::reportStep);
             } catch (HookError | RuntimeException unreadable) {
                 error.addSuppressed(unreadable);
             }
         }
-
-        /** Checks the state after the last step, and takes the next step. Returns false if the execution is over. */
-        private boolean next() {
-            // If a handler waits, World.apply has not returned and has not ended the step.
-            world.endStep();
-            assert steps % STEPS_PER_SELF_CHECK != 0 || world.assertConsistent();
-            outcome = action == null ? null : checked();
-            if (outcome == null) {
-                outcome = chosen();
-            }
-            if (outcome == null) {
-                steps++;
-                heartbeat.setOpaque(++totalSteps);
-                world.apply(action);
-            }
-            return outcome == null;
-        }
-
-        /** Chooses the next action; returns the outcome if there is none. */
-        private Outcome chosen() {
-            if (!world.readiness().reached()) {
-                world.readiness().set(!world.readiness().booting() && system.hasStarted()
-                        && (ready == null || ready.test(world.cluster())));
-                stepsBeforeReady = steps;
-            }
-            // The recovery phase has its own limits.
-            if (system.isFinished() || !world.recoveryPhase().begun() && deliveriesUsedUp()) {
-                return ended(strategy);
-            }
-            action = strategy.choose(world);
-            boolean idle = action == null && world.ready().isEmpty() && !world.network().hasServiceTraffic();
-            String handler = idle ? system.stuckHandler().orElse(null) : null;
-            stuck = handler != null;
-            if (stuck) {
-                world.port().remark(new Remark(Remark.Topic.STUCK, handler));
-            }
-            return action == null ? roundEnded() : null;
-        }
-
-        /** Runs the final checks. If they pass and the execution continues, chooses the next action. */
-        private Outcome roundEnded() {
-            Outcome result = ended(strategy);
-            if (!(result instanceof Outcome.Passed && strategy.completed() && world.recoveryPhase().isFollowed())
-                    || stuck) {
-                return result;
-            }
-            monitors.endRound();
-            world.recoveryPhase().pass();
-            strategy = strategy.forNextRound();
-            return chosen();
-        }
-
-        /** Checks the step that has just ended; returns the outcome if the execution ends with it. */
-        private Outcome checked() {
-            if (action instanceof Intervention timed && timed.action() instanceof NextRound) {
-                stepsBeforeReady = steps;
-                monitors.nextRound();
-            }
-            reported = steps;
-            listener.stepped(world.history().current(), world);
-            Violation violation = world.uncontrolled() == null ? check() : null;
-            if (world.uncontrolled() != null) {
-                return new Outcome.Unsupported(world.uncontrolled());
-            }
-            return violation == null ? null : new Outcome.Violated(violation);
-        }
-
-        private boolean deliveriesUsedUp() {
-            return options.limits().deliveriesUsedUp(world) || steps - stepsBeforeReady >= options.maxSteps();
-        }
-
-        /** Returns the reason why the execution ended without a violation. */
-        ExecutionEnd end() {
-            if (!world.readiness().reached()) {
-                return system.hasStarted() ? ExecutionEnd.NOT_READY : ExecutionEnd.NOT_STARTED;
-            } else if (stuck) {
-                return ExecutionEnd.STUCK;
-            } else if (strategy.completed() || world.recoveryPhase().passed() && !deliveriesUsedUp()) {
-                return ExecutionEnd.RECOVERY_PHASE;
-            } else if (world.recoveryPhase().begun() || deliveriesUsedUp()) {
-                return ExecutionEnd.DELIVERY_LIMIT;
-            }
-            return options.limits().timeUsedUp(world) ? ExecutionEnd.TIME_LIMIT : ExecutionEnd.IDLE;
-        }
-    }
-
-    /** Runs the final checks and returns the outcome. */
-    private Outcome ended(RecoveryPhaseStrategy strategy) {
-        // If the target does not declare a recovery time, the recovery phase between two rounds is only a quiet period.
-        boolean afterRecovery = strategy.completed()
-                && (target.recoveryMillis() > 0 || !world.recoveryPhase().isFollowed() || strategy.missed() != null);
-        if (world.recoveryPhase().isRunning() && !strategy.completed()) {
-            monitors.cutOff();
-        }
-        Violation violation = strategy.missed() != null ? strategy.missed() : monitors.atEnd(afterRecovery);
-        if (world.uncontrolled() != null) {
-            return new Outcome.Unsupported(world.uncontrolled());
-        }
-        return violation == null ? new Outcome.Passed() : new Outcome.Violated(violation, afterRecovery);
-    }
-
-    private Violation check() {
-        if (system.isPreempted()) {
-            unchecked = true;
-            return monitors.afterEvents(world.acted());
-        }
-        return unchecked ? checkAll() : monitors.afterStep(world.acted());
-    }
-
-    private Violation checkAll() {
-        unchecked = false;
-        Violation violation = null;
-        for (int node = 0; node < world.size() && violation == null; node++) {
-            violation = monitors.afterStep(node);
-        }
-        return violation;
     }
 
     /** Returns the reason why the last execution ended. */
@@ -257,7 +182,7 @@ public final class Coordinator implements AutoCloseable {
     /** Returns true if the last execution ran in full, and all its checks held. */
     public boolean passed() {
         return end != ExecutionEnd.FAILURE && end != ExecutionEnd.DELIVERY_LIMIT && undecided().isEmpty()
-                && world.readiness().reached();
+                && world.phases().isReady();
     }
 
     /** Returns the world of the current execution, or of the last one until the next begins. */
@@ -273,7 +198,7 @@ public final class Coordinator implements AutoCloseable {
         heartbeat.setOpaque(++totalSteps);
         try {
             List<Event> events = new ArrayList<>();
-            system.observe(() -> events.addAll(world.simulated() ? interventions() : world.history().events()));
+            system.observe(() -> events.addAll(recordedEvents()));
             return events;
         } finally {
             heartbeat.setOpaque(0L);
@@ -287,17 +212,12 @@ public final class Coordinator implements AutoCloseable {
         return kind.toString();
     }
 
-    /** Returns the commands and faults of an execution in simulated time, including a final event. */
-    private List<Event> interventions() {
-        // If a handler returned before its fault was injected, only a plain delivery or arrival remains. Leave it out.
-        List<Event> events = world.history().events().stream()
-                .filter(event -> At.plain(event) instanceof Event.External)
-                .collect(Collectors.toList());
-        if (events.isEmpty() || !events.get(events.size() - 1).last() || world.recoveryPhase().passed()) {
-            long nanos = world.nowNanos() - World.EPOCH_NANOS;
-            events.add(new At(SimulatedTime.roundest(nanos, nanos + nanos / 10 + MILLISECOND), new End()));
+    private List<Event> recordedEvents() {
+        if (!world.simulated()) {
+            return world.history().events();
         }
-        return events;
+        long elapsedNanos = world.nowNanos() - World.EPOCH_NANOS;
+        return RecordedEvents.inSimulatedTime(world.history(), world.phases().current(), elapsedNanos);
     }
 
     /** Returns the {@linkplain TargetSystem#diagnose cause} of the current execution's hang. */
@@ -333,13 +253,10 @@ public final class Coordinator implements AutoCloseable {
         return step == 0 ? 0 : step + world.threads().visits();
     }
 
-    /** Stops the previous execution. Returns false if the target showed uncontrolled behavior while stopping. */
-    private boolean stopped() {
-        UncontrolledBehavior known = world.uncontrolled();
+    private void stopNodes() {
         if (used) {
             world.stopAll();
         }
-        return world.uncontrolled() == known;
     }
 
     private void prepare(long seed) {
@@ -349,7 +266,6 @@ public final class Coordinator implements AutoCloseable {
         }
         used = true;
         steps = 0;
-        unchecked = false;
         world.reset(seed);
         monitors.begin();
     }
@@ -363,9 +279,7 @@ public final class Coordinator implements AutoCloseable {
     public void close() {
         heartbeat.setOpaque(++totalSteps);
         try {
-            if (used) {
-                world.stopAll();
-            }
+            stopNodes();
             system.close();
         } finally {
             heartbeat.setOpaque(0L);

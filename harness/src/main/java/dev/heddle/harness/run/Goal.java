@@ -15,5 +15,5 @@ import java.util.function.Supplier;
  * @param violation returns the violation if the recovery phase were over now, or null
  * @param queries returns the queries whose replies the invariant awaits
  */
-public record Goal(
+record Goal(
         Duration within, BooleanSupplier awaited, Supplier<Violation> violation, Supplier<List<Query>> queries) {}

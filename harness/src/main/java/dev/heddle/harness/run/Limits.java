@@ -1,11 +1,10 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.world.Readiness;
-import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.phase.Phases;
 import java.time.Duration;
 
 /**
- * The length of an execution, from the moment at which the system is {@linkplain Readiness ready} until the recovery
+ * The length of an execution, from the moment at which the system is ready until the recovery
  * phase. If there are several rounds, each has this length.
  *
  * @param deliveries the maximum number of deliveries
@@ -59,11 +58,11 @@ public record Limits(long deliveries, long nanos, int rounds, boolean singleRoun
         return nanos != Long.MAX_VALUE;
     }
 
-    public boolean deliveriesUsedUp(World world) {
-        return world.readiness().deliveries() >= deliveries;
+    public boolean deliveriesUsedUp(Phases phases) {
+        return phases.deliveriesInRound() >= deliveries;
     }
 
-    public boolean timeUsedUp(World world) {
-        return world.readiness().elapsedNanos() >= nanos;
+    public boolean timeUsedUp(Phases phases) {
+        return phases.roundElapsedNanos() >= nanos;
     }
 }

@@ -1,13 +1,14 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.EventMonitor;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldView;
 import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -15,8 +16,12 @@ import java.util.stream.IntStream;
 
 /** The monitors of the current execution. Also tracks which invariants have been decided. */
 final class Monitors {
+    private static final Outcome PASSED = new Outcome.Passed();
+
     private final List<Invariant> invariants;
-    private final World world;
+    private final Supplier<WorldView> newView;
+    private final Supplier<UncontrolledBehavior> uncontrolled;
+    private final Cluster cluster;
     private final List<Goal> goals;
     private final boolean[] judged;
     private final boolean[] undecided;
@@ -28,10 +33,15 @@ final class Monitors {
     /** The end index (exclusive) of the monitors that must run after every step. */
     private int endOfEveryStep;
     private int seenClientEvents;
+    /** True if a state check was skipped because a thread was preempted. */
+    private boolean statesUnchecked;
 
-    Monitors(List<Invariant> invariants, World world) {
+    /** @param uncontrolled returns the target's first uncontrolled behavior, or null */
+    Monitors(List<Invariant> invariants, Supplier<WorldView> newView, Supplier<UncontrolledBehavior> uncontrolled) {
         this.invariants = List.copyOf(invariants);
-        this.world = world;
+        this.newView = newView;
+        this.uncontrolled = uncontrolled;
+        cluster = newView.get();
         judged = new boolean[invariants.size()];
         undecided = new boolean[invariants.size()];
         shown = new WorldView[invariants.size()];
@@ -43,11 +53,12 @@ final class Monitors {
     void begin() {
         monitors = new Monitor[invariants.size()];
         endOfEveryStep = 0;
+        statesUnchecked = false;
         Arrays.fill(judged, false);
         Arrays.fill(undecided, false);
         for (int i = 0; i < monitors.length; i++) {
             monitors[i] = ask(i, null, invariants.get(i)::newMonitor);
-            shown[i] = new WorldView(world);
+            shown[i] = newView.get();
             needsEveryStep[i] = !(monitors[i] instanceof EventMonitor);
             endOfEveryStep = needsEveryStep[i] ? i + 1 : endOfEveryStep;
         }
@@ -55,9 +66,46 @@ final class Monitors {
         seenClientEvents = -1;
     }
 
+    /**
+     * Checks the invariants after a step.
+     *
+     * @param acted the index of the node that ran, or -1
+     * @param preempted true if some code is preempted, so that its state may be half updated
+     */
+    Outcome checkStep(int acted, boolean preempted) {
+        if (uncontrolled.get() != null) {
+            return new Outcome.Unsupported(uncontrolled.get());
+        }
+        if (preempted) {
+            statesUnchecked = true;
+            return outcomeOf(afterEvents(acted), false);
+        }
+        Violation violation = statesUnchecked ? afterStepsOfAllNodes() : afterStep(acted);
+        statesUnchecked = false;
+        return outcomeOf(violation, false);
+    }
+
+    /** Returns the outcome for a violation, which may be null. Uncontrolled behavior makes any check meaningless. */
+    Outcome outcomeOf(Violation violation, boolean liveness) {
+        if (uncontrolled.get() != null) {
+            return new Outcome.Unsupported(uncontrolled.get());
+        }
+        return violation == null ? PASSED : new Outcome.Violated(violation, liveness);
+    }
+
+    private Violation afterStepsOfAllNodes() {
+        for (int node = 0; node < cluster.size(); node++) {
+            Violation violation = afterStep(node);
+            if (violation != null) {
+                return violation;
+            }
+        }
+        return null;
+    }
+
     /** Returns the first violation that monitors see after a node takes a step, or null. */
-    Violation afterStep(int acted) {
-        int clientEvents = world.clients().size();
+    private Violation afterStep(int acted) {
+        int clientEvents = cluster.clients().size();
         boolean eventful = clientEvents > seenClientEvents || stepFailed();
         seenClientEvents = clientEvents;
         int end = eventful ? monitors.length : endOfEveryStep;
@@ -74,7 +122,7 @@ final class Monitors {
      * Returns the first violation that the event monitors see after a step, or null. These monitors read no state,
      * so they can run while code is preempted.
      */
-    Violation afterEvents(int acted) {
+    private Violation afterEvents(int acted) {
         for (int i = 0; i < monitors.length; i++) {
             Violation violation = needsEveryStep[i] ? null : afterStep(i, acted, true);
             if (violation != null) {
@@ -90,9 +138,9 @@ final class Monitors {
 
     /** Returns true if the last step had an exception, a lost or changed message, a deadlock or a data race. */
     private boolean stepFailed() {
-        return world.cluster().failure() != null || world.cluster().changedMessage() != null
-                || !world.cluster().lostMessages().isEmpty()
-                || world.cluster().deadlock() != null || world.cluster().race() != null;
+        return cluster.failure() != null || cluster.changedMessage() != null
+                || !cluster.lostMessages().isEmpty()
+                || cluster.deadlock() != null || cluster.race() != null;
     }
 
     private Violation afterStep(int monitor, int acted, boolean eventful) {
@@ -135,13 +183,13 @@ final class Monitors {
                 .toList();
     }
 
-    /** Returns the first violation that monitors see at the end of an execution, or null. */
-    Violation atEnd(boolean afterRecovery) {
+    /** Checks the invariants at the end of a round. Liveness is checked only after a recovery phase. */
+    Outcome checkEnd(boolean afterRecovery) {
         Violation violation = null;
-        for (int i = 0; i < monitors.length && violation == null && world.uncontrolled() == null; i++) {
+        for (int i = 0; i < monitors.length && violation == null && uncontrolled.get() == null; i++) {
             violation = atEnd(i, afterRecovery);
         }
-        return violation;
+        return outcomeOf(violation, afterRecovery);
     }
 
     private Violation atEnd(int monitor, boolean afterRecovery) {
@@ -174,7 +222,7 @@ final class Monitors {
         endRound();
         for (int i = 0; i < monitors.length; i++) {
             if (undecided[i] || judged[i]) {
-                world.port().remark(new Remark(
+                cluster.remark(new Remark(
                         undecided[i] ? Remark.Topic.UNDECIDED : Remark.Topic.CHECKED, invariants.get(i).id()));
             }
         }
@@ -193,7 +241,7 @@ final class Monitors {
     private void blame(int monitor, Throwable thrown) {
         if (thrown instanceof HookError known) {
             throw known;
-        } else if (world.uncontrolled() == null) {
+        } else if (uncontrolled.get() == null) {
             throw HookError.threw("the invariant " + invariants.get(monitor).id(), thrown);
         }
     }

@@ -15,15 +15,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A wrapper that delegates to another strategy until that strategy chooses {@code settle}, and then runs the recovery
- * phase.
+ * The fixed rule that chooses the steps of one recovery phase.
  *
  * <p>In a recovery phase every node is up, and messages are delivered in the order in which they were sent. The timer
  * that is due first fires only if no message is pending, as if messages took no time. If nothing is pending, a
  * {@linkplain Workload#probe probe} is sent to each node in turn. The recovery phase is over as soon as nothing is
- * pending or awaited, when its time is used up, or when an invariant misses its own {@linkplain Deadlines deadline}.
+ * pending or awaited, when its time is used up, or when an invariant misses its own {@linkplain Goal deadline}.
  */
-public final class RecoveryPhaseStrategy implements Strategy {
+final class RecoveryPhaseStrategy implements Strategy {
     /** The maximum number of deliveries in a recovery phase. If it is reached, liveness is not checked. */
     static final int MAX_DELIVERIES = 20_000;
     private static final int MAX_PERIODIC_DELIVERIES = 200_000;
@@ -34,11 +33,10 @@ public final class RecoveryPhaseStrategy implements Strategy {
     /** The approximate number of later rounds of probes, which are spread over the time until the next deadline. */
     private static final int PROBE_ROUNDS = 100;
 
-    private final Strategy before;
     private final Workload workload;
     private final List<Goal> goals;
     private GoalDeadlines deadlines;
-    private long lastDelivery = -1;
+    private long lastDelivery;
     private long beginNanos;
     private int started;
     private int earlierProbes;
@@ -50,41 +48,32 @@ public final class RecoveryPhaseStrategy implements Strategy {
     private boolean completed;
     private Violation missed;
 
-    public RecoveryPhaseStrategy(Strategy before, Workload workload, List<Goal> goals) {
-        this.before = before;
+    RecoveryPhaseStrategy(Workload workload, List<Goal> goals) {
         this.workload = workload;
         this.goals = goals;
     }
 
-    @Override
-    public Action choose(World world) {
-        return world.recoveryPhase().isRunning() ? next(world) : before.choose(world);
-    }
-
-    /** Returns the strategy that follows this recovery phase. Its probes continue the numbering. */
-    public RecoveryPhaseStrategy forNextRound() {
-        RecoveryPhaseStrategy next = new RecoveryPhaseStrategy(before, workload, goals);
+    /** Returns the strategy for the next round's recovery phase. Its probes continue the numbering. */
+    RecoveryPhaseStrategy forNextRound() {
+        RecoveryPhaseStrategy next = new RecoveryPhaseStrategy(workload, goals);
         next.earlierProbes = earlierProbes + probes;
         return next;
     }
 
     /** Returns true if the recovery phase ran to completion, so that liveness properties can be checked. */
-    public boolean completed() {
+    boolean completed() {
         return completed;
     }
 
     /** Returns the violation of the invariant whose deadline ended the recovery phase early, or null. */
-    public Violation missed() {
+    Violation missed() {
         return missed;
     }
 
-    private Action next(World world) {
-        if (lastDelivery < 0) {
-            lastDelivery = world.deliveries() + MAX_DELIVERIES;
-            beginNanos = world.nowNanos();
-            probed = new Addressees(world, workload);
-            probesLeft = probed.size();
-            deadlines = new GoalDeadlines(goals, beginNanos, world.recoveryPhase().overNanos());
+    @Override
+    public Action choose(World world) {
+        if (deadlines == null) {
+            begin(world);
         }
         Action start = start(world);
         if (start != null) {
@@ -95,6 +84,14 @@ public final class RecoveryPhaseStrategy implements Strategy {
         }
         Action oldest = world.model().oldest();
         return oldest != null ? oldest : whenIdle(world);
+    }
+
+    private void begin(World world) {
+        lastDelivery = world.deliveries() + MAX_DELIVERIES;
+        beginNanos = world.nowNanos();
+        probed = new Addressees(world.nodeSet(), workload);
+        probesLeft = probed.size();
+        deadlines = new GoalDeadlines(goals, beginNanos, world.phases().recoveryDeadlineNanos());
     }
 
     /** Returns the action that starts the next node that is down, or null. */
@@ -142,7 +139,7 @@ public final class RecoveryPhaseStrategy implements Strategy {
             return query.masked(world);
         }
         missed = deadlines.missedBefore(dueNanos);
-        if (missed != null || dueNanos > world.recoveryPhase().overNanos()) {
+        if (missed != null || dueNanos > world.phases().recoveryDeadlineNanos()) {
             completed = true;
             return null;
         }

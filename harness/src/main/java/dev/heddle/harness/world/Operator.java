@@ -82,10 +82,20 @@ public final class Operator {
         node.handle(null);
     }
 
-    /** Ends the recovery phase, so that faults can happen again. Limits are measured from this point. */
-    public void beginRound() {
-        world.recoveryPhase().clear();
-        world.readiness().set(true);
+    /** Begins the recovery phase. Clears all faults and pending disk errors, but does not restore severed links. */
+    public void beginRecovery(long lengthNanos) {
+        world.network().healAll();
+        for (Node node : world.nodes()) {
+            node.skewNanos(0);
+            node.disk().clearErrors();
+        }
+        world.model().stopFaults(world.nodes());
+        world.phases().beginRecovery(lengthNanos);
+    }
+
+    /** Begins another round, in which faults can happen again. */
+    public void beginNextRound() {
+        world.phases().beginNextRound();
         world.census().probesEnd();
         world.time().beginRound(world.nodes());
     }

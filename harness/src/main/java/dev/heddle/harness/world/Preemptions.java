@@ -4,9 +4,13 @@ import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.Depth;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.History;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.Resumption;
+import dev.heddle.harness.world.delivery.SimulatedTime;
+import dev.heddle.harness.world.delivery.StepContext;
+import dev.heddle.harness.world.delivery.TimeModel;
 import dev.heddle.harness.world.thread.Site;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +28,10 @@ import java.util.function.BooleanSupplier;
  * step will reach, so it decides only when the code reaches a source location.
  */
 public final class Preemptions {
-    private final World world;
+    private final Port port;
+    private final TimeModel time;
+    private final History history;
+    private final StepContext context;
     private final Set<Planned> planned = new LinkedHashSet<>();
     /**
      * The planned preemptions by source location. Every operation looks up its location, and a schedule for a test
@@ -117,8 +124,11 @@ public final class Preemptions {
         }
     }
 
-    Preemptions(World world) {
-        this.world = world;
+    Preemptions(Port port, TimeModel time, History history, StepContext context) {
+        this.port = port;
+        this.time = time;
+        this.history = history;
+        this.context = context;
     }
 
     void clear() {
@@ -163,7 +173,7 @@ public final class Preemptions {
     /** Records that the execution needs a preemption point, which other major versions of the JDK may not have. */
     private void dependOn(String location) {
         if (Depth.of(location) == Depth.JDK) {
-            world.port().dependsOn("jdk", Runtime.version().feature());
+            port.dependsOn("jdk", Runtime.version().feature());
         }
     }
 
@@ -179,11 +189,11 @@ public final class Preemptions {
      * Called before a step. A search may preempt only a plain delivery outside the recovery phase, because a schedule
      * can list a preemption only there.
      */
-    void nextStep(Action action) {
+    void nextStep(Action action, boolean beforeRecovery) {
         if (!reached.isEmpty()) {
             reached.clear();
         }
-        beforeNanos = action instanceof Pending && !world.recoveryPhase().begun() ? world.nowNanos() : -1;
+        beforeNanos = action instanceof Pending && beforeRecovery ? context.nowNanos() : -1;
     }
 
     /** Counts a delivery, even one with a fault: if the fault misses, a replay has a plain delivery there. */
@@ -195,11 +205,11 @@ public final class Preemptions {
     public void suspend(Endpoint owner, String location, Runnable resume) {
         dependOn(location);
         Pending resumption = new Resumption(owner, location);
-        world.port().ready(resumption, () -> {
+        port.ready(resumption, () -> {
             resumption.choicePoint().forgetTarget();
             resume.run();
         });
-        if (beginning != null && world.simulated()) {
+        if (beginning != null && time instanceof SimulatedTime) {
             suspended.add(new Suspended(beginning, resumption));
         }
         beginning = null;
@@ -219,8 +229,8 @@ public final class Preemptions {
                 : preemptor.resumesEarly(local.stream().map(code -> code.resumption).toList());
         for (Suspended code : local) {
             if (++code.steps > 0 && (code.steps == code.event.steps() || code.resumption == chosen)) {
-                world.history().amend(code.event, code.event.withSteps(code.steps));
-                world.time().advance(code.resumption);
+                history.amend(code.event, code.event.withSteps(code.steps));
+                ((SimulatedTime) time).advance(code.resumption);
                 suspended.remove(code);
             }
         }
@@ -257,11 +267,11 @@ public final class Preemptions {
 
     /** Records a preemption as if it had been planned before the current step. Returns false if that is impossible. */
     public boolean insertBeforeStep(Preempt preempt, BooleanSupplier canStop) {
-        Action event = beforeNanos < 0 ? null : world.model().between(beforeNanos, world.nowNanos(), preempt);
+        Action event = beforeNanos < 0 ? null : time.between(beforeNanos, context.nowNanos(), preempt);
         if (event == null || !canStop.getAsBoolean()) {
             return false;
         }
-        world.history().insertBeforeStep(event);
+        history.insertBeforeStep(event);
         beginning = preempt;
         return true;
     }

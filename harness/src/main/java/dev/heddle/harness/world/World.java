@@ -32,6 +32,7 @@ import dev.heddle.harness.world.delivery.Timers;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.log.ApplicationLog;
 import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.phase.Phases;
 import dev.heddle.harness.world.thread.ExecutionThreads;
 import java.util.List;
 import java.util.Objects;
@@ -59,15 +60,15 @@ public final class World {
     private final ApplicationLog log = new ApplicationLog();
     private final Network network;
     private final Timers timers = new Timers();
-    private final Preemptions preemptions = new Preemptions(this);
+    private final Preemptions preemptions;
     private final Census census;
-    private final Readiness readiness;
-    private final RecoveryPhase recoveryPhase;
+    private final Phases phases;
     private final Port port;
     private final WorldView cluster = new WorldView(this);
     private final Operator operator = new Operator(this);
     TargetSystem system;
     private long seed;
+    private boolean firstExecution;
 
     /** The most recently read node and its view, cached because all invariants read the same node after a step. */
     private Node viewed;
@@ -82,9 +83,9 @@ public final class World {
         pendingEvents = new PendingEvents(options.timing(), size(), network, timers, history, failures, context);
         deliveries = new Deliveries(pendingEvents, context, history, failures);
         census = new Census(context, history, clients);
-        readiness = new Readiness(context, nodes.all());
-        recoveryPhase = new RecoveryPhase(nodes.all(), pendingEvents);
+        phases = new Phases(context::nowNanos, context::deliveries);
         port = new Port(endpoints, pendingEvents, clients, failures, context, log);
+        preemptions = new Preemptions(port, pendingEvents.time(), history, context);
         history.watch(this::noteCreation);
         reset(0);
     }
@@ -110,9 +111,8 @@ public final class World {
         history.clear();
         clients.clear();
         nodes.wipe(endpoints, seed);
-        recoveryPhase.clear();
         context.reset(seed);
-        readiness.set(true);
+        phases.reset();
         failures.clear();
         preemptions.clear();
         census.clear();
@@ -139,11 +139,12 @@ public final class World {
         assert threads().isOwnedByCaller() : "a thread ran without being scheduled";
         assert !(action instanceof Pending pending) || isPending(pending) : "the chosen step is not pending";
         assert !(action instanceof Pending pending) || model().allows(pending) : "the chosen step is not due";
-        history.performed(action, simulated() ? action instanceof Intervention : !recoveryPhase.begun());
+        history.performed(action, simulated() ? action instanceof Intervention : phases.isBeforeRecovery());
+        phases.countStep();
         context.nextStep();
         log.nextStep();
         failures.nextStep(action);
-        preemptions.nextStep(action);
+        preemptions.nextStep(action, phases.isBeforeRecovery());
         perform(action);
         deliveries.runAtOnce();
         endStep();
@@ -240,6 +241,10 @@ public final class World {
         return nodes.all();
     }
 
+    public NodeSet nodeSet() {
+        return nodes;
+    }
+
     /** Returns the number of nodes that are up. */
     public int upCount() {
         return nodes.upCount();
@@ -299,12 +304,22 @@ public final class World {
         return (SimulatedTime) model();
     }
 
-    public Readiness readiness() {
-        return readiness;
+    public Phases phases() {
+        return phases;
     }
 
-    public RecoveryPhase recoveryPhase() {
-        return recoveryPhase;
+    /** Returns true while any unreserved node has yet to start. */
+    public boolean isBooting() {
+        return nodes().stream().anyMatch(node -> node.incarnation() == 0 && !node.reserved());
+    }
+
+    /** Returns true in the first execution of a search, when there is no evidence yet that the system can start. */
+    public boolean isFirstExecution() {
+        return firstExecution;
+    }
+
+    public void firstExecution(boolean first) {
+        firstExecution = first;
     }
 
     /** Returns true if a node is up but its top-level actor has stopped. */

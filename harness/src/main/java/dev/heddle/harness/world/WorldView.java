@@ -59,7 +59,7 @@ public final class WorldView implements Cluster {
 
     @Override
     public boolean isInRecoveryPhase() {
-        return world.recoveryPhase().isRunning();
+        return world.phases().isRecovering();
     }
 
     @Override

@@ -45,6 +45,7 @@ public final class Bench {
         world = new World(new WorldOptions(names, network, timing, Duration.ofMillis(500)));
         threads = new ToyThreads(world);
         world.connect(new Idle());
+        world.phases().becomeReady();
     }
 
     /** Returns a bench with all nodes booted. */
@@ -57,6 +58,13 @@ public final class Bench {
     public void boot() {
         world.nodes().forEach(node -> world.apply(new Boot(node.name())));
         log.clear();
+    }
+
+    /** Boots all nodes during the startup, so that the boots do not count towards the first round. */
+    public void bootBeforeFirstRound() {
+        world.phases().reset();
+        boot();
+        world.phases().becomeReady();
     }
 
     public Node node(String name) {

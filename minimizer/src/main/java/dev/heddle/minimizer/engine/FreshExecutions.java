@@ -35,7 +35,7 @@ public record FreshExecutions(
     Strategy strategy(Coordinator coordinator, NumberedExecution execution) {
         Strategy complete =
                 execution.strategy(settings.apply(coordinator.target()), coordinator, limits.withRounds(1));
-        return world -> limits.deliveriesUsedUp(world) && !world.recoveryPhase().begun() ? null
+        return world -> limits.deliveriesUsedUp(world.phases()) && world.phases().isBeforeRecovery() ? null
                 : complete.choose(world);
     }
 }

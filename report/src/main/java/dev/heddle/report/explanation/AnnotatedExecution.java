@@ -104,7 +104,7 @@ final class AnnotatedExecution implements StepListener {
     @Override
     public void begins(World world) {
         world.log().notes().begin(true, "");
-        serverCost = ReplayCost.ofServers(world);
+        serverCost = ReplayCost.ofServers(world.nodes());
     }
 
     @Override

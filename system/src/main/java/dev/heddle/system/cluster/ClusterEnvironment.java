@@ -30,7 +30,7 @@ public final class ClusterEnvironment {
         processes = new ActorProcess[world.size()];
         members = world.nodes().stream().filter(node -> scenario.canBeMember(node.index())).toList();
         addresses = new NodeAddresses(members, scenario.spec.identicalNodes, tcp);
-        discovery = new Discovery(world, members, node -> processes[node.index()]);
+        discovery = new Discovery(world.port(), world.cluster(), members, node -> processes[node.index()]);
     }
 
     public void started(ActorProcess process) {

@@ -1,6 +1,7 @@
 package dev.heddle.system.cluster;
 
-import dev.heddle.harness.world.World;
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.EnvironmentTimer;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
@@ -13,7 +14,8 @@ final class Discovery {
     /** The time after which a node that could not join looks for others again. */
     private static final long JOIN_SECONDS = 30;
 
-    private final World world;
+    private final Port port;
+    private final Cluster cluster;
     private final List<Node> nodes;
     private final Function<Node, ActorProcess> processes;
 
@@ -21,8 +23,9 @@ final class Discovery {
      * @param nodes the nodes that can be members
      * @param processes returns the running process of a node, or null
      */
-    Discovery(World world, List<Node> nodes, Function<Node, ActorProcess> processes) {
-        this.world = world;
+    Discovery(Port port, Cluster cluster, List<Node> nodes, Function<Node, ActorProcess> processes) {
+        this.port = port;
+        this.cluster = cluster;
         this.nodes = nodes;
         this.processes = processes;
     }
@@ -36,8 +39,8 @@ final class Discovery {
     }
 
     private void discover(ActorProcess node, long seconds) {
-        long dueNanos = world.nowNanos() + TimeUnit.SECONDS.toNanos(seconds);
-        world.port().arm(new EnvironmentTimer(node.node(), "discovery", dueNanos, () -> {
+        long dueNanos = cluster.nowNanos() + TimeUnit.SECONDS.toNanos(seconds);
+        port.arm(new EnvironmentTimer(node.node(), "discovery", dueNanos, () -> {
             if (node.members().isEmpty()) {
                 List<ActorProcess> reached =
                         nodes.stream().map(processes).filter(other -> other != null && reaches(node, other)).toList();
@@ -77,6 +80,6 @@ final class Discovery {
     private boolean reaches(ActorProcess node, ActorProcess other) {
         int from = node.node().index();
         int to = other.node().index();
-        return other != node && world.cluster().connected(from, to) && world.cluster().connected(to, from);
+        return other != node && cluster.connected(from, to) && cluster.connected(to, from);
     }
 }

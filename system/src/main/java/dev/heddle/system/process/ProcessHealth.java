@@ -141,7 +141,7 @@ final class ProcessHealth {
     }
 
     private boolean hadTimeToJoin() {
-        long calmSinceNanos = Math.max(world.cluster().lastFaultNanos(), world.recoveryPhase().begunNanos());
+        long calmSinceNanos = Math.max(world.cluster().lastFaultNanos(), world.phases().recoveryBeginNanos());
         return world.faultFree() || world.network().cuts() == 0 && world.upCount() == world.size()
                 && world.nowNanos() - calmSinceNanos > JOIN_NANOS;
     }
@@ -158,7 +158,7 @@ final class ProcessHealth {
 
     /** Describes the symptom of a failed start and its remedy, as a clause that begins with "it". */
     Optional<String> problem() {
-        if (hasServed() || !fatal && scenario.spec.ready != null && world.readiness().reached()) {
+        if (hasServed() || !fatal && scenario.spec.ready != null && world.phases().isReady()) {
             return Optional.empty();
         }
         Optional<String> peer = ExpectedPeers.of(host.process()).firstMissing();

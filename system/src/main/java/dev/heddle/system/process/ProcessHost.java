@@ -1,7 +1,6 @@
 package dev.heddle.system.process;
 
 import dev.heddle.harness.schedule.event.TimerKind;
-import dev.heddle.harness.world.Readiness;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.EnvironmentTimer;
@@ -83,9 +82,9 @@ public final class ProcessHost implements NodeProcess {
         return starting && process.node().wasPaused() || plugin.isLeaving();
     }
 
-    /** See {@link Readiness#isFirstExecution}. */
+    /** See {@link World#isFirstExecution}. */
     boolean isInFirstExecution() {
-        return world.readiness().isFirstExecution();
+        return world.isFirstExecution();
     }
 
     boolean wasAskedToEnd() {

@@ -1,18 +1,18 @@
 package dev.heddle.harness.inject.command;
 
-import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.NodeSet;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** The nodes that clients send commands to. */
 public final class Addressees {
-    private final World world;
+    private final NodeSet nodes;
     private final List<Node> all;
 
-    public Addressees(World world, Workload workload) {
-        this.world = world;
-        all = world.nodes().stream().filter(node -> workload.addresses(node.name())).toList();
+    public Addressees(NodeSet nodes, Workload workload) {
+        this.nodes = nodes;
+        all = nodes.all().stream().filter(node -> workload.addresses(node.name())).toList();
     }
 
     public int size() {
@@ -27,8 +27,8 @@ public final class Addressees {
 
     /** Returns the number of nodes that are up. */
     int upCount() {
-        if (all.size() == world.size()) {
-            return world.upCount();
+        if (all.size() == nodes.all().size()) {
+            return nodes.upCount();
         }
         int count = 0;
         for (int i = 0; i < all.size(); i++) {

@@ -62,7 +62,7 @@ public final class CommandMove extends Move {
 
     private Addressees addressees(World world) {
         if (addressees == null) {
-            addressees = new Addressees(world, workload);
+            addressees = new Addressees(world.nodeSet(), workload);
         }
         return addressees;
     }

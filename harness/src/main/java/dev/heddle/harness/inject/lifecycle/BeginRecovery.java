@@ -4,6 +4,7 @@ import dev.heddle.harness.inject.LastEvent;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
@@ -53,6 +54,6 @@ public record BeginRecovery(int millis) implements LastEvent {
 
     @Override
     public void applyTo(World world) {
-        world.recoveryPhase().begin(world.nowNanos(), millis * 1_000_000L);
+        world.operator().beginRecovery(TimeUnit.MILLISECONDS.toNanos(millis));
     }
 }

@@ -43,7 +43,7 @@ public record NextRound() implements ExternalAction {
 
     @Override
     public boolean possible(World world) {
-        return world.recoveryPhase().passed();
+        return world.phases().isBetweenRounds();
     }
 
     @Override
@@ -53,6 +53,6 @@ public record NextRound() implements ExternalAction {
 
     @Override
     public void applyTo(World world) {
-        world.operator().beginRound();
+        world.operator().beginNextRound();
     }
 }

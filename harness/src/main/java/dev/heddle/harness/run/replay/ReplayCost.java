@@ -1,8 +1,8 @@
 package dev.heddle.harness.run.replay;
 
 import dev.heddle.harness.run.Coordinator;
-import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
+import java.util.List;
 
 /** An estimate of the work of replaying an execution. It is measured in steps, so it is the same on every machine. */
 public final class ReplayCost {
@@ -13,11 +13,11 @@ public final class ReplayCost {
 
     /** Returns the cost of a coordinator's last execution. */
     public static long of(Coordinator coordinator) {
-        return coordinator.steps() + ofServers(coordinator.world());
+        return coordinator.steps() + ofServers(coordinator.world().nodes());
     }
 
     /** Returns the cost of starting a world's servers, or 0 if it has none. */
-    public static long ofServers(World world) {
-        return world.nodes().stream().anyMatch(Node::isBlackBox) ? SERVER_START_STEPS : 0;
+    public static long ofServers(List<Node> nodes) {
+        return nodes.stream().anyMatch(Node::isBlackBox) ? SERVER_START_STEPS : 0;
     }
 }

@@ -71,7 +71,7 @@ public final class ScheduleReplay implements Strategy {
             action = find(event, world);
             if (action != null && world.simulated() && event.last() && next < events.size()
                     && events.get(next).ends(event)) {
-                world.recoveryPhase().continueAfterwards();
+                world.phases().continueAfterRecovery();
             }
         }
         return action;
@@ -83,7 +83,7 @@ public final class ScheduleReplay implements Strategy {
      */
     private Event nextEvent(World world) {
         Event event = events.get(next);
-        return next >= exact && world.recoveryPhase().passed() && world.model().isLate(event)
+        return next >= exact && world.phases().isBetweenRounds() && world.model().isLate(event)
                 ? new At(world.nowNanos() - World.EPOCH_NANOS, At.plain(event))
                 : event;
     }
@@ -108,7 +108,7 @@ public final class ScheduleReplay implements Strategy {
     private Action find(Event event, World world) {
         boolean strict = next <= exact;
         boolean late = world.model().isLate(event);
-        boolean early = !world.readiness().reached() && needsReadiness(At.plain(event));
+        boolean early = !world.phases().isReady() && needsReadiness(At.plain(event));
         Action action = late || early ? null : (strict ? Match.EXACT : Match.EARLIEST).find(event, world);
         boolean forbidden = isForbidden(action, world);
         action = forbidden ? null : action;

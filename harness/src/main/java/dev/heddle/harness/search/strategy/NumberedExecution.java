@@ -52,11 +52,11 @@ public record NumberedExecution(long seed, long number) {
     /** Runs the execution. */
     public Outcome run(Coordinator coordinator, FuzzSettings settings, StepListener listener) {
         Strategy strategy = strategy(settings, coordinator, coordinator.options().limits());
-        coordinator.world().readiness().firstExecution(number == 0);
+        coordinator.world().firstExecution(number == 0);
         try {
             return coordinator.run(NodeRandom.seedOfExecution(seed, number), strategy, listener);
         } finally {
-            coordinator.world().readiness().firstExecution(false);
+            coordinator.world().firstExecution(false);
         }
     }
 }

@@ -100,15 +100,15 @@ public final class Round implements Strategy {
                 moves.orderMessagesBy(profile.turn().scheduler(new Survey(), rng.fork()));
             }
         }
-        if (agenda == null && world.readiness().booting()) {
+        if (agenda == null && world.isBooting()) {
             Action start = moves.choose(world);
             return world.simulated() && !(start instanceof Boot) ? new Intervention(0, start) : start;
-        } else if (!world.readiness().reached()) {
+        } else if (!world.phases().isReady()) {
             return warmUp(world);
         } else if (agenda == null) {
             beginPerturbing(world);
         }
-        boolean over = world.readiness().deliveries() >= maxDeliveries || world.nowNanos() >= agenda.endNanos();
+        boolean over = world.phases().deliveriesInRound() >= maxDeliveries || world.nowNanos() >= agenda.endNanos();
         Action action = over ? null : world.simulated() ? nextDue(world) : moves.choose(world);
         return action != null ? action : end(world);
     }

@@ -66,12 +66,12 @@ public final class WithRounds implements Strategy {
 
     @Override
     public Action choose(World world) {
-        if (world.recoveryPhase().passed()) {
+        if (world.phases().isBetweenRounds()) {
             return betweenRounds(world);
         }
         Action action = current.choose(world);
         if (!isLast() && action instanceof Intervention timed && timed.action() instanceof BeginRecovery) {
-            world.recoveryPhase().continueAfterwards();
+            world.phases().continueAfterRecovery();
             recoveredNanos = timed.nanos() + recoveryNanos;
         }
         return action;

@@ -5,8 +5,8 @@ import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Limits;
 import dev.heddle.harness.search.strategy.FuzzSettings;
-import dev.heddle.harness.world.Readiness;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.phase.Phases;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -74,10 +74,10 @@ public record SweepContext(Coordinator coordinator, FuzzSettings settings, long 
 
     /** Returns the point at which a fraction of the current round is over. It leaves room for a recovery phase. */
     Deadline partOfRound(double fraction) {
-        Readiness ready = world().readiness();
+        Phases phases = world().phases();
         long deliveries = limits().deliveries() - limits().deliveries() / ROUND_SECONDS * Span.CALM.seconds - 1;
-        return new Deadline(world().nowNanos() - ready.elapsedNanos() + (long) (fraction * roundNanos()),
-                world().deliveries() - ready.deliveries() + (long) (fraction * deliveries));
+        return new Deadline(world().nowNanos() - phases.roundElapsedNanos() + (long) (fraction * roundNanos()),
+                world().deliveries() - phases.deliveriesInRound() + (long) (fraction * deliveries));
     }
 
     /** Returns the most commands in one execution. Properties may rely on the scenario's limit. */

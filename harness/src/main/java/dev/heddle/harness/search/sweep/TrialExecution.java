@@ -88,7 +88,7 @@ final class TrialExecution implements Strategy {
     /** Runs the execution. All executions of a sweep have the same seed, and so begin alike. */
     Outcome run() {
         Coordinator coordinator = context.coordinator();
-        context.world().readiness().firstExecution(attempt.trial.faults().isEmpty());
+        context.world().firstExecution(attempt.trial.faults().isEmpty());
         try {
             Outcome outcome = coordinator.run(NodeRandom.seedOfExecution(context.seed(), 0), this, StepListener.NONE);
             if (outcome instanceof Outcome.Passed) {
@@ -103,7 +103,7 @@ final class TrialExecution implements Strategy {
             attempt.status = CellStatus.FAILED;
             return new Outcome.Faulty(error);
         } finally {
-            context.world().readiness().firstExecution(false);
+            context.world().firstExecution(false);
             context.world().port().calls().clear();
         }
     }
@@ -115,11 +115,11 @@ final class TrialExecution implements Strategy {
                     .forEach(node -> node.disk().observe(world.port().calls().writesOf(node)));
             beginFaults();
         }
-        if (world.recoveryPhase().passed()) {
+        if (world.phases().isBetweenRounds()) {
             return nextRound(world);
         } else if (!phase.hasBegun()) {
             Optional<Node> unstarted = world.nodes().stream().filter(node -> node.incarnation() == 0).findFirst();
-            if (unstarted.isPresent() || !world.readiness().reached()) {
+            if (unstarted.isPresent() || !world.phases().isReady()) {
                 return unstarted.<Action>map(node -> new Boot(node.name())).orElseGet(() -> Round.warmUp(world));
             }
             phase.begin(world.nowNanos(), context.partOfRound(context.allowsRounds() ? 1 : FAULT_SHARE));
@@ -156,7 +156,7 @@ final class TrialExecution implements Strategy {
         }
         int recoveryMillis = context.coordinator().target().recoveryMillis();
         if (context.allowsRounds()) {
-            world.recoveryPhase().continueAfterwards();
+            world.phases().continueAfterRecovery();
             long quietMillis = 1 + TimeUnit.NANOSECONDS.toMillis(context.nanos(Span.CALM) - 1);
             return new Intervention(nanos - World.EPOCH_NANOS,
                     new BeginRecovery(recoveryMillis > 0 ? recoveryMillis : (int) quietMillis));

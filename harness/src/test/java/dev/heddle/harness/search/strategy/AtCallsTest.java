@@ -57,8 +57,7 @@ class AtCallsTest {
 
     private static Bench calling(List<String> texts) {
         Bench bench = new Bench(1, NetworkKind.FIFO, Timing.SIMULATED);
-        bench.boot();
-        bench.world.readiness().set(true);
+        bench.bootBeforeFirstRound();
         bench.world.port().submit(new ToyCall(bench, texts));
         return bench;
     }

@@ -42,8 +42,7 @@ class CascadeTest {
         return IntStream.range(0, 300).filter(seed -> Profile.draw(0, new Rng(seed)).cascade() > 0)
                 .mapToObj(seed -> {
                     Bench bench = new Bench(5, NetworkKind.FIFO, Timing.SIMULATED);
-                    bench.boot();
-                    bench.world.readiness().set(true);
+                    bench.bootBeforeFirstRound();
                     Strategy strategy = new Round(settings, new Round.Bounds(limits, REACTION, 0, 0),
                             Profile.draw(0, new Rng(seed)), new Rng(~seed));
                     List<Event> events = new ArrayList<>();

@@ -1,0 +1,150 @@
+package dev.heddle.harness.run;
+
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.world.TargetSystem;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.phase.Phase;
+import dev.heddle.harness.world.phase.Phases;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The rules that lead one execution through its {@link Phases}: when the startup is over, which strategy chooses the
+ * next step, and how a round ends.
+ */
+final class PhaseDriver {
+    private final World world;
+    private final Phases phases;
+    private final TargetSystem system;
+    private final Monitors monitors;
+    private final Plan plan;
+    /** The target's condition for being ready, or null if it has none. */
+    private final Predicate<Cluster> readiness;
+
+    private RecoveryPhaseStrategy recovery;
+    private Phase phaseOfLastChoice;
+    /** True if nothing is left to do, although a handler is still waiting. */
+    private boolean stuck;
+
+    /**
+     * The subject and the length of an execution.
+     *
+     * @param strategy chooses all steps except those of recovery phases
+     */
+    record Plan(Target target, Strategy strategy, RunOptions options) {}
+
+    PhaseDriver(Plan plan, World world, TargetSystem system, Monitors monitors) {
+        this.plan = plan;
+        this.world = world;
+        this.system = system;
+        this.monitors = monitors;
+        phases = world.phases();
+        recovery = new RecoveryPhaseStrategy(plan.target().workload(), monitors.goals());
+        readiness = plan.target().newReadiness();
+        if (readiness == null && system.hasStarted()) {
+            // There is nothing to wait for, so the boots are part of the first round.
+            phases.becomeReady();
+        }
+    }
+
+    /** Returns the next action, or null if the round is over. */
+    Action choose() {
+        if (!phases.isReady() && isStartupOver()) {
+            phases.becomeReady();
+        }
+        if (system.isFinished()) {
+            return null;
+        }
+        // The other phases have their own limits.
+        if (phases.current() == Phase.FAULTS && isRoundUsedUp()) {
+            return null;
+        }
+        phaseOfLastChoice = phases.current();
+        Action action = phases.isRecovering() ? recovery.choose(world) : plan.strategy().choose(world);
+        if (action == null) {
+            detectStuckHandler();
+        }
+        return action;
+    }
+
+    private boolean isStartupOver() {
+        if (world.isBooting() || !system.hasStarted()) {
+            return false;
+        }
+        return readiness == null || readiness.test(world.cluster());
+    }
+
+    private boolean isRoundUsedUp() {
+        RunOptions options = plan.options();
+        return options.limits().deliveriesUsedUp(phases) || phases.stepsInRound() >= options.maxSteps();
+    }
+
+    private void detectStuckHandler() {
+        if (!world.ready().isEmpty() || world.network().hasServiceTraffic()) {
+            return;
+        }
+        Optional<String> handler = system.stuckHandler();
+        if (handler.isPresent()) {
+            stuck = true;
+            world.port().remark(new Remark(Remark.Topic.STUCK, handler.get()));
+        }
+    }
+
+    /** Notifies the monitors if the step that has just ended began another round. */
+    void stepEnded() {
+        if (phaseOfLastChoice == Phase.BETWEEN_ROUNDS && phases.current() == Phase.FAULTS) {
+            monitors.nextRound();
+        }
+    }
+
+    /** Runs the final checks of a round that is over. */
+    Outcome checkRound() {
+        if (!phases.isRecovering()) {
+            return monitors.checkEnd(false);
+        }
+        if (!recovery.completed()) {
+            monitors.cutOff();
+            return monitors.checkEnd(false);
+        }
+        if (recovery.missed() != null) {
+            return monitors.outcomeOf(recovery.missed(), true);
+        }
+        // If the target does not declare a recovery time, the recovery phase between two rounds is only a quiet period.
+        boolean onlyQuietPeriod = plan.target().recoveryMillis() == 0 && phases.continuesAfterRecovery();
+        return monitors.checkEnd(!onlyQuietPeriod);
+    }
+
+    /** Returns true if the execution goes on after a round that has passed its final checks. */
+    boolean continuesAfterRound() {
+        return recovery.completed() && phases.continuesAfterRecovery() && !stuck;
+    }
+
+    /** Returns control to the strategy, which may begin another round. */
+    void passRound() {
+        monitors.endRound();
+        phases.passRound();
+        recovery = recovery.forNextRound();
+    }
+
+    /** Returns the reason why the execution ended without a violation. */
+    ExecutionEnd end() {
+        if (stuck && phases.isReady()) {
+            return ExecutionEnd.STUCK;
+        }
+        return switch (phases.current()) {
+            case STARTUP, EARLY_RECOVERY -> system.hasStarted() ? ExecutionEnd.NOT_READY : ExecutionEnd.NOT_STARTED;
+            case FAULTS -> endWithoutRecovery();
+            case RECOVERY -> recovery.completed() ? ExecutionEnd.RECOVERY_PHASE : ExecutionEnd.DELIVERY_LIMIT;
+            case BETWEEN_ROUNDS -> isRoundUsedUp() ? ExecutionEnd.DELIVERY_LIMIT : ExecutionEnd.RECOVERY_PHASE;
+        };
+    }
+
+    private ExecutionEnd endWithoutRecovery() {
+        if (isRoundUsedUp()) {
+            return ExecutionEnd.DELIVERY_LIMIT;
+        }
+        return plan.options().limits().timeUsedUp(phases) ? ExecutionEnd.TIME_LIMIT : ExecutionEnd.IDLE;
+    }
+}
