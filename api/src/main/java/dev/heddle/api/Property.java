@@ -122,7 +122,7 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
     }
 
     /**
-     * Returns {@code answers-are-durable}: if a handler persists events and replies to a client, those events are not
+     * Returns {@code replies-are-durable}: if a handler persists events and replies to a client, those events are not
      * lost.
      */
     static Property repliesAreDurable() {

@@ -74,7 +74,7 @@ class MinimizerLimitsTest {
     @Test
     void anExpensiveExecutionIsOnlyReducedUnlessTheEffortIsHigh() {
         Schedule schedule = new Schedule(Header.of("fake", 3, 7).withTiming(Timing.SIMULATED),
-                Stream.of("at 1.234s command c2 -> n2 x", "at 2.345s pause n3 1.7s", "at 3.456s settle 9s")
+                Stream.of("at 1.234s command c2 -> n2 x", "at 2.345s pause n3 1.7s", "at 3.456s recovery-phase 9s")
                         .map(Faults.VOCABULARY::parse).toList());
         Function<Integer, Minimized> withEffort = effort -> new Minimizer(
                 () -> new Costly(new Fake(left -> left.size() == 3 ? WANTED : null), 70_000),

@@ -51,12 +51,13 @@ class NeighborhoodTest {
 
     @Test
     void aCandidateThatPassedDuringMinimizationIsNotReplayed() {
-        Schedule empty = timed("at 1s settle 1s");
-        Schedule failing = timed("at 1s command c1 -> n1 add 10", "at 1s settle 1s");
-        Neighborhood neighborhood = new Neighborhood(failing, minimized("at 1s settle 1s").passed(), (other, any) -> {
-            assertNotEquals(empty, other);
-            return false;
-        });
+        Schedule empty = timed("at 1s recovery-phase 1s");
+        Schedule failing = timed("at 1s command c1 -> n1 add 10", "at 1s recovery-phase 1s");
+        Neighborhood neighborhood =
+                new Neighborhood(failing, minimized("at 1s recovery-phase 1s").passed(), (other, any) -> {
+                    assertNotEquals(empty, other);
+                    return false;
+                });
         assertEquals(List.of(new Neighbor(Change.REMOVED, 0, empty, failing)), passing(neighborhood));
     }
 
@@ -82,7 +83,7 @@ class NeighborhoodTest {
     @Test
     void aVeryLongExecutionIsNotTriedWithDelays() {
         Neighborhood neighborhood =
-                new Neighborhood(timed("at 1s crash n1", "at 2s settle 1s"), Map.of(), (other, any) -> true);
+                new Neighborhood(timed("at 1s crash n1", "at 2s recovery-phase 1s"), Map.of(), (other, any) -> true);
         StepRecord step = new StepRecord(Fake.command(1), 0, false, null, null, List.of());
         ExecutionRecord execution = new ExecutionRecord(List.of(), Collections.nCopies(70_000, step), List.of());
 

@@ -63,7 +63,8 @@ class ReductionsTest {
 
     @Test
     void theOnlyEarlierRoundIsRemovedOnce() {
-        Execution rounds = execution("at 1s crash n1", "at 2s settle 1s", "at 9s next round", "at 10s crash n2");
+        Execution rounds =
+                execution("at 1s crash n1", "at 2s recovery-phase 1s", "at 9s next round", "at 10s crash n2");
         assertEquals(List.of("at 2s crash n2", "at 10s crash n2"),
                 all(Reductions::rounds, rounds).stream().map(ReductionsTest::lines).toList());
     }
@@ -137,12 +138,12 @@ class ReductionsTest {
 
     @Test
     void recoveryPhaseIsRemovedOrReplacedByAHeal() {
-        Execution chosen = execution("boot n1 @n1", "settle 10s");
-        Execution settled = new Execution(chosen.nodes(), chosen.schedule(), chosen.violation(), chosen.steps(),
+        Execution chosen = execution("boot n1 @n1", "recovery-phase 10s");
+        Execution recovered = new Execution(chosen.nodes(), chosen.schedule(), chosen.violation(), chosen.steps(),
                 List.of(Faults.VOCABULARY.parse("fire n1 T #1")), 3);
         assertEquals(
                 List.of("boot n1; fire n1 T #1", "boot n1; heal all; fire n1 T #1"),
-                Reductions.recoveryPhase(settled).map(ReductionsTest::lines).toList());
+                Reductions.recoveryPhase(recovered).map(ReductionsTest::lines).toList());
         assertEquals(List.of(), Reductions.recoveryPhase(EXPLANATION).toList());
     }
 }

@@ -167,7 +167,7 @@ class SpaceTimeTest {
 
     @Test
     void automaticStepsAreMarked() {
-        SpaceTime execution = fifo("boot n1", "command c1 -> n1 go", "settle 1s");
+        SpaceTime execution = fifo("boot n1", "command c1 -> n1 go", "recovery-phase 1s");
         assertTrue(execution.steps().get(2).record().chosen());
         assertTrue(execution.steps().size() > 3);
         assertFalse(last(execution).record().chosen());

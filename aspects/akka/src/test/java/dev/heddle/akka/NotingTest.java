@@ -37,7 +37,7 @@ class NotingTest {
             flood      | drops an element.*DropHead
             """)
     void followsACommandToItsEnd(String command, String fact) throws IOException {
-        assertTells(fact, "desk", Losses::desk, "at 1s command c1 -> desk " + command + "\nat 2s settle 5s\n");
+        assertTells(fact, "desk", Losses::desk, "at 1s command c1 -> desk " + command + "\nat 2s recovery-phase 5s\n");
     }
 
     @Test
@@ -46,7 +46,7 @@ class NotingTest {
                 at 1s command c1 -> desk keep-longer
                 at 1s command c1 -> desk keep
                 at 1s command c1 -> desk release
-                at 2s settle 5s
+                at 2s recovery-phase 5s
                 """);
     }
 

@@ -61,8 +61,8 @@ class PromisesTest {
             noDeadLetters        | loses             | no-dead-letters
             noDeadLetters        | answers           | silent
             noUnhandledMessages  | does not handle   | no-unhandled-messages
-            repliesAreDurable    | careless          | answers-are-durable
-            repliesAreDurable    | answers           | never checked: [answers-are-durable]
+            repliesAreDurable    | careless          | replies-are-durable
+            repliesAreDurable    | answers           | never checked: [replies-are-durable]
             """)
     void actorsAndProcessesGetTheSameVerdict(String property, String system, String expected) {
         // A search ends at its first failure, and a crash within a write is rare in a long execution.
@@ -111,8 +111,9 @@ class PromisesTest {
 
     private static Outcome withSecondRound(Target target, String event) {
         Header header = Header.of("Promises", 1, 1).withTiming(Timing.SIMULATED);
-        Schedule schedule = new Schedule(header, Stream.of("at 1s command c1 -> server put", "at 2s settle 20s",
-                "at 23s next round", "at 24s " + event, "at 26s settle 20s").map(Faults.VOCABULARY::parse).toList());
+        Schedule schedule = new Schedule(header, Stream.of("at 1s command c1 -> server put", "at 2s recovery-phase 20s",
+                "at 23s next round", "at 24s " + event, "at 26s recovery-phase 20s").map(Faults.VOCABULARY::parse)
+                .toList());
         try (Replayer replayer = new Replayer(target, target.invariants(), header)) {
             return replayer.strict(schedule, StepListener.NONE).outcome();
         }

@@ -38,7 +38,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         /** The name of a fault that took effect. */
         FAULT,
         /** A blocked call, with its caller. */
-        REFUSED,
+        BLOCKED_CALL,
         /** The source line or the name of a handler that was blocked indefinitely. */
         STUCK,
         /** An application plugin that Heddle replaced. */

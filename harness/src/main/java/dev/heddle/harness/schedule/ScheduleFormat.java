@@ -109,7 +109,7 @@ public final class ScheduleFormat {
                 if (before != null && before.last() && !(timed && event.ends(before))) {
                     throw new IllegalArgumentException("nothing can follow '" + before.line()
                             + "', which ends the execution; remove one of the two"
-                            + (timed ? ", or put a line such as 'at 60s next round' after a 'settle'" : ""));
+                            + (timed ? ", or put a line such as 'at 60s next round' after a 'recovery-phase'" : ""));
                 }
                 checkTime(event, before, timed);
                 events.add(event);

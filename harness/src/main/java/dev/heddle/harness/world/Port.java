@@ -312,7 +312,7 @@ public final class Port {
     public void refused(UncontrolledBehavior refusal) {
         failures.refused(refusal);
         // Omit the actor or thread name, so that all nodes with the same code share one line.
-        remark(new Remark(Remark.Topic.REFUSED, refusal.action().words(actor -> "").strip()));
+        remark(new Remark(Remark.Topic.BLOCKED_CALL, refusal.action().words(actor -> "").strip()));
     }
 
     /** Returns the {@linkplain #refused blocked calls} in this execution, oldest first. */

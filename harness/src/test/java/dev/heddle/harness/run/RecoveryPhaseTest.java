@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.inject.lifecycle.BeginRecovery;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
@@ -52,8 +53,11 @@ class RecoveryPhaseTest {
     }
 
     private List<String> events() {
-        return trace.subList(trace.stream().filter(line -> line.startsWith("settle")).mapToInt(trace::indexOf).sum(),
-                trace.size()).stream()
+        return trace
+                .subList(
+                        trace.stream().filter(line -> line.startsWith("recovery-phase")).mapToInt(trace::indexOf).sum(),
+                        trace.size())
+                .stream()
                 .filter(line -> line.matches("  [a-z].*"))
                 .map(String::strip)
                 .toList();
@@ -68,11 +72,11 @@ class RecoveryPhaseTest {
                 skew n1 +300ms
                 storage-error n1 write
                 crash n2
-                settle 1s
+                recovery-phase 1s
                 """));
         assertEquals(
                 """
-                        settle 1s
+                        recovery-phase 1s
                           recover n2
                             n2 up: false -> true
                             n2 leader: false
@@ -94,7 +98,7 @@ class RecoveryPhaseTest {
                           deliver c0 -> n1 put probe 0 #1
                             answer n1 -> c0 no leader: put probe 0
                         """,
-                String.join("\n", trace.subList(trace.indexOf("settle 1s"), trace.size())) + "\n");
+                String.join("\n", trace.subList(trace.indexOf("recovery-phase 1s"), trace.size())) + "\n");
         assertEquals(0, world.network().cuts());
         assertEquals(0, world.node("n1").skewNanos());
         assertFalse(world.node("n1").disk().isDue(DiskError.WRITE));
@@ -105,7 +109,7 @@ class RecoveryPhaseTest {
         run(TARGET, List.of(), """
                 sever n1 -> n2
                 cut n2 -> n1
-                settle 1s
+                recovery-phase 1s
                 """);
         assertEquals(1, world.network().cuts());
         assertFalse(world.cluster().connected(0, 1));
@@ -120,7 +124,7 @@ class RecoveryPhaseTest {
                 boot n3
                 command c1 -> n2 put 0
                 fire n3 claim #1
-                settle 10s
+                recovery-phase 10s
                 """));
         assertEquals(List.of(
                 "deliver c1 -> n2 put 0 #1", "deliver n3 -> n1 claim #1", "deliver n3 -> n2 claim #1",
@@ -130,7 +134,7 @@ class RecoveryPhaseTest {
 
     @Test
     void timersFireInTheOrderOfSimulatedTime() {
-        run(TARGET, List.of(new ToyLiveness(cluster -> false)), "boot n1\nboot n2\nboot n3\nsettle 450ms\n");
+        run(TARGET, List.of(new ToyLiveness(cluster -> false)), "boot n1\nboot n2\nboot n3\nrecovery-phase 450ms\n");
         assertEquals(
                 List.of("fire n1 claim #1", "fire n2 claim #1", "fire n1 claim #2", "fire n3 claim #1",
                         "fire n1 claim #3", "fire n2 claim #2", "fire n1 claim #4"),
@@ -139,7 +143,7 @@ class RecoveryPhaseTest {
 
     @Test
     void probesRotateOverNodesAndRepeatAfterEachTimer() {
-        run(TARGET, List.of(new ToyLiveness(cluster -> false)), "settle 250ms\n");
+        run(TARGET, List.of(new ToyLiveness(cluster -> false)), "recovery-phase 250ms\n");
         assertEquals(
                 List.of("boot n1", "boot n2", "boot n3", "command c0 -> n1 put probe 0", "command c0 -> n2 put probe 1",
                         "command c0 -> n3 put probe 2", "fire n1 claim #1", "command c0 -> n1 put probe 3",
@@ -150,13 +154,13 @@ class RecoveryPhaseTest {
 
     @Test
     void endsAsSoonAsLivenessPropertiesHold() {
-        assertEquals(new Outcome.Passed(), run(TARGET, List.of(ToyLiveness.leader()), "settle 10s\n"));
+        assertEquals(new Outcome.Passed(), run(TARGET, List.of(ToyLiveness.leader()), "recovery-phase 10s\n"));
         assertEquals(1, events().stream().filter(line -> line.startsWith("fire")).count());
     }
 
     @Test
     void unmetLivenessPropertyIsAViolation() {
-        Outcome outcome = run(TARGET, List.of(new ToyLiveness(cluster -> false)), "settle 10s\n");
+        Outcome outcome = run(TARGET, List.of(new ToyLiveness(cluster -> false)), "recovery-phase 10s\n");
         Outcome.Violated violated = assertInstanceOf(Outcome.Violated.class, outcome);
         assertEquals("it never came", violated.violation().detail());
         assertTrue(violated.liveness());
@@ -170,7 +174,8 @@ class RecoveryPhaseTest {
     @Test
     void endlessRecoveryPhaseIsUndecided() {
         ToyTarget busy = TARGET.withOnStart((world, node) -> again(world.port(), node));
-        assertEquals(new Outcome.Passed(), run(busy, List.of(new ToyLiveness(cluster -> false)), "settle 10s\n"));
+        assertEquals(new Outcome.Passed(),
+                run(busy, List.of(new ToyLiveness(cluster -> false)), "recovery-phase 10s\n"));
         assertTrue(world.deliveries() >= 20_000);
     }
 
@@ -182,7 +187,7 @@ class RecoveryPhaseTest {
     void stepInvariantsAreCheckedDuringARecoveryPhase() {
         ToyTarget wrong = ToyTarget.of(3, Bug.VOTES_TWICE);
         String lines = Script.TWO_LEADERS.substring(0, Script.TWO_LEADERS.indexOf("deliver n2 -> n1 grant"))
-                + "settle 10s\n";
+                + "recovery-phase 10s\n";
         Outcome outcome = run(wrong, List.of(new OneLeader(), new ToyLiveness(cluster -> false)), lines);
         Outcome.Violated violated = assertInstanceOf(Outcome.Violated.class, outcome);
         assertEquals("one-leader", violated.violation().invariant());
@@ -193,7 +198,7 @@ class RecoveryPhaseTest {
     void exceptionInALivenessCheckIsBlamedOnTheInvariant() {
         HookError error = assertThrows(
                 HookError.class,
-                () -> run(TARGET, List.of(new ToyLiveness(RecoveryPhaseTest::broken)), "settle 10s\n"));
+                () -> run(TARGET, List.of(new ToyLiveness(RecoveryPhaseTest::broken)), "recovery-phase 10s\n"));
         assertTrue(error.getMessage().startsWith("the invariant owed threw "), error.getMessage());
     }
 
@@ -203,10 +208,10 @@ class RecoveryPhaseTest {
 
     @Test
     void replayRecomputesTheRecoveryPhase() {
-        run(TARGET, List.of(ToyLiveness.leader()), "boot n1\nboot n2\nboot n3\ncrash n1\nsettle 10s\n");
+        run(TARGET, List.of(ToyLiveness.leader()), "boot n1\nboot n2\nboot n3\ncrash n1\nrecovery-phase 10s\n");
         List<String> first = List.copyOf(trace);
         trace.clear();
-        Schedule schedule = Script.schedule("boot n1\nboot n2\nboot n3\ncrash n1\nsettle 10s\n");
+        Schedule schedule = Script.schedule("boot n1\nboot n2\nboot n3\ncrash n1\nrecovery-phase 10s\n");
         try (Replayer replayer = new Replayer(TARGET, List.of(ToyLiveness.leader()), schedule.header())) {
             assertEquals(new Outcome.Passed(), replayer.strict(schedule, new TraceWriter(trace::add)).outcome());
             assertEquals(first, trace);
@@ -217,13 +222,13 @@ class RecoveryPhaseTest {
     @Test
     @Tag("long")
     void someExecutionsGetARecoveryPhaseAndOthersAreUnchanged() {
-        int settled = 0;
+        int recovered = 0;
         try (Coordinator coordinator = new Coordinator(TARGET, List.of(), RunOptions.on(NetworkKind.FIFO))) {
             for (int seed = 0; seed < 300; seed++) {
                 List<String> without = lines(coordinator, seed, 0);
                 List<String> with = lines(coordinator, seed, 5000);
-                if (with.get(with.size() - 1).equals("settle 5s")) {
-                    settled++;
+                if (with.get(with.size() - 1).equals("recovery-phase 5s")) {
+                    recovered++;
                     with.remove(with.size() - 1);
                     assertEquals(without.subList(0, with.size()), with);
                 } else {
@@ -231,7 +236,7 @@ class RecoveryPhaseTest {
                 }
             }
         }
-        assertTrue(settled > 15 && settled < 50, "settled: " + settled);
+        assertTrue(recovered > 15 && recovered < 50, "recovered: " + recovered);
     }
 
     private static List<String> lines(Coordinator coordinator, int seed, int recoveryMillis) {
@@ -243,7 +248,12 @@ class RecoveryPhaseTest {
     }
 
     @Test
-    void settleLineIncludesItsDuration() {
-        assertEquals("settle 1500ms", new BeginRecovery(1500).line());
+    void theFormerWordIsStillRead() {
+        assertEquals("at 1s recovery-phase 2s", Faults.VOCABULARY.parse("at 1s settle 2s").line());
+    }
+
+    @Test
+    void theLineIncludesTheDuration() {
+        assertEquals("recovery-phase 1500ms", new BeginRecovery(1500).line());
     }
 }

@@ -90,8 +90,8 @@ class RoundsTest {
 
     @Test
     void aRoundThatFailsItsChecksEndsTheExecution() throws ScheduleException {
-        Schedule schedule = parse("at 1s settle 1s", "at 3s next round", "at 4s command c1 -> n1 put 1",
-                "at 5s settle 1s", "at 7s next round", "at 8s end");
+        Schedule schedule = parse("at 1s recovery-phase 1s", "at 3s next round", "at 4s command c1 -> n1 put 1",
+                "at 5s recovery-phase 1s", "at 7s next round", "at 8s end");
         ToyLiveness unasked =
                 new ToyLiveness(cluster -> cluster.clients().stream().noneMatch(sent -> sent.client().equals("c1")));
         try (Replayer replayer = new Replayer(TARGET.withRecoveryMillis(1000), List.of(unasked), HEADER)) {
@@ -113,7 +113,7 @@ class RoundsTest {
     @Test
     void anExecutionCanEndBetweenTwoRounds() throws ScheduleException {
         try (Replayer replayer = new Replayer(TARGET, List.of(), HEADER)) {
-            replayer.strict(parse("at 0s settle 1s", "at 5s end"), StepListener.NONE);
+            replayer.strict(parse("at 0s recovery-phase 1s", "at 5s end"), StepListener.NONE);
             assertInstanceOf(End.class, At.plain(replayer.coordinator().events().get(1)));
             assertEquals(ExecutionEnd.RECOVERY_PHASE, replayer.coordinator().end());
         }
@@ -121,7 +121,7 @@ class RoundsTest {
 
     @Test
     void aFaultAfterARecoveryPhaseNeedsANewRound() {
-        assertThrows(ScheduleException.class, () -> parse("at 1s settle 1s", "at 3s crash n1", "at 4s end"));
+        assertThrows(ScheduleException.class, () -> parse("at 1s recovery-phase 1s", "at 3s crash n1", "at 4s end"));
     }
 
     private static Schedule parse(String... lines) throws ScheduleException {

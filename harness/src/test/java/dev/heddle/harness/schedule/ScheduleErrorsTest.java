@@ -66,14 +66,15 @@ class ScheduleErrorsTest {
 
     @Test
     void anythingAfterTheEnd() {
-        refused(HEAD + "\nboot n1\nsettle 10s\nboot n2\n", "9: nothing can follow 'settle 10s'");
-        refused(HEAD + "\nsettle 10s\nsettle 10s\n", "8: nothing can follow 'settle 10s'");
+        refused(HEAD + "\nboot n1\nrecovery-phase 10s\nboot n2\n", "9: nothing can follow 'recovery-phase 10s'");
+        refused(HEAD + "\nrecovery-phase 10s\nrecovery-phase 10s\n", "8: nothing can follow 'recovery-phase 10s'");
     }
 
     @ParameterizedTest
-    @CsvSource({"settle", "settle 10", "settle 0s", "settle s", "settle 1.5s", "settle 9999999s", "settle 10s now"})
+    @CsvSource({"recovery-phase", "recovery-phase 10", "recovery-phase 0s", "recovery-phase s", "recovery-phase 1.5s",
+        "recovery-phase 9999999s", "recovery-phase 10s now"})
     void invalidTime(String line) {
-        refused(HEAD + "\n" + line + "\n", "7: expected the form 'settle 10s'");
+        refused(HEAD + "\n" + line + "\n", "7: expected the form 'recovery-phase 10s'");
     }
 
     @Test

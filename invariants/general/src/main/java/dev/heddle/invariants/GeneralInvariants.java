@@ -32,11 +32,11 @@ public final class GeneralInvariants {
     }
 
     /**
-     * Returns {@code answers-are-durable}: if an actor replies to a client and persists events in the same handler, the
+     * Returns {@code replies-are-durable}: if an actor replies to a client and persists events in the same handler, the
      * events are not lost.
      */
     public static Invariant repliesAreDurable() {
-        return new NoLostMessage("answers-are-durable", LostMessage.Reason.REPLIED_EARLY);
+        return new NoLostMessage("replies-are-durable", LostMessage.Reason.REPLIED_EARLY);
     }
 
     /**

@@ -25,7 +25,7 @@ class NoProgressTest {
         cluster.clients.add(new ClientEvent.Replied(operation, client, 1, answer));
     }
 
-    private void settled() {
+    private void recovered() {
         assertFalse(monitor.awaits(cluster));
         assertNull(monitor.atEnd(cluster, true));
     }
@@ -39,7 +39,7 @@ class NoProgressTest {
 
     @Test
     void holdsIfNoCommandWasSent() {
-        settled();
+        recovered();
     }
 
     @Test
@@ -52,21 +52,21 @@ class NoProgressTest {
                 "c2 sent put 1 to n2 and did not get the expected reply, although no fault was injected");
         assertEquals(1, monitor.atEnd(cluster, true).evidence().operation());
         told(1, "c2", "ok");
-        settled();
+        recovered();
     }
 
     @Test
     void commandMayGoUnansweredAfterAFault() {
         asked(0, "c1");
         cluster.faultFree = false;
-        settled();
+        recovered();
     }
 
     @Test
     void commandsMayGoUnansweredIfALinkIsSevered() {
         asked(0, "c0");
         cluster.cut.add("n2 -> n1");
-        settled();
+        recovered();
     }
 
     @Test
@@ -79,7 +79,7 @@ class NoProgressTest {
         told(0, "c1", "ok");
         assertUnmet(List.of(), "after faults stopped, no node sent the expected reply to put 2");
         told(2, "c0", "ok");
-        settled();
+        recovered();
     }
 
     @Test
@@ -87,12 +87,12 @@ class NoProgressTest {
         asked(0, "c0");
         asked(1, "c0");
         told(0, "c0", "ok");
-        settled();
+        recovered();
         monitor.nextRound(cluster);
         asked(2, "c0");
         told(1, "c0", "ok");
         assertUnmet(List.of(), "after faults stopped, no node sent the expected reply to put 2");
         told(2, "c0", "ok");
-        settled();
+        recovered();
     }
 }

@@ -119,16 +119,16 @@ class EngineExperimentTest {
 
     @Test
     void automaticEventsOfARecoveryPhaseAreCountedAndThenScheduled() {
-        Schedule settling = schedule(2,
-                "boot n1", "boot n2", "command c1 -> n1 add 12", "partition n1 | n2", "settle 10s");
+        Schedule recovering = schedule(2,
+                "boot n1", "boot n2", "command c1 -> n1 add 12", "partition n1 | n2", "recovery-phase 10s");
 
-        Execution execution = run(Matching.EQUAL, settling);
-        assertEquals(settling.events(), execution.events());
+        Execution execution = run(Matching.EQUAL, recovering);
+        assertEquals(recovering.events(), execution.events());
         assertEquals(List.of("deliver c1 -> n1 add 12 #1"),
                 execution.recoveryPhaseEvents().stream().map(Event::line).toList());
         assertEquals(execution, run(Matching.EQUAL, execution.schedule()));
 
-        Execution smallest = minimizer().run(settling).execution();
+        Execution smallest = minimizer().run(recovering).execution();
         assertEquals(
                 List.of("boot n1", "command c1 -> n1 add 12", "deliver c1 -> n1 add 12 #1"),
                 smallest.events().stream().map(Event::line).toList());

@@ -116,7 +116,7 @@ class RecoveryPhasesTest {
             command c1 -> n1 add 2
             deliver c1 -> n1 add 2 #2
             reset n1 -> n2
-            settle 10s
+            recovery-phase 10s
             """);
 
     @Test
@@ -125,7 +125,7 @@ class RecoveryPhasesTest {
         Schedule smallest = result.execution().schedule();
 
         assertEquals(
-                List.of("boot n1", "command c1 -> n1 add 2", "command c1 -> n1 add 2", "settle 10s"),
+                List.of("boot n1", "command c1 -> n1 add 2", "command c1 -> n1 add 2", "recovery-phase 10s"),
                 smallest.events().stream().map(Event::line).toList());
         assertTrue(result.oneMinimal());
         try (Replayer replayer = new Replayer(target(2, time -> true), List.of(new Debt(recoveryPhases, time -> true)),
@@ -136,7 +136,7 @@ class RecoveryPhasesTest {
 
     @Test
     void recoveryPhaseIsNotRerunForTheSameExecutedEvents() {
-        Schedule without = schedule("boot n1\nboot n2\nsettle 10s\n");
+        Schedule without = schedule("boot n1\nboot n2\nrecovery-phase 10s\n");
         try (EngineExperiment experiment = experiment(time -> true)) {
             Execution first = experiment.run(new Candidate(RESET, Matching.EQUAL));
             assertEquals(List.of(), first.recoveryPhaseEvents());
@@ -150,7 +150,7 @@ class RecoveryPhasesTest {
             assertNull(experiment.run(new Candidate(without, Matching.FIRST_OF_KIND)));
             assertEquals(2, recoveryPhases.get());
 
-            experiment.run(new Candidate(schedule("boot n2\nboot n1\nsettle 10s\n"), Matching.EQUAL));
+            experiment.run(new Candidate(schedule("boot n2\nboot n1\nrecovery-phase 10s\n"), Matching.EQUAL));
             assertEquals(3, recoveryPhases.get());
         }
     }

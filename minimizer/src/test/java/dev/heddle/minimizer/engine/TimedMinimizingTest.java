@@ -112,7 +112,7 @@ class TimedMinimizingTest {
     @Test
     void wholeRoundsAreRemovedFirstAndWithFewReplays() {
         assertEquals(List.of("at 3s command c1 -> n1 add 30"), withoutRounds(1, "add 30", 1));
-        assertEquals(List.of("at 2s command c1 -> n1 add 15", "at 6s settle 3s", "at 11s next round",
+        assertEquals(List.of("at 2s command c1 -> n1 add 15", "at 6s recovery-phase 3s", "at 11s next round",
                 "at 13s command c1 -> n1 add 9"), withoutRounds(15, "add 9", 8));
     }
 
@@ -123,9 +123,9 @@ class TimedMinimizingTest {
 
     /** Returns the result of a few replays of four rounds, of which the second adds an amount. Leaves out the end. */
     private static List<String> withoutRounds(int amount, String lastCommand, int replays) {
-        Schedule schedule = schedule(NetworkKind.FIFO, List.of("at 1s crash n2", "at 5s settle 3s",
-                "at 10s next round", "at 11s command c1 -> n1 add " + amount, "at 15s settle 3s",
-                "at 20s next round", "at 21s crash n3", "at 25s settle 3s",
+        Schedule schedule = schedule(NetworkKind.FIFO, List.of("at 1s crash n2", "at 5s recovery-phase 3s",
+                "at 10s next round", "at 11s command c1 -> n1 add " + amount, "at 15s recovery-phase 3s",
+                "at 20s next round", "at 21s crash n3", "at 25s recovery-phase 3s",
                 "at 30s next round", "at 32s command c1 -> n1 " + lastCommand, "at 40s end"));
         try (EngineExperiment experiment =
                 new EngineExperiment(n -> Relay.of(n, LIMIT), Set.of("limit"), RunOptions.of(schedule.header()))) {

@@ -38,8 +38,8 @@ final class ActCommands {
                         "let the fuzzer choose the next N steps (" + EXPLORED + ")",
                         List.of("Prints the seed that reproduces these choices. Stops at a breakpoint or violation."),
                         this::go),
-                new DebuggerCommand(List.of("fair", "f"), "fair", "stop all faults and run to the end",
-                        List.of("Like 'settle', with the target's recovery time."), this::fair),
+                new DebuggerCommand(List.of("finish", "f"), "finish", "stop all faults and run to the end",
+                        List.of("Like 'recovery-phase', with the target's recovery time."), this::finish),
                 new DebuggerCommand(List.of("skip"), "skip [N]",
                         "remove the next N events from the schedule (default: 1)",
                         List.of(), this::skip),
@@ -56,8 +56,8 @@ final class ActCommands {
             moves.stopAt(null, session.nodes().size());
         } else if (line.equals("boot")) {
             perform(notBooted());
-        } else if (line.equals("settle")) {
-            fair("");
+        } else if (line.equals("recovery-phase")) {
+            finish("");
         } else {
             perform(List.of(new EventParser(session).parse(line)));
         }
@@ -107,7 +107,7 @@ final class ActCommands {
         view.rest();
     }
 
-    private void fair(String arguments) {
+    private void finish(String arguments) {
         Arguments.none(arguments);
         int from = session.position();
         session.perform(List.of(session.beginRecovery()));

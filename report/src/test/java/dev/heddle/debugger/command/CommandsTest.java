@@ -97,7 +97,7 @@ class CommandsTest {
             skew n1 +5ms    | skew n1 +5ms
             command n1 7    | command c1 -> n1 7
             throw n2 during 1 | throw n2 during deliver n1 -> n2 Count{1} #1
-            settle 3s       | settle 3s
+            recovery-phase 3s | recovery-phase 3s
             """)
     void scheduleLinesAreCommandsAndCanBeAbbreviated(String line, String event) {
         debugger.say("goto 4", line);
@@ -254,8 +254,8 @@ class CommandsTest {
     }
 
     @Test
-    void fairRunsARecoveryPhase() {
-        assertTrue(debugger.say("goto 6", "fair").contains("2 steps ran automatically"), debugger.say("where"));
+    void finishRunsARecoveryPhase() {
+        assertTrue(debugger.say("goto 6", "finish").contains("2 steps ran automatically"), debugger.say("where"));
         assertTrue(debugger.say("back 2", "step").contains("deliver n2 -> n3 Count{2} #1  (automatic)"));
     }
 

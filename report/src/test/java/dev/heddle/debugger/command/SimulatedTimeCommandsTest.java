@@ -94,6 +94,7 @@ class SimulatedTimeCommandsTest {
 
     @Test
     void noEventCanFollowARecoveryPhase() {
-        assertTrue(debugger("at 0.1s settle 1s").refused("at 0.3s crash n1").contains("no events can be inserted"));
+        assertTrue(debugger("at 0.1s recovery-phase 1s").refused("at 0.3s crash n1")
+                .contains("no events can be inserted"));
     }
 }

@@ -107,7 +107,7 @@ public record FuzzResult(
         if (failures.isEmpty()) {
             lines.addAll(caveats().lines());
         } else {
-            search.tally().statistics().texts(Remark.Topic.REFUSED)
+            search.tally().statistics().texts(Remark.Topic.BLOCKED_CALL)
                     .forEach(refusal -> lines.add("blocked: the application " + refusal));
             lines.addAll(caveats().ofFailure());
         }

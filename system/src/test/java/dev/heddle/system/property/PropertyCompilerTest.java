@@ -39,7 +39,7 @@ class PropertyCompilerTest {
         scenario.never("own", states -> false).client("ann", session -> {}).client("bob", session -> {}).check(
                 Property.repliesToEachCommand(soon), Property.staysAvailable(soon), Property.repliesAreDurable(),
                 Property.noLeaks(soon, 0), Property.linearizable(0, (state, command, reply) -> state));
-        assertEquals(List.of("own", "client-assertions", "no-progress", "available", "answers-are-durable", "no-leaks",
+        assertEquals(List.of("own", "client-assertions", "no-progress", "available", "replies-are-durable", "no-leaks",
                 "linearizability"), defined().invariants.stream().map(Invariant::id).toList());
     }
 

@@ -114,7 +114,7 @@ class DistributionTest {
 
                 boot n1
                 command c1 -> n1 request
-                settle 1s
+                recovery-phase 1s
                 """);
         CliRun run = distribution("replay", schedule.toString(), "--classpath", "target/test-classes");
         assertEquals(ExitCode.USAGE, run.exit(), run.toString());

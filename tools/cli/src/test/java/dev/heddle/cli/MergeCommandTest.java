@@ -55,7 +55,7 @@ class MergeCommandTest {
         assertEquals(ExitCode.VIOLATION, merged.exit(), merged.toString());
         assertEquals(file("whole", "found.schedule"), file("merged", "found.schedule"));
         assertEquals(file("whole", "minimized.schedule"), file("merged", "minimized.schedule"));
-        for (String member : List.of("executions", "deliveries", "simulatedTime", "endedBy", "causes", "notCovered",
+        for (String member : List.of("executions", "deliveries", "simulatedTime", "endedBy", "signatures", "notCovered",
                 "unchecked")) {
             assertEquals(whole.get(member), merged.json().get(member), member);
         }

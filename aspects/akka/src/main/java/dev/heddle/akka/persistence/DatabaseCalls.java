@@ -79,7 +79,7 @@ public final class DatabaseCalls {
 
     /**
      * Sends a request that stores a change; see {@link #request}. If the change is lost after the running handler has
-     * replied to a client, {@code answers-are-durable} is violated.
+     * replied to a client, {@code replies-are-durable} is violated.
      */
     void persist(String text, Runnable arrives, Consumer<Throwable> fails) {
         Endpoint actor = SimulatedThread.currentOwner();

@@ -46,7 +46,7 @@ class ShoppingCartTest {
     @Test
     @Tag("long")
     void findsAnAnswerSentBeforeItsEventIsPersisted() {
-        finds("answers-are-durable violated by cart", () -> typed(Mistake.ANSWERS_EARLY));
+        finds("replies-are-durable violated by cart", () -> typed(Mistake.ANSWERS_EARLY));
     }
 
     @Test

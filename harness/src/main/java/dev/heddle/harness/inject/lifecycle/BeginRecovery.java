@@ -17,12 +17,13 @@ import java.util.function.UnaryOperator;
  * @param millis the maximum simulated duration of the recovery phase, in milliseconds
  */
 public record BeginRecovery(int millis) implements LastEvent {
-    public static final Verb VERB = new Verb("settle 10s", (form, rest) -> new BeginRecovery(millis(form, rest)));
+    public static final Verb VERB =
+            new Verb("recovery-phase 10s", (form, rest) -> new BeginRecovery(millis(form, rest)));
     private static final int SECOND = 1000;
 
     public BeginRecovery {
         if (millis < 1) {
-            throw new IllegalArgumentException("the 'settle' duration must be positive, was " + millis + " ms");
+            throw new IllegalArgumentException("the 'recovery-phase' duration must be positive, was " + millis + " ms");
         }
     }
 
@@ -40,7 +41,7 @@ public record BeginRecovery(int millis) implements LastEvent {
 
     @Override
     public String line() {
-        return "settle " + duration();
+        return "recovery-phase " + duration();
     }
 
     private String duration() {

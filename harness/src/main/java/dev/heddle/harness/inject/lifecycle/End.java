@@ -26,8 +26,8 @@ public record End() implements LastEvent {
     }
 
     /**
-     * Returns true if the earlier event is {@code settle}, because an execution can end between the final checks of a
-     * round and the next round.
+     * Returns true if the earlier event begins a recovery phase, because an execution can end between the final checks
+     * of a round and the next round.
      */
     @Override
     public boolean ends(Event earlier) {

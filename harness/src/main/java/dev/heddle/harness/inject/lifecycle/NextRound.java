@@ -48,7 +48,7 @@ public record NextRound() implements ExternalAction {
 
     @Override
     public String blockedReason(World world) {
-        return "'next round' requires simulated time and a preceding 'settle' event";
+        return "'next round' requires simulated time and a preceding 'recovery-phase' event";
     }
 
     @Override

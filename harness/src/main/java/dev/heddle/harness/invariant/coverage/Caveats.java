@@ -32,7 +32,7 @@ public record Caveats(Set<Remark> remarks) {
         List<String> outside = Stream.of(
                 clause("Heddle replaced %s", replaced, named),
                 clause("Heddle blocked a call when the application %s",
-                        Topic.REFUSED.textsIn(remarks), Integer.MAX_VALUE))
+                        Topic.BLOCKED_CALL.textsIn(remarks), Integer.MAX_VALUE))
                 .filter(clause -> !clause.isEmpty()).toList();
         List<String> unseen = new ArrayList<>(Topic.SOUGHT.textsIn(remarks));
         unseen.removeAll(Topic.SEEN.textsIn(remarks));

@@ -29,9 +29,9 @@ class EventRelationsTest {
     private static final String TABLE = """
             boot n1;;
             command c1 -> n1 append x;;
-            settle 10s;;
-            next round;; settle 10s
-            end;; settle 10s
+            recovery-phase 10s;;
+            next round;; recovery-phase 10s
+            end;; recovery-phase 10s
             delay n1 -> n2 4.2s; delay n1 -> n2 4s, delay n1 -> n2 1s, delay n1 -> n2 0.1s;
             pause n1 3s; pause n1 1s, pause n1 0.1s;
             hold n1/worker for 5ms;;

@@ -44,7 +44,7 @@ class EventWordsTest {
         "storage-error n1 write; the next disk write or sync on n1 will fail",
         "storage-error n1 torn;"
                 + " 'the next crash of n1 will keep some unsynced records, the last one half-written'",
-        "settle 10s; 'faults stop, and the system has 10s to recover'"
+        "recovery-phase 10s; 'faults stop, and the system has 10s to recover'"
     })
     void everyEventHasADescription(String line, String words) {
         assertEquals(words, words(line, UnaryOperator.identity()));

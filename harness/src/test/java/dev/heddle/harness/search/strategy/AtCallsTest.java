@@ -109,7 +109,7 @@ class AtCallsTest {
     void theRecoveryPhaseEndsTheDelayOfACallThatIsOnItsWay() {
         Bench bench = calling(List.of("write"));
         assertTrue(bench.follow("slow-service n1 60s"));
-        assertTrue(bench.follow("settle 10s"));
+        assertTrue(bench.follow("recovery-phase 10s"));
         assertTrue(bench.world.time().nextNanos() - bench.world.nowNanos() < Duration.ofSeconds(1).toNanos());
     }
 }

@@ -32,7 +32,7 @@ class ConvergenceTest {
         cluster.clients.add(new ClientEvent.Invoked(0, "c0", 0, "append probe"));
     }
 
-    private void settled() {
+    private void recovered() {
         assertFalse(monitor.awaits(cluster));
         assertNull(monitor.atEnd(cluster, true));
     }
@@ -54,7 +54,7 @@ class ConvergenceTest {
     void oneLeadsAndAllFollow() {
         probed();
         state(in(2, 2), leader(2, log(1, 2)).withCommitIndex(2), in(2, 2), in(2, 2));
-        settled();
+        recovered();
     }
 
     /** In simulated time, another probe is always in flight. */
@@ -64,7 +64,7 @@ class ConvergenceTest {
         probed();
         NodeView leader = leader(2, log(1, 2, 2)).withCommitIndex(2);
         state(in(2, 2), leader, in(2, 2), in(2, 2));
-        settled();
+        recovered();
         state(in(2, 2), leader, in(2, 1), in(2, 2));
         assertTrue(monitor.awaits(cluster), "n3 does not know that the leader has committed");
     }
@@ -72,7 +72,7 @@ class ConvergenceTest {
     @Test
     void withoutAnyCommandALeaderIsEnough() {
         state(in(3, 0), leader(3, log(1)), in(3, 0), in(3, 0));
-        settled();
+        recovered();
     }
 
     @Test
@@ -118,7 +118,7 @@ class ConvergenceTest {
     void onlyLiveMembersMustFollow() {
         PlainView led = leader(2, log(1, 2)).withCommitIndex(2).withMembers(Set.of("n1", "n2", "n3"));
         state(led, in(2, 2), null, in(7, 0));
-        settled();
+        recovered();
     }
 
     @Test
@@ -126,9 +126,9 @@ class ConvergenceTest {
         probed();
         PlainLog compacted = log(1, 2).compactTo(2);
         state(leader(2, compacted).withCommitIndex(2), in(2, 2), in(2, 2), in(2, 2));
-        settled();
+        recovered();
         state(leader(2, new PlainLog(3, List.of())).withCommitIndex(2));
-        settled();
+        recovered();
         state(leader(3, compacted).withCommitIndex(2), in(3, 2), in(3, 2), in(3, 2));
         assertUnmet(List.of("n1"),
                 "n1, leader of term 3, failed to commit entries from its own term after faults stopped:"
@@ -156,7 +156,7 @@ class ConvergenceTest {
     void plainRaftNeedNotConvergeIfALinkIsSevered() {
         state(in(2, 2), in(2, 2), in(2, 2), in(2, 2));
         severed("n1 -> n2");
-        settled();
+        recovered();
         promised("there is still no leader after faults stopped");
     }
 

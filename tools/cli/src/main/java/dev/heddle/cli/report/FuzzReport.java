@@ -42,8 +42,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("found", primary == null ? null : found(primary, new Json()))
                 .put("minimized", primary == null ? null : minimized(primary))
                 .put("violations", result.options().keepGoing() ? violations() : List.of())
-                .put("causes", tally().statistics().signatures())
-                .put("refused", tally().statistics().texts(Remark.Topic.REFUSED))
+                .put("signatures", tally().statistics().signatures())
+                .put("blocked", tally().statistics().texts(Remark.Topic.BLOCKED_CALL))
                 .put("notCovered", result.notCovered())
                 .put("races", result.caveats().races())
                 .put("undecided", tally().statistics().undecided())
@@ -180,7 +180,7 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .forEach(signature -> lines.add(
                         String.format(Locale.ROOT, "%,10d  %s%s", counts.get(signature), signature, fate(signature))));
         if (counts.size() > MAX_SIGNATURES) {
-            lines.add("and " + Quantity.of(counts.size() - MAX_SIGNATURES) + " more: see 'causes' in summary.json");
+            lines.add("and " + Quantity.of(counts.size() - MAX_SIGNATURES) + " more: see 'signatures' in summary.json");
         }
         return lines;
     }

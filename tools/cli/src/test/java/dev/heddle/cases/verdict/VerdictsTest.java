@@ -41,7 +41,7 @@ class VerdictsTest {
     @Test
     void anActorThatStopsItselfIsNoFault() {
         assertInstanceOf(Outcome.Violated.class, Bundled.of(StopsForGood.class.getName())
-                .replay("at 0s command c1 -> n1 go", "at 1s command c1 -> n1 go", "at 2s settle 5s"));
+                .replay("at 0s command c1 -> n1 go", "at 1s command c1 -> n1 go", "at 2s recovery-phase 5s"));
     }
 
     @Test
@@ -52,15 +52,16 @@ class VerdictsTest {
     @Test
     void aCommandThatIsLostDuringTheRecoveryPhaseIsReported() {
         Bundled cache = Bundled.of(ExpiringCache.class.getName());
-        assertInstanceOf(Outcome.Violated.class, cache.replay("at 0s command c1 -> n1 apple", "at 1s settle 60s"));
-        assertInstanceOf(Outcome.Passed.class, cache.replay("at 0s command c1 -> n1 apple", "at 1s settle 6s"));
+        assertInstanceOf(Outcome.Violated.class,
+                cache.replay("at 0s command c1 -> n1 apple", "at 1s recovery-phase 60s"));
+        assertInstanceOf(Outcome.Passed.class, cache.replay("at 0s command c1 -> n1 apple", "at 1s recovery-phase 6s"));
     }
 
     @Test
     void eachPropertyHasItsOwnDeadline() {
         for (String hasty : SlowStore.HASTY) {
             Outcome outcome = Bundled.of(SlowStore.class.getName(), hasty)
-                    .replay("at 0s command c1 -> n1 write", "at 0s command c1 -> n1 sync", "at 1s settle 120s");
+                    .replay("at 0s command c1 -> n1 write", "at 0s command c1 -> n1 sync", "at 1s recovery-phase 120s");
             Violation violation = assertInstanceOf(Outcome.Violated.class, outcome, hasty).violation();
             assertEquals(hasty, violation.invariant());
             assertTrue(violation.detail().endsWith("after faults stop)"), violation.detail());
@@ -119,13 +120,14 @@ class VerdictsTest {
 
     @Test
     void retriesOfProbesDoNotHideADeadService() {
-        assertInstanceOf(Outcome.Violated.class, Bundled.of(EndlessRetries.class.getName()).replay("at 1s settle 60s"));
+        assertInstanceOf(Outcome.Violated.class,
+                Bundled.of(EndlessRetries.class.getName()).replay("at 1s recovery-phase 60s"));
     }
 
     @Test
     void aLeaderThatIsElectedJustInTimeIsProbed() {
         Bundled servers = Bundled.of(LateLeader.class.getName());
-        assertInstanceOf(Outcome.Passed.class, servers.replay("at 0s settle 10s"));
-        assertInstanceOf(Outcome.Violated.class, servers.replay("at 0s settle 9s"));
+        assertInstanceOf(Outcome.Passed.class, servers.replay("at 0s recovery-phase 10s"));
+        assertInstanceOf(Outcome.Violated.class, servers.replay("at 0s recovery-phase 9s"));
     }
 }

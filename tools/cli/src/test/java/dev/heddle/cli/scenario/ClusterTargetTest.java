@@ -83,7 +83,7 @@ class ClusterTargetTest {
     void aMajorityIsHealthyAgainInTheNextRound() throws IOException {
         String twoCrashes = Files.readString(SCHEDULES.resolve("two-crashes.schedule"));
         Path rounds = Files.writeString(directory.resolve("rounds.schedule"), twoCrashes.replace("at 20s crash",
-                "at 15s pause n3 0.001s\nat 16s settle 1s\nat 18s next round\nat 20s crash"));
+                "at 15s pause n3 0.001s\nat 16s recovery-phase 1s\nat 18s next round\nat 20s crash"));
         CliRun run = distribution("replay", rounds.toString());
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
     }

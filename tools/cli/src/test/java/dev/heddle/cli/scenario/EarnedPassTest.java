@@ -222,7 +222,7 @@ class EarnedPassTest {
                 timing: simulated
 
                 at 0s partition n1 | n2 n3
-                at 40s settle 1ms
+                at 40s recovery-phase 1ms
                 """);
         CliRun run = CliRun.withTestClasses("replay", schedule.toString(), "--classpath", SilentMistakesTest.CLUSTER);
 

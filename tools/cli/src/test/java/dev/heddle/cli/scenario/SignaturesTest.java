@@ -27,13 +27,14 @@ class SignaturesTest {
 
     @Test
     void anAcceptedFindDoesNotHideAnother() throws IOException {
-        List<String> causes = ((Map<?, ?>) fuzz("both", "--keep-going --json").json().get("causes")).keySet().stream()
-                .map(Object::toString).toList();
-        assertEquals(2, causes.size(), causes.toString());
+        List<String> signatures =
+                ((Map<?, ?>) fuzz("both", "--keep-going --json").json().get("signatures")).keySet().stream()
+                        .map(Object::toString).toList();
+        assertEquals(2, signatures.size(), signatures.toString());
         Path accepted = directory.resolve("accepted");
         assertEquals(ExitCode.OK, fuzz("both", "--write-accepted --accept " + accepted).exit());
         List<String> lines = Files.readAllLines(accepted);
-        causes.forEach(cause -> assertTrue(lines.contains("  fails with " + cause), lines::toString));
+        signatures.forEach(signature -> assertTrue(lines.contains("  fails with " + signature), lines::toString));
         Files.write(accepted, lines.stream().filter(line -> !line.contains("IllegalArgumentException")).toList());
         CliRun rest = fuzz("both", "--accept " + accepted);
         assertTrue(rest.out().contains("IllegalArgumentException: rare"), rest.toString());

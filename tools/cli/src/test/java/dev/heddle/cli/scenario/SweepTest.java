@@ -47,7 +47,7 @@ class SweepTest {
 
     @ParameterizedTest
     @CsvSource({"lateRetry, command fail-call end", "lateCall, command fail-call end", "migration, fail-call end",
-        "twoCalls, command fail-call end", "staysBroken, command fail-call settle next command end"})
+        "twoCalls, command fail-call end", "staysBroken, command fail-call recovery-phase next command end"})
     void aFailureIsFoundWithoutTheEarlierTrials(String scenario, String events) throws IOException {
         String output = fuzz(scenario, ExitCode.VIOLATION, "--executions 1");
         assertEquals("sweep, 'lost after' at n*: Ledger.book (_)", line(output, "search profile: "));
