@@ -22,7 +22,7 @@ import java.util.function.BiFunction;
  * <p>Each round has its own strategy, which ends with a recovery phase. The next round begins when the properties hold,
  * but not before the recovery time has passed, because the properties can hold while the system is still recovering.
  */
-public final class WithRounds implements Strategy {
+final class WithRounds implements Strategy {
     /** The time allowed for the last probes and queries of a recovery phase to arrive. */
     private static final long MARGIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -41,7 +41,7 @@ public final class WithRounds implements Strategy {
      * @param recovery the shortest time without faults between two rounds
      * @param strategies creates a round's strategy from its 0-based number and its settings
      */
-    public WithRounds(Limits limits, Duration recovery, FuzzSettings settings,
+    WithRounds(Limits limits, Duration recovery, FuzzSettings settings,
             BiFunction<Integer, FuzzSettings, Strategy> strategies) {
         this.limits = limits;
         this.settings = settings.workload() == Workload.NONE
