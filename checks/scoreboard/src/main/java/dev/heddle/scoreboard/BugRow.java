@@ -13,7 +13,7 @@ record BugRow(Group group, String name, List<String> violations, Command command
     private static final int SEEDS = 5;
 
     enum Group {
-        TUNING("tuning"), HELD_OUT("held-out"), TWIN("twin");
+        TUNING("tuning"), HELD_OUT("held-out"), CORRECT("correct");
 
         final String id;
 
@@ -46,7 +46,7 @@ record BugRow(Group group, String name, List<String> violations, Command command
 
     /** Returns the seeds with which this row is measured. */
     List<Integer> seeds() {
-        return IntStream.rangeClosed(1, group == Group.TWIN ? 1 : SEEDS).boxed().toList();
+        return IntStream.rangeClosed(1, group == Group.CORRECT ? 1 : SEEDS).boxed().toList();
     }
 
     /** Returns true if a failure signature, such as {@code test-passes AssertionError@A.java:1}, matches this bug. */

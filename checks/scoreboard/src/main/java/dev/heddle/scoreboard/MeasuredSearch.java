@@ -117,6 +117,9 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
         if (signature.isPresent()) {
             return row.isShownBy(signature.get()) && EXITS_WITH_FAILURE.contains(exit) ? Result.FOUND : Result.WRONG;
         }
-        return exit != 0 ? Result.WRONG : row.group() == BugRow.Group.TWIN ? Result.SILENT : Result.MISSED;
+        if (exit != 0) {
+            return Result.WRONG;
+        }
+        return row.group() == BugRow.Group.CORRECT ? Result.PASSED : Result.MISSED;
     }
 }

@@ -16,7 +16,7 @@ record Score(String name, int seed, Counts counts, double cpuSeconds) {
         /** The search exhausted its budget without finding its row's bug. */
         MISSED,
         /** The search passed on a correct program. */
-        SILENT,
+        PASSED,
         /** The search reported a different violation or an error, which is never acceptable. */
         WRONG
     }

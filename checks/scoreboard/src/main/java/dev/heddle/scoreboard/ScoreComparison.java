@@ -17,7 +17,7 @@ final class ScoreComparison {
 
     ScoreComparison(List<Attempt> attempts, Scores before, Scores after) {
         for (Attempt attempt : attempts) {
-            if (attempt.row().group() != BugRow.Group.TWIN) {
+            if (attempt.row().group() != BugRow.Group.CORRECT) {
                 before.of(attempt).flatMap(old -> after.of(attempt).map(now -> new Pair(attempt.row(), old, now)))
                         .ifPresent(pairs::add);
             }

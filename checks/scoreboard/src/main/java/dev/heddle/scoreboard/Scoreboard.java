@@ -5,18 +5,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The command {@code checks/benchmarks/run --finds}. See this module's README. */
+/** The command {@code checks/scoreboard/run}. See this module's README. */
 public final class Scoreboard {
     private static final String USAGE = """
-            usage: checks/benchmarks/run --finds [OPTION] [quick|tuning|held-out|twin|ROW]...
-              (no option)          search, and fail if the counts differ from expected.txt
-              --renew              search, and write the counts to expected.txt
-              --compare            compare expected.txt with baseline.txt, without searching
+            usage: checks/scoreboard/run [OPTION] [quick|tuning|held-out|correct|ROW|SHARD/SHARDS]...
+              (no option)          fail unless most seeds find each bug, and each correct program passes;
+                                   for quick, fail if a count differs from quick.txt
+              --renew              write the counts of the quick rows to quick.txt
+              --compare            search with all seeds, and compare with baseline.txt
               --against CHECKOUT   run each search here and in another checkout, and compare
               --baseline CHECKOUT  search with a checkout of bca47b84 for the rows that baseline.txt lacks""";
 
@@ -46,9 +49,10 @@ public final class Scoreboard {
             switch (option) {
                 case "" -> board.check();
                 case "--renew" -> board.renew();
-                case "--compare" -> board.compareWithBaseline(Scores.read(board.expected()));
+                case "--compare" -> board.compareWithBaseline();
                 case "--against" -> board.compareWith(other);
                 case "--baseline" -> board.completeBaseline(other);
+                case "--help" -> System.out.println(USAGE);
                 default -> throw new IllegalArgumentException(USAGE);
             }
             board.problems.forEach(System.err::println);
@@ -67,28 +71,72 @@ public final class Scoreboard {
     }
 
     private void check() throws IOException, InterruptedException {
-        Scores expected = Scores.read(expected());
         List<Attempt> attempts = table(root).select(names);
-        int different = 0;
+        if (names.contains(BugTable.QUICK)) {
+            requireOnlyQuick();
+            checkExactCounts(attempts);
+        } else {
+            checkThresholds(attempts.stream().map(Attempt::row).distinct().toList());
+        }
+    }
+
+    private void requireOnlyQuick() {
+        for (String name : names) {
+            if (!name.equals(BugTable.QUICK)) {
+                throw new IllegalArgumentException("unexpected argument '" + name + "'; only quick has exact counts");
+            }
+        }
+    }
+
+    private void checkThresholds(List<BugRow> rows) throws IOException, InterruptedException {
+        List<String> knownMisses = table(root).knownMisses();
+        Map<RowVerdict, List<String>> namesByVerdict = new EnumMap<>(RowVerdict.class);
+        System.out.println(Score.HEADING);
+        for (BugRow row : rows) {
+            RowVerdict verdict = searchUntilDecided(row, knownMisses.contains(row.name()));
+            namesByVerdict.computeIfAbsent(verdict, unused -> new ArrayList<>()).add(row.name());
+        }
+        namesByVerdict.forEach((verdict, rowNames) -> {
+            String line = verdict.heading + ": " + String.join(", ", rowNames);
+            if (verdict.fails()) {
+                problems.add(line);
+            } else {
+                System.out.println(line);
+            }
+        });
+    }
+
+    private RowVerdict searchUntilDecided(BugRow row, boolean isKnownMiss) throws IOException, InterruptedException {
+        List<Score.Result> results = new ArrayList<>();
+        for (int seed : row.seeds()) {
+            results.add(measure(root, new Attempt(row, seed)).counts().result());
+            RowVerdict verdict = RowVerdict.of(row, isKnownMiss, results);
+            if (verdict != RowVerdict.UNDECIDED) {
+                return verdict;
+            }
+        }
+        return RowVerdict.UNDECIDED;
+    }
+
+    private void checkExactCounts(List<Attempt> attempts) throws IOException, InterruptedException {
+        Scores expected = Scores.read(quickScores());
         System.out.println(Score.HEADING);
         for (Attempt attempt : attempts) {
             Score.Counts counts = measure(root, attempt).counts();
             Optional<Score.Counts> recorded = expected.of(attempt).map(Score::counts);
             if (!recorded.equals(Optional.of(counts))) {
-                different++;
                 problems.add(label(attempt) + counts + "; expected: "
                         + recorded.map(Object::toString).orElse("nothing"));
             }
         }
-        if (different > 0) {
-            problems.add("the counts of " + different + " of " + attempts.size() + " searches have changed; if that is"
-                    + " intended, run checks/benchmarks/run --finds --renew, and review its comparison");
+        if (!problems.isEmpty()) {
+            problems.add("the search has changed; if that is intended, run checks/scoreboard/run --renew");
         }
     }
 
     private void renew() throws IOException, InterruptedException {
-        record(root, table(root).select(names), expected());
-        compareWithBaseline(Scores.read(expected()));
+        requireOnlyQuick();
+        record(root, table(root).select(List.of(BugTable.QUICK)), quickScores());
     }
 
     private void completeBaseline(Path checkout) throws IOException, InterruptedException {
@@ -121,7 +169,12 @@ public final class Scoreboard {
         compare(before, after);
     }
 
-    private void compareWithBaseline(Scores scores) throws IOException {
+    private void compareWithBaseline() throws IOException, InterruptedException {
+        Scores scores = Scores.NONE;
+        System.out.println(Score.HEADING);
+        for (Attempt attempt : table(root).select(names)) {
+            scores = scores.with(measureWarm(root, attempt));
+        }
         compare(Scores.read(baseline()), scores);
     }
 
@@ -151,6 +204,7 @@ public final class Scoreboard {
             score = search.run(attempt.row(), attempt.seed(), false);
         }
         System.out.println(score.line());
+        Files.write(search.out().resolve("score.txt"), List.of(score.line()));
         if (score.counts().result() == Score.Result.WRONG) {
             problems.add(label(attempt) + "an unexpected violation or an error; see " + search.out());
         }
@@ -173,8 +227,8 @@ public final class Scoreboard {
                 kafka.resolve("target/heddle-kafka.jar").toString());
     }
 
-    private Path expected() {
-        return directory.resolve("expected.txt");
+    private Path quickScores() {
+        return directory.resolve("quick.txt");
     }
 
     private Path baseline() {

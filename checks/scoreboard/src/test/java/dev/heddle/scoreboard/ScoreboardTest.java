@@ -23,11 +23,12 @@ class ScoreboardTest {
     private static final Path MODULE = Path.of(System.getProperty("basedir", "."));
     private static final BugTable TABLE = BugTable.parse("""
             quick bug fixed
+            known-miss bug
             jar = ${kafka}
             cd shop
             tuning bug safety,test-passes:AssertionError 100 fuzz Shop \\
                 --classpath=${jar}
-            twin fixed - 10 fuzz Shop
+            correct fixed - 10 fuzz Shop
             """, "/old/a.jar");
 
     @Test
@@ -43,7 +44,7 @@ class ScoreboardTest {
     }
 
     @Test
-    void unknownNameIsRefused() {
+    void unknownNameIsAnError() {
         assertThrows(IllegalArgumentException.class, () -> TABLE.select(List.of("bog")));
     }
 
@@ -52,7 +53,7 @@ class ScoreboardTest {
         "bug, 10, safety, FOUND", "bug, 130, safety, FOUND", "bug, 10, test-passes AssertionError@Shop.java:7, FOUND",
         "bug, 10, safety-of-reads, WRONG", "bug, 10, test-passes NullPointerException@Shop.java:7, WRONG",
         "bug, 11, safety, WRONG", "bug, 0,, MISSED", "bug, 13,, WRONG",
-        "fixed, 0,, SILENT", "fixed, 2,, WRONG", "fixed, 10, safety, WRONG"
+        "fixed, 0,, PASSED", "fixed, 2,, WRONG", "fixed, 10, safety, WRONG"
     })
     void onlyTheExpectedViolationCounts(String name, int exit, String signature, Result result) throws IOException {
         BugRow row = TABLE.select(List.of(name)).get(0).row();
@@ -96,16 +97,71 @@ class ScoreboardTest {
         assertEquals(List.of("bug"), comparison.lost());
     }
 
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            bug,   false, FOUND FOUND,                      UNDECIDED,        true
+            bug,   false, FOUND MISSED FOUND MISSED,        UNDECIDED,        true
+            bug,   false, FOUND FOUND FOUND,                FOUND,            false
+            bug,   false, MISSED MISSED FOUND FOUND FOUND,  FOUND,            false
+            bug,   false, MISSED MISSED MISSED,             MISSED,           true
+            bug,   false, FOUND FOUND MISSED MISSED MISSED, MISSED,           true
+            bug,   false, FOUND FOUND FOUND WRONG,          WRONG,            true
+            bug,   true,  MISSED FOUND MISSED MISSED,       KNOWN_MISS,       false
+            bug,   true,  FOUND FOUND FOUND,                NO_LONGER_MISSED, false
+            bug,   true,  MISSED WRONG,                     WRONG,            true
+            fixed, false, PASSED,                           PASSED,           false
+            fixed, false, WRONG,                            WRONG,            true
+            """)
+    void mostSeedsDecideARow(String name, boolean isKnownMiss, String results, RowVerdict expected, boolean fails) {
+        BugRow row = TABLE.select(List.of(name)).get(0).row();
+        List<Result> resultsSoFar = Stream.of(results.split(" ")).map(Result::valueOf).toList();
+        RowVerdict verdict = RowVerdict.of(row, isKnownMiss, resultsSoFar);
+        assertEquals(expected, verdict);
+        assertEquals(fails, verdict.fails());
+    }
+
     @Test
-    void recordedScoresAreCompleteAndLoseNoBug() throws IOException {
-        List<Attempt> all = BugTable.parse(Files.readString(MODULE.resolve("bugs.txt")), ".").select(List.of());
+    void eachSearchIsInExactlyOneShard() throws IOException {
+        BugTable table = checkedInTable();
+        List<Attempt> all = table.select(List.of());
+        List<Attempt> inShards =
+                Stream.of("1/3", "2/3", "3/3").flatMap(shard -> table.select(List.of(shard)).stream()).toList();
+        assertEquals(all.size(), inShards.size());
+        assertTrue(inShards.containsAll(all));
+        assertThrows(IllegalArgumentException.class, () -> table.select(List.of("4/3")));
+    }
+
+    @Test
+    void knownMissesNameBugs() throws IOException {
+        assertEquals(List.of("bug"), TABLE.knownMisses());
+        BugTable table = checkedInTable();
+        List<String> bugs =
+                table.rows().stream().filter(row -> row.group() != BugRow.Group.CORRECT).map(BugRow::name).toList();
+        assertTrue(bugs.containsAll(table.knownMisses()), table.knownMisses()::toString);
+    }
+
+    @Test
+    void quickRowsHaveCountsAndExpectNoMiss() throws IOException {
+        Scores recorded = Scores.read(MODULE.resolve("quick.txt"));
+        for (Attempt attempt : checkedInTable().select(List.of("quick"))) {
+            Result expected = attempt.row().group() == BugRow.Group.CORRECT ? Result.PASSED : Result.FOUND;
+            Optional<Result> result = recorded.of(attempt).map(score -> score.counts().result());
+            assertEquals(Optional.of(expected), result, attempt.row().name());
+        }
+    }
+
+    @Test
+    void baselineIsComplete() throws IOException {
+        List<Attempt> all = checkedInTable().select(List.of());
         Scores baseline = Scores.read(MODULE.resolve("baseline.txt"));
-        Scores expected = Scores.read(MODULE.resolve("expected.txt"));
-        assertEquals(List.of(), all.stream().filter(one -> baseline.of(one).isEmpty() || expected.of(one).isEmpty())
-                .map(one -> one.row().name()).distinct().toList(), "measure these with --baseline and --renew");
-        assertEquals(List.of(), new ScoreComparison(all, baseline, expected).lost());
+        assertEquals(List.of(), all.stream().filter(one -> baseline.of(one).isEmpty())
+                .map(one -> one.row().name()).distinct().toList(), "measure these with --baseline");
         assertTrue(baseline.all().stream().allMatch(score -> all.stream().anyMatch(
                 one -> one.row().name().equals(score.name()))), "a row of the baseline was removed from bugs.txt");
+    }
+
+    private static BugTable checkedInTable() throws IOException {
+        return BugTable.parse(Files.readString(MODULE.resolve("bugs.txt")), ".");
     }
 
     private static Scores scores(String... lines) {
