@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +45,6 @@ class CompilerChecksTest {
             Scenario.of(%s) | actor | actor.child("worker")
             actors.weight(%s, 0) | EventKind.RECOVER | "recover"
             """)
-    @Tag("long")
     void onlyTheRightKindCompiles(String statement, String right, String wrong) throws IOException {
         assertEquals(List.of(true, false),
                 List.of(compiles(statement.formatted(right)), compiles(statement.formatted(wrong))));

@@ -72,7 +72,6 @@ class ApplicationsTest {
             database | | ConnectException; refused: n1 connected to localhost:5432
             host | | UnknownHostException; refused: n1 looked up the host db.example.com
             """)
-    @Tag("long")
     void applicationWithoutModules(String caseName, String events, String expected) throws ScheduleException {
         assertEquals(expected, run(ACTORS_ONLY, "Applications", Map.of("case", caseName), events));
     }
@@ -112,7 +111,6 @@ class ApplicationsTest {
     }
 
     @Test
-    @Tag("long")
     void queriesReadTheSimulatedJournal() throws ScheduleException {
         assertEquals("id [a2]; ids [Cart|a, Cart|b]; rejected: n1 sent the simulated read journal an unsupported"
                 + " request: events by tag from a TimestampOffset; slices [b1, a2]; tag [b1, a2]",

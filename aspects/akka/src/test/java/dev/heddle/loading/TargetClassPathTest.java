@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TargetClassPathTest {
@@ -24,7 +23,6 @@ class TargetClassPathTest {
     }
 
     @Test
-    @Tag("long")
     void weavesTheOldestAkkaOnTheOlderScala() throws Exception {
         deliversUnderControl(TestClassPath.oldestAkka(), "2.6.0");
     }

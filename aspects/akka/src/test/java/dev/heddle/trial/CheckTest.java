@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Heddle called as a library, as from any test framework. */
-@Tag("long")
 class CheckTest {
     /** Drips once after its start. */
     private static final class Tap extends AbstractActor {
@@ -73,6 +72,7 @@ class CheckTest {
     }
 
     @Test
+    @Tag("long")
     void theScheduleOfAnotherScenarioDoesNotMakeACheckPass(@TempDir Path directory) throws IOException {
         String other = scheduleOf("full", directory).toString();
         List<TestCase> cases = new CheckSettings().set("executions", 20).cases(
@@ -122,6 +122,7 @@ class CheckTest {
     }
 
     @Test
+    @Tag("long")
     void reportsAFindWhenTheTimeForMinimizingIsUp() {
         String message = assertThrows(AssertionError.class,
                 () -> Heddle.settings().minimizeTime(Duration.ofMillis(1)).fuzz(() -> {
@@ -133,6 +134,7 @@ class CheckTest {
     }
 
     @Test
+    @Tag("long")
     void tellsSeveralScenariosOfAMethodApart() {
         Heddle.settings().executions(20).fuzz(() -> full());
         assertThrows(AssertionError.class,
@@ -158,6 +160,7 @@ class CheckTest {
     }
 
     @Test
+    @Tag("long")
     void refusesAScenarioInWhichNothingIsChecked() {
         assertEquals("the search checked nothing: the scenario has no properties (add one with always, never or"
                 + " eventually); no actor received a message after startup; clients issued no commands;"
@@ -201,6 +204,7 @@ class CheckTest {
     }
 
     @Test
+    @Tag("long")
     void simulatesTheGivenLatencies() throws IOException {
         assertThrows(AssertionError.class,
                 () -> Heddle.settings().latency(Duration.ofSeconds(1), Duration.ofSeconds(2)).fuzz(

@@ -32,7 +32,6 @@ import dev.heddle.harness.world.error.HookError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the events of a recovery phase, how it is recorded, and when it stops. */
@@ -220,7 +219,6 @@ class RecoveryPhaseTest {
     }
 
     @Test
-    @Tag("long")
     void someExecutionsGetARecoveryPhaseAndOthersAreUnchanged() {
         int recovered = 0;
         try (Coordinator coordinator = new Coordinator(TARGET, List.of(), RunOptions.on(NetworkKind.FIFO))) {

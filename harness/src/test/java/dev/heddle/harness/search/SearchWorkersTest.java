@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,7 +29,6 @@ class SearchWorkersTest {
     }
 
     @Test
-    @Tag("long")
     void aWorkerThatIgnoresAStopIsAbandoned() {
         SearchWorkers workers = new SearchWorkers(() -> {});
 

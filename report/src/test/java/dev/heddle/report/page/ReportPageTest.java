@@ -19,7 +19,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,7 +75,6 @@ class ReportPageTest {
 
     @ParameterizedTest
     @CsvSource({"12000, 1", "100, 15000"})
-    @Tag("long")
     void staysUnderFiveMegabytesAndKeepsTheExplainedSteps(int commands, int length) {
         List<String> events = new ArrayList<>(List.of("boot n1"));
         for (int i = 0; i < commands; i++) {

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClassSearchTest {
@@ -43,7 +42,6 @@ class ClassSearchTest {
     }
 
     @Test
-    @Tag("long")
     void throttlingDoesNotFailASoundTest() {
         assertPasses("finishesInTime", 1);
         assertPasses("finishesInTime", 2);

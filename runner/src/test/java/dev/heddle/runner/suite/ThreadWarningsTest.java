@@ -17,12 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The warnings for threads that die or stay blocked. */
-@Tag("long")
 class ThreadWarningsTest {
     private static final String CLASS = "dev.heddle.awkward.threads.FailingThreads";
 

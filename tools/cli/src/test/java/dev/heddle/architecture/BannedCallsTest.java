@@ -10,11 +10,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bans calls that introduce nondeterminism. Each failure message names the replacement. */
-@Tag("long")
 class BannedCallsTest {
     private static final Set<String> ENDS = Set.of("exit", "halt");
 

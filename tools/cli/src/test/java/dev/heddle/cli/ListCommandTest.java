@@ -12,7 +12,6 @@ import dev.heddle.runner.process.ExitCode;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ListCommandTest {
@@ -38,7 +37,6 @@ class ListCommandTest {
     }
 
     @Test
-    @Tag("long")
     void aNetworkThatATargetRefusesIsNoFailure() {
         ToyTargets toy = new ToyTargets();
         TargetFactory picky = new TargetFactory() {

@@ -42,7 +42,6 @@ public class TestCommandTest {
     }
 
     @Test
-    @Tag("long")
     void aFlakyTestIsSavedReportedAndKept() throws IOException {
         CliRun run = test("OwnFutures", "--executions", "30", "--json");
         assertEquals(ExitCode.VIOLATION, run.exit(), run.err());
@@ -69,7 +68,6 @@ public class TestCommandTest {
 
     @ParameterizedTest
     @CsvSource({"--tag=quick, 0", "--exclude-tag=docker, 0", "--name=ad*, 0", "--tag=unknown, 2"})
-    @Tag("long")
     void filtersSelectTests(String filter, int exit) {
         CliRun run = test("dev.heddle.cases.Tagged", "--executions", "1", filter);
         assertEquals(exit, run.exit(), run.toString());
@@ -127,7 +125,6 @@ public class TestCommandTest {
     }
 
     @Test
-    @Tag("long")
     void aSelectionThatRunsNothingIsRefused() {
         Map.of("OwnFuturs", "did you mean", "OwnFutures#rasy", "cannot find test 'rasy'", "Nothing*", "no tests were")
                 .forEach((name, message) -> {

@@ -214,7 +214,6 @@ class EntriesTest {
     @Test
     @SetSystemProperty(key = "heddle.test", value = "true")
     @SetSystemProperty(key = "heddle.acceptUnsupported", value = "true")
-    @Tag("long")
     void theEngineSkipsAnAcceptedTestButNeedsAnother() {
         assertEquals(Map.of("isRejected", "ABORTED", "Heddle", "FAILED"),
                 launch(DiscoverySelectors.selectMethod(InGradle.class, "isRejected")));
@@ -229,7 +228,6 @@ class EntriesTest {
 
     @Test
     @SetSystemProperty(key = "heddle.test", value = "true")
-    @Tag("long")
     void theEngineFailsASelectedTestThatItCannotFind() {
         assertEquals(Map.of("each", "FAILED", "Heddle", "FAILED"),
                 launch(DiscoverySelectors.selectMethod(RealRows.class, "each")));
@@ -282,7 +280,6 @@ class EntriesTest {
 
     @Test
     @SetSystemProperty(key = "heddle.acceptUnsupported", value = "true")
-    @Tag("long")
     void theAnnotationRunsTheSelectedTests() {
         assertEquals(Map.of("passes", "SUCCESSFUL", "races", "FAILED", "isRejected", "SUCCESSFUL"),
                 launch(Annotated.class));
@@ -326,7 +323,6 @@ class EntriesTest {
 
     @Test
     @StdIo
-    @Tag("long")
     void aTaskWarnsAboutASettingOfScenarios(StdErr errors) {
         inTask("passes", "-Dheddle.nodes=3");
         assertTrue(errors.capturedString().contains("heddle.nodes has no effect"), errors::capturedString);
@@ -345,7 +341,6 @@ class EntriesTest {
     }
 
     @Test
-    @Tag("long")
     void anEmptyPartPassesInTask(@TempDir Path project) throws IOException, InterruptedException {
         String emptyPart = new Shard(1, 2).select(List.of(InTask.class.getName())).isEmpty() ? "1/2" : "2/2";
         assertEquals(Map.of(), inTask("passes", "-Dheddle.shard=" + emptyPart));
@@ -360,7 +355,6 @@ class EntriesTest {
     }
 
     @Test
-    @Tag("long")
     void theShardOfAnotherModuleDoesNotStandInForAMissingOne() {
         inTask("passes", "-Dheddle.shard=1/2", "-Dheddle.testCommand=gradle :a:heddleTest");
         inTask("passes", "-Dheddle.shard=2/2", "-Dheddle.testCommand=gradle :b:heddleTest");
@@ -371,7 +365,6 @@ class EntriesTest {
     }
 
     @Test
-    @Tag("long")
     void aTaskSpendsATimeBudgetOnlyOnConcurrentTests() {
         // The number of orders ends this run, and not the time.
         assertEquals(Map.of("passes", PASSED, "races", FAILED),
@@ -383,7 +376,6 @@ class EntriesTest {
     }
 
     @Test
-    @Tag("long")
     void aKnownFlakyTestDoesNotFailInTask() {
         assertEquals(Map.of("races", SKIPPED), inTask(KnownInTask.class, "races"));
     }
