@@ -3,6 +3,7 @@ package dev.heddle.examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.canary.WrongRaft;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
@@ -53,6 +54,13 @@ class RaftInvariantsTest {
     })
     void otherBugsOfTheStudyAreFound(String invariant, String bug) {
         Bundled.of("raft", bug).watchedBy(invariant).breaks(invariant, 1, 3000);
+    }
+
+    /** Only a restart shows what a node has not persisted. */
+    @Test
+    void persistenceBugOfTheStudyIsFound() {
+        Bundled.of("raft", "raft-62").withFaults(Faults.named("exception")).watchedBy("election-safety")
+                .breaks("election-safety", 1, 3000);
     }
 
     /** With PreVote and CheckQuorum, the target claims to tolerate severed links. */
