@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A benchmark of deliveries, executions and replays per second, with plain Akka as the baseline. Started by
+ * A benchmark of deliveries, executions and replays per second, compared to Akka without Heddle. Started by
  * {@code checks/benchmarks/run}.
  */
 public final class Benchmarks {
@@ -60,14 +60,14 @@ public final class Benchmarks {
         rates.add(TWO_JOBS, new SearchProbe(2));
         rates.measureUntil(end);
         figures.forEach(figure -> addRate(figure.key, figure.unit));
-        double overPlain = rates.ratio(Throughput.CONTROLLED.key, Throughput.PLAIN.key);
+        double overBaseline = rates.ratio(Throughput.CONTROLLED.key, Throughput.BASELINE.key);
         double scaling = rates.ratio(TWO_JOBS, ONE_JOB);
-        addLine(100 * overPlain, "% of plain Akka's throughput under Heddle");
+        addLine(100 * overBaseline, "% of the throughput of Akka without Heddle");
         addLine(100 * scaling, "% of one worker's deliveries with two workers");
         addLine(startMillis, "ms from the start of a process to its first delivery");
         result.put("jobsScaling", Json.rounded(scaling))
                 .put("startMillis", Math.round(startMillis))
-                .put("controlledOverPlain", Json.rounded(overPlain))
+                .put("controlledOverPlain", Json.rounded(overBaseline))
                 .put("cores", Runtime.getRuntime().availableProcessors())
                 .put("jdk", Runtime.version().toString());
     }

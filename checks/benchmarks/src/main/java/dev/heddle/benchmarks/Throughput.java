@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /** The reported throughput metrics, each with its workload. */
 enum Throughput {
-    PLAIN("plainAkkaInlineDeliveriesPerSecond", "deliveries/s, plain Akka on one thread (trivial actor)"),
+    BASELINE("plainAkkaInlineDeliveriesPerSecond", "deliveries/s, without Heddle, on one thread (trivial actor)"),
     CONTROLLED("controlledDeliveriesPerSecond", "deliveries/s under Heddle (trivial actor)"),
     RAFT("raftDeliveriesPerSecond", "deliveries/s on Raft, checking all invariants at each step"),
     SIMULATED("simulatedEventsPerSecond", "events/s on Raft in simulated time, checking all invariants at each step"),
@@ -39,7 +39,7 @@ enum Throughput {
     RateProbe probe() {
         RunOptions options = RunOptions.on(NetworkKind.FIFO);
         return switch (this) {
-            case PLAIN -> new PlainRing(NODES);
+            case BASELINE -> new BaselineRing(NODES);
             // Long executions make the cost of starting the ring negligible.
             case CONTROLLED -> new ExecutionProbe(
                     target(ScenarioSource.of(RingScenario.class)), options.withMaxDeliveries(10_000), Unit.DELIVERIES);

@@ -9,8 +9,8 @@ import scala.Function0;
 import scala.concurrent.BlockContext;
 import scala.concurrent.CanAwait;
 
-/** A probe that runs the ring on plain Akka, on the calling thread. Its rate is an upper bound for Heddle's. */
-final class PlainRing implements RateProbe {
+/** A probe that runs the ring without Heddle, on the calling thread. Its rate is an upper bound for Heddle's. */
+final class BaselineRing implements RateProbe {
     private static final String CONFIG = String.join("\n",
             "akka.loglevel = OFF",
             "akka.stdout-loglevel = OFF",
@@ -25,11 +25,11 @@ final class PlainRing implements RateProbe {
     private final ArrayDeque<Runnable> queue = InlineExecutor.ofThisThread();
     private final long[] delivered = {0};
 
-    PlainRing(int actors) {
+    BaselineRing(int actors) {
         ActorRef[] ring = new ActorRef[actors];
-        ActorSystem system = draining(() -> ActorSystem.create("plain",
+        ActorSystem system = draining(() -> ActorSystem.create("baseline",
                 ConfigFactory.parseString(CONFIG)
-                        .withFallback(ConfigFactory.load(PlainRing.class.getClassLoader()))));
+                        .withFallback(ConfigFactory.load(BaselineRing.class.getClassLoader()))));
         for (int i = 0; i < actors; i++) {
             int next = (i + 1) % actors;
             ring[i] = system.actorOf(RingActor.props(() -> ring[next], delivered), "a" + i);
