@@ -135,3 +135,23 @@ check_sbt_example() {
     with_release < "$root/examples/scala-orders/build.sbt" > build.sbt
     expect 0 'sbt +test' 'Passed: Total'
 }
+
+check_sbt_play() {
+    local search="sbt 'heddleFuzz SeatScenario --seed 1 --executions 30'"
+    cp -R "$here/play/." .
+    add_sbt_plugin
+    expect 1 "$search" 'sold-twice violated' 'IsFree'
+    sed -i 's/seat ? IsFree/seat ? Book/; s/(seat ? Book).map(_ => /Future.successful(/' \
+        app/controllers/SeatController.scala
+    expect 0 "$search" 'no violation'
+}
+
+check_sbt_specs2() {
+    local search="sbt 'heddleTest --seed 1 --executions 30'"
+    cp -R "$here/specs2/." .
+    add_sbt_plugin
+    expect 1 "$search" 'flaky: CounterSpec#counts in the background' '2 tests, .*1 passed'
+    expect 1 "$(printed_sbt_command heddleTest)" 'fails in its saved schedule'
+    sed -i '/val sent/a Await.ready(sent, 1.minute)' src/test/scala/CounterSpec.scala
+    expect 0 "$search" '2 tests, .*: 2 passed'
+}

@@ -1,0 +1,4 @@
+enablePlugins(PlayScala)
+
+scalaVersion := "2.13.18"
+libraryDependencies += guice
