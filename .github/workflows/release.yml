@@ -15,8 +15,10 @@ defaults:
     shell: bash
 
 jobs:
-  ci:
-    uses: ./.github/workflows/ci.yml
+  checks:
+    uses: ./.github/workflows/jobs.yml
+    with:
+      group: all
 
   # A job of its own, so that the site's packages never run beside the secrets.
   build-site:
@@ -44,7 +46,7 @@ jobs:
           path: docs/site/target/html
 
   release:
-    needs: [ci, build-site]
+    needs: [checks, build-site]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:

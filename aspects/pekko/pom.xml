@@ -256,8 +256,8 @@
     <profile>
       <id>checks</id>
       <properties>
-        <!-- .ci/nightly also runs the long tests on Pekko. -->
-        <test.tier>!long &amp; !nightly</test.tier>
+        <!-- The rest of the quick tests. ".ci/run pekko" runs the long tests. -->
+        <test.tier>!long &amp; !each-library</test.tier>
       </properties>
     </profile>
   </profiles>

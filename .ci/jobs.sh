@@ -1,0 +1,199 @@
+# shellcheck shell=bash disable=SC2034,SC2154
+# The jobs of .ci/run, and thereby of the workflows. To add one, add a line to JOBS and a function job_NAME.
+# On two cores, a job should take at most 20 minutes, and the group "landing" at most 45.
+
+JOBS="\
+quick            landing  the format, and the README's mvn verify
+long             landing  static analysis, and the long tests, with the searches for the Raft's eight bugs
+conformance      landing  the conformance suite, and Testcontainers
+end-to-end       landing  the command line on two JDKs, the scripts, and the quick rows of the scoreboard
+pages            landing  the documentation, and the report in a browser
+builds           landing  sbt and Gradle builds, among them Play and specs2
+slow             nightly  the slowest long tests of the product
+saved-schedules  nightly  the product's tests with the tag nightly, which mostly explain saved schedules
+pekko            nightly  the adapter's long tests on Pekko
+kafka            nightly  the Kafka broker, and the order service
+examples         nightly  the long tests of the other examples
+libraries        nightly  the other tests in checks/: drivers, pools, caches and HTTP clients
+reported-bugs    nightly  the tests of bugs in Akka, OpenDaylight and other projects
+known-bugs       nightly  the searches for Akka's known bugs, in affected and fixed versions
+maven-plugin     nightly  the Maven plugin's nested builds
+ways-in          nightly  the table of the ways in, and the remaining builds
+postgres         nightly  PostgreSQL: searches, repeatability and kills
+linux            nightly  the network inventory on real Linux, killed runs, and a full disk
+doc-commands     nightly  all commands of the documentation
+scoreboard-1     nightly  one half of the scoreboard
+scoreboard-2     nightly  the other half"
+
+LANDING_BUILDS=(gradle-guide sbt-guide sbt-play sbt-service sbt-specs2)
+
+# The quick job runs the tests without the tag "long", but it does not build the modules in checks/.
+LONG_TESTS=-Dtest.tier=long
+ALL_TESTS='-Dtest.tier=any()|none()'
+
+# Prints the suite of a test class. The last pattern matches any class, so no test can fall between the jobs.
+suite_of() { # the path of a class file
+    case $1 in
+        checks/conformance/* | checks/containers/* | checks/scoreboard/*) echo conformance ;;
+        checks/known-bugs/* | checks/explanations/* | checks/opendaylight*) echo reported-bugs ;;
+        checks/*) echo libraries ;;
+        aspects/pekko/*) echo pekko ;;
+        examples/order-service/* | */KafkaTest.class) echo kafka ;;
+        */RaftInvariantsTest.class) echo product ;;
+        examples/* | */dev/heddle/examples/*) echo examples ;;
+        tools/join/* | */DistributionTest.class | */GrowthTest.class | */HostileActorsTest.class) echo slow ;;
+        */ReuseTest.class | */SuiteRunTest.class | */UpgradeTest.class | */WaitingTest.class) echo slow ;;
+        *) echo product ;;
+    esac
+}
+
+# ---- the jobs that guard a landing ----
+
+job_quick() {
+    step "the format; mvn -N spotless:apply corrects it"
+    maven -q -N spotless:check
+    step "the quick tests ($(java -version 2>&1 | head -n 1))"
+    maven_tests verify
+}
+
+job_long() {
+    build
+    services/postgres/build-libraries "$work" "$(uname -m)"
+    # The profile "checks" selects the tags. The jobs saved-schedules and pekko run the rest of these two suites.
+    run_suites 'product pekko'
+}
+
+job_conformance() {
+    build
+    run_suites conformance "$ALL_TESTS"
+}
+
+job_end_to_end() {
+    build
+    # All of these runs end before the optimizing compiler pays off.
+    export HEDDLE_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
+    step "./heddle from another directory"
+    (cd / && "$OLDPWD/heddle" --version)
+
+    step "the command line and the scripts"
+    mkdir "$work/default-jdk"
+    in_parallel ".ci/newest-jdk '$work/newest-jdk'" ".ci/end-to-end '$work/default-jdk' all" \
+        'checks/scoreboard/run quick' .ci/scripts .ci/benchmark-figures .ci/debugger-terminal
+    if [ -d "$work/newest-jdk" ]; then
+        diff -r "$work/default-jdk" "$work/newest-jdk"
+        echo "schedules and traces are the same on both JDKs"
+    fi
+}
+
+job_pages() {
+    build
+    export HEDDLE_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
+    step "the documentation and the report"
+    in_parallel 'docs/site/check.js && node --test docs/site/check.test.js' .ci/page-tests
+}
+
+job_builds() {
+    # These modules are not part of the common build, so suite_of never sees their classes.
+    if find tools/{gradle-plugin,sbt-plugin,scala}/src -path '*/src/test/*' -type f | grep .; then
+        echo "no job runs these tests; run them in job_builds of .ci/jobs.sh" >&2
+        return 1
+    fi
+    build
+    run_builds "${LANDING_BUILDS[@]}"
+}
+
+# ---- the other jobs ----
+
+job_slow() {
+    build
+    run_suites slow "$LONG_TESTS"
+}
+
+job_saved_schedules() {
+    build
+    run_suites product '-Dtest.tier=long&nightly'
+}
+
+job_pekko() {
+    build
+    run_suites pekko "$LONG_TESTS"
+}
+
+job_kafka() {
+    build
+    run_suites kafka "$LONG_TESTS"
+}
+
+job_examples() {
+    build
+    run_suites examples "$LONG_TESTS"
+}
+
+job_libraries() {
+    build
+    run_suites libraries "$ALL_TESTS"
+}
+
+job_reported_bugs() {
+    build
+    run_suites reported-bugs "$ALL_TESTS"
+}
+
+job_known_bugs() {
+    build
+    step "the searches"
+    checks/known-bugs/run
+}
+
+job_maven_plugin() {
+    build
+    step "the nested builds"
+    maven -Pchecks -pl tools/maven-plugin -am -Dmaven.main.skip -DskipTests -Dinvoker.skip=false verify
+}
+
+job_ways_in() {
+    local part remaining=()
+    build
+    for part in $(checks/ways-in/run --list); do
+        if [[ " ${LANDING_BUILDS[*]} " != *" $part "* ]]; then
+            remaining+=("$part")
+        fi
+    done
+    run_builds "${remaining[@]}"
+}
+
+job_postgres() {
+    build
+    step "searches, repeatability and kills"
+    services/postgres/check
+}
+
+job_linux() {
+    build
+    if ! command -v nft > /dev/null || ! command -v ip > /dev/null; then
+        .ci/install-packages nftables iproute2
+    fi
+    # The inventory measures real timeouts, so nothing runs beside it.
+    step "the network inventory"
+    checks/network/run
+    step "killed runs, a full disk and a shared cache"
+    .ci/kills
+}
+
+job_doc_commands() {
+    build
+    step "all commands"
+    docs/site/check.js --all
+}
+
+job_scoreboard_1() {
+    build
+    step "the searches"
+    in_parallel 'checks/scoreboard/run 1/4' 'checks/scoreboard/run 2/4'
+}
+
+job_scoreboard_2() {
+    build
+    step "the searches"
+    in_parallel 'checks/scoreboard/run 3/4' 'checks/scoreboard/run 4/4'
+}

@@ -1,0 +1,72 @@
+# Runs a group of the jobs of .ci/run as a matrix. .ci/jobs.sh lists them.
+name: Jobs
+
+on:
+  workflow_call:
+    inputs:
+      group:
+        description: landing or all
+        type: string
+        required: true
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262 # v4.4.0
+      - id: list
+        run: |
+          names=$(.ci/run --list "$GROUP" | jq --raw-input --null-input --compact-output '[inputs]')
+          echo "names=$names" >> "$GITHUB_OUTPUT"
+        env:
+          GROUP: ${{ inputs.group }}
+
+  run:
+    name: ${{ matrix.job }}
+    needs: list
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        job: ${{ fromJSON(needs.list.outputs.names) }}
+    steps:
+      - uses: actions/checkout@11d5960a326750d5838078e36cf38b85af677262 # v4.4.0
+      - uses: actions/setup-java@cf277c60eb25467037889841efdb72551f06f6c3 # v4.9.1
+        with:
+          distribution: temurin
+          # The last one is the default.
+          java-version: |
+            25
+            17
+          cache: maven
+      # .ci/kills and checks/network/run need user namespaces, which Ubuntu 24.04 restricts.
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      # checks/ways-in/run installs sbt with micromamba.
+      - run: |
+          "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/mamba" --override-channels -c conda-forge micromamba
+          echo "$RUNNER_TEMP/mamba/bin" >> "$GITHUB_PATH"
+      - run: NEWEST_JDK=$JAVA_HOME_25_X64 .ci/run "$JOB"
+        env:
+          JOB: ${{ matrix.job }}
+      # For a tag, the release does this, against the version before its own.
+      - if: matrix.job == 'quick' && vars.RELEASE_REPOSITORY != '' && github.ref_type != 'tag'
+        run: tools/release/check-api "$REPOSITORY"
+        env:
+          REPOSITORY: ${{ vars.RELEASE_REPOSITORY }}
+      - if: failure()
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: reports-${{ matrix.job }}
+          path: |
+            **/target/surefire-reports
+            checks/scoreboard/target/runs
