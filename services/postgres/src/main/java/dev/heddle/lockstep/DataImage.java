@@ -21,4 +21,17 @@ public record DataImage(SortedMap<Path, byte[]> entries) {
         changed.put(Path.of(file), text.getBytes(StandardCharsets.UTF_8));
         return new DataImage(changed);
     }
+
+    /** Returns the immediate entries of a directory, by name. The empty path stands for the data directory. */
+    SortedMap<Path, byte[]> entriesOf(Path directory) {
+        String prefix = directory.toString().isEmpty() ? "" : directory + "/";
+        SortedMap<Path, byte[]> children = new TreeMap<>();
+        entries.forEach((entry, contents) -> {
+            String text = entry.toString();
+            if (text.startsWith(prefix) && text.indexOf('/', prefix.length()) < 0) {
+                children.put(entry.getFileName(), contents);
+            }
+        });
+        return children;
+    }
 }

@@ -52,7 +52,7 @@ public final class ProcessTree implements AutoCloseable {
      * @param seed the seed of the server's random bytes
      */
     public ProcessTree(ServerDirectory directory, List<String> words, String socketName, long seed) throws IOException {
-        Path controlSocket = directory.path().resolve("control");
+        Path controlSocket = directory.beside("control");
         clientSocket = directory.path().resolve(socketName);
         log = directory.log;
         Files.deleteIfExists(controlSocket);
@@ -124,7 +124,7 @@ public final class ProcessTree implements AutoCloseable {
     public Optional<LockstepProcess> connect(long address, long nowMicros) throws IOException {
         ClientSocket client;
         try {
-            client = new ClientSocket(clientSocket);
+            client = openClient();
         } catch (SocketException refused) {
             return Optional.empty();
         }
@@ -138,6 +138,13 @@ public final class ProcessTree implements AutoCloseable {
         return processes.values().stream().filter(process -> process.client == client).findFirst();
     }
 
+    private ClientSocket openClient() throws IOException {
+        if (Files.isSymbolicLink(clientSocket)) {
+            throw DirectoryHandle.unexpectedLink(clientSocket);
+        }
+        return new ClientSocket(clientSocket);
+    }
+
     /**
      * Connects a local client to a copy-on-write snapshot of the whole server. Nothing that the returned process does
      * affects the others. It exits before the next turn of another process, and before the next snapshot.
@@ -147,7 +154,7 @@ public final class ProcessTree implements AutoCloseable {
         root.control.send(OrderKind.SNAPSHOT, 0);
         ProcessReport forked = root.control.receive();
         snapshot = adopt(forked.first(), forked.second());
-        snapshot.client = new ClientSocket(clientSocket);
+        snapshot.client = openClient();
         snapshot.control.send(OrderKind.ACCEPT, LOCAL_CLIENT);
         return snapshot;
     }

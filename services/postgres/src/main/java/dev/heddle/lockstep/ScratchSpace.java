@@ -62,7 +62,7 @@ public final class ScratchSpace {
         idle.add(directory);
     }
 
-    /** Makes the server the owner of a new file, and makes the file private. */
+    /** Makes the server the owner of a new file, and makes the file private. Only Heddle may own its parent. */
     Path handOver(Path file) throws IOException {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
         return privileged ? Files.setAttribute(file, "unix:uid", NOBODY, LinkOption.NOFOLLOW_LINKS) : file;

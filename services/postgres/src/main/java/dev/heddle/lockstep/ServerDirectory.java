@@ -1,17 +1,15 @@
 package dev.heddle.lockstep;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,23 +21,34 @@ public final class ServerDirectory implements AutoCloseable {
     /** The modification time of a restored file. Any other time means that the server has written to the file. */
     private static final FileTime UNTOUCHED = FileTime.fromMillis(0);
 
+    /** The relative path of the data directory itself. */
+    private static final Path TOP = Path.of("");
+
     final ScratchSpace space;
     /** The file for the server's output, which only Heddle's user can open. */
     final Path log;
 
     private final Path path;
-    private final Path data;
+    /** The place where an entry is prepared, out of the reach of the server's user. */
+    private final Path draft;
     private DataImage restored = DataImage.EMPTY;
 
     ServerDirectory(ScratchSpace space, Path path) throws IOException {
         this.space = space;
         log = Files.createTempFile(path.getParent(), "server", ".log");
-        this.path = space.handOver(Files.createDirectory(path));
-        data = space.handOver(Files.createDirectory(path.resolve(DATA)));
+        this.path = Files.createDirectory(path);
+        draft = beside("draft");
+        space.handOver(Files.createDirectory(path.resolve(DATA)));
+        space.handOver(path);
     }
 
     public Path path() {
         return path;
+    }
+
+    /** Returns a path next to this directory, where the server's user cannot create or replace anything. */
+    Path beside(String suffix) {
+        return path.resolveSibling(path.getFileName() + "." + suffix);
     }
 
     /** Returns a command that runs here, as the server's user and with the preloaded library. */
@@ -49,39 +58,75 @@ public final class ServerDirectory implements AutoCloseable {
 
     /** Restores the data directory from an image. Writes only the files that differ, which are usually few. */
     public void restore(DataImage image) throws IOException {
-        Map<Path, BasicFileAttributes> present = list();
-        List<Path> stale = present.keySet().stream().filter(name -> !image.entries().containsKey(name)
-                || knownContents(name, present.get(name)) != image.entries().get(name))
-                .sorted(Comparator.reverseOrder()).toList();
-        for (Path name : stale) {
-            Files.delete(data.resolve(name));
-            present.remove(name);
+        try (DirectoryHandle data = openData()) {
+            restore(data, TOP, image);
         }
         restored = image;
-        for (Map.Entry<Path, byte[]> entry : image.entries().entrySet()) {
-            if (!present.containsKey(entry.getKey())) {
-                create(data.resolve(entry.getKey()), entry.getValue());
+    }
+
+    private void restore(DirectoryHandle directory, Path relative, DataImage image) throws IOException {
+        SortedMap<Path, byte[]> wanted = image.entriesOf(relative);
+        Set<Path> unchanged = new HashSet<>();
+        for (Map.Entry<Path, BasicFileAttributes> entry : directory.list().entrySet()) {
+            Path name = entry.getKey();
+            byte[] known = knownContents(relative.resolve(name), entry.getValue());
+            if (known != null && known == wanted.get(name)) {
+                unchanged.add(name);
+            } else {
+                directory.delete(name);
+            }
+        }
+        for (Map.Entry<Path, byte[]> entry : wanted.entrySet()) {
+            Path name = entry.getKey();
+            if (!unchanged.contains(name)) {
+                directory.moveIn(prepare(entry.getValue()), name);
+            }
+            if (entry.getValue() == DataImage.DIRECTORY) {
+                try (DirectoryHandle child = directory.enter(name)) {
+                    restore(child, relative.resolve(name), image);
+                }
             }
         }
     }
 
-    private void create(Path file, byte[] contents) throws IOException {
-        space.handOver(contents == DataImage.DIRECTORY
-                ? Files.createDirectory(file)
-                : Files.setLastModifiedTime(Files.write(file, contents, StandardOpenOption.CREATE_NEW), UNTOUCHED));
+    private Path prepare(byte[] contents) throws IOException {
+        if (contents == DataImage.DIRECTORY) {
+            Files.createDirectory(draft);
+        } else {
+            Files.write(draft, contents, StandardOpenOption.CREATE_NEW);
+            Files.setLastModifiedTime(draft, UNTOUCHED);
+        }
+        return space.handOver(draft);
     }
 
-    /** Returns the current contents of the data directory. No server may be running. */
+    /**
+     * Returns the current contents of the data directory. No server may be running.
+     *
+     * @throws IOException if it contains a symbolic link
+     */
     public DataImage save() throws IOException {
         SortedMap<Path, byte[]> entries = new TreeMap<>();
-        for (Map.Entry<Path, BasicFileAttributes> entry : list().entrySet()) {
-            Path file = data.resolve(entry.getKey());
-            byte[] known = knownContents(entry.getKey(), entry.getValue());
-            entries.put(entry.getKey(),
-                    known != null ? known : Files.readAllBytes(Files.setLastModifiedTime(file, UNTOUCHED)));
+        try (DirectoryHandle data = openData()) {
+            save(data, TOP, entries);
         }
         restored = new DataImage(entries);
         return restored;
+    }
+
+    private void save(DirectoryHandle directory, Path relative, Map<Path, byte[]> entries) throws IOException {
+        for (Map.Entry<Path, BasicFileAttributes> entry : directory.list().entrySet()) {
+            Path name = entry.getKey();
+            byte[] contents = knownContents(relative.resolve(name), entry.getValue());
+            if (contents == null) {
+                contents = directory.read(name);
+                directory.setLastModifiedTime(name, UNTOUCHED);
+            } else if (contents == DataImage.DIRECTORY) {
+                try (DirectoryHandle child = directory.enter(name)) {
+                    save(child, relative.resolve(name), entries);
+                }
+            }
+            entries.put(relative.resolve(name), contents);
+        }
     }
 
     /** Returns the contents of an entry without reading it, or null if the server has changed it. */
@@ -89,24 +134,14 @@ public final class ServerDirectory implements AutoCloseable {
         if (attributes.isDirectory()) {
             return DataImage.DIRECTORY;
         }
-        return attributes.lastModifiedTime().equals(UNTOUCHED) ? restored.entries().get(name) : null;
+        boolean untouched = attributes.isRegularFile() && attributes.lastModifiedTime().equals(UNTOUCHED);
+        return untouched ? restored.entries().get(name) : null;
     }
 
-    private Map<Path, BasicFileAttributes> list() throws IOException {
-        Map<Path, BasicFileAttributes> entries = new HashMap<>();
-        Files.walkFileTree(data, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                return directory.equals(data) ? FileVisitResult.CONTINUE : visitFile(directory, attributes);
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                entries.put(file.subpath(data.getNameCount(), file.getNameCount()), attributes);
-                return FileVisitResult.CONTINUE;
-            }
-        });
-        return entries;
+    private DirectoryHandle openData() throws IOException {
+        try (DirectoryHandle own = DirectoryHandle.open(path)) {
+            return own.enter(Path.of(DATA));
+        }
     }
 
     /** Lets another server use this directory. */
