@@ -11,6 +11,7 @@ import akka.actor.AbstractActor;
 import dev.heddle.Heddle;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.fuzz.ScenarioSupplier;
+import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.check.CallingTest;
 import dev.heddle.runner.check.CheckSettings;
@@ -114,7 +115,7 @@ class CheckTest {
     @Test
     void leavesNoPageOfAnEarlierSearch() throws IOException {
         Path directory = Path.of("target", "heddle", CheckTest.class.getName() + ".leavesNoPageOfAnEarlierSearch");
-        Path page = Files.writeString(Files.createDirectories(directory).resolve("index.html"), "no violation");
+        Path page = Files.writeString(Files.createDirectories(directory).resolve("index.html"), OutputFiles.COMMENT);
 
         assertThrows(UsageException.class, () -> Heddle.fuzz(() -> full().clients(0)));
 

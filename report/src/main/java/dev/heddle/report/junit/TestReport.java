@@ -1,6 +1,6 @@
 package dev.heddle.report.junit;
 
-import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.harness.support.file.OutputFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,8 @@ public record TestReport(String name, List<Case> cases) {
         return names.stream().flatMap(name -> Stream.of(xmlFile(name), markdownFile(name))).collect(Collectors.toSet());
     }
 
-    private static String xmlFile(String name) {
+    /** Returns the name of a report's XML file. */
+    public static String xmlFile(String name) {
         return "TEST-" + name + ".xml";
     }
 
@@ -61,17 +62,18 @@ public record TestReport(String name, List<Case> cases) {
     /** Writes {@code TEST-<name>.xml} and {@code <name>.md}. */
     public void write(Path directory) throws IOException {
         writeXml(directory);
-        WholeFile.write(directory.resolve(markdownFile(name)), markdown());
+        OutputFiles.write(directory.resolve(markdownFile(name)), OutputFiles.COMMENT + "\n" + markdown());
     }
 
     /** Writes {@code TEST-<name>.xml}, in Surefire's report format. */
     public void writeXml(Path directory) throws IOException {
-        WholeFile.write(Files.createDirectories(directory).resolve(xmlFile(name)), xml());
+        OutputFiles.write(Files.createDirectories(directory).resolve(xmlFile(name)), xml());
     }
 
     public String xml() {
         List<String> lines = new ArrayList<>();
         lines.add("<?xml version=\"1.0\" encoding=\"UTF-8\"?>");
+        lines.add(OutputFiles.COMMENT);
         lines.add(String.format(Locale.ROOT,
                 "<testsuite name=\"%s\" time=\"%.3f\" tests=\"%d\" errors=\"%d\" skipped=\"%d\" failures=\"%d\">",
                 escaped(name), cases.stream().mapToDouble(Case::seconds).sum(), cases.size(), count(Status.ERROR),

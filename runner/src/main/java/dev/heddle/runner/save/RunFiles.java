@@ -1,10 +1,9 @@
 package dev.heddle.runner.save;
 
 import dev.heddle.harness.schedule.Header;
-import dev.heddle.harness.support.file.EarlierResults;
 import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.harness.support.file.RunDirectory;
-import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -71,16 +71,32 @@ public final class RunFiles {
     }
 
     /**
-     * Deletes the {@link EarlierResults} with matching names from a directory.
+     * {@linkplain OutputFiles#deleteEarlier Deletes} earlier results with matching names from a directory.
      *
      * @throws UsageException if that fails
      */
     public static void deleteEarlier(Path directory, Predicate<String> names) {
         try {
-            EarlierResults.delete(directory, names);
+            OutputFiles.deleteEarlier(directory, names);
         } catch (IOException e) {
             throw new UsageException("cannot delete the results of an earlier run in " + directory + ": "
                     + FileErrors.words(e) + "; delete them manually", e);
+        }
+    }
+
+    /**
+     * Makes room for files that a run will write at its end, by deleting those of an earlier run.
+     *
+     * @throws UsageException if one of the names belongs to a file that Heddle did not write
+     */
+    public static void claim(Path directory, Collection<String> names) {
+        deleteEarlier(directory, names::contains);
+        try {
+            for (String name : names) {
+                OutputFiles.requireReplaceable(directory.resolve(name));
+            }
+        } catch (IOException e) {
+            throw new UsageException(FileErrors.words(e) + "; move it, or choose another directory for the results", e);
         }
     }
 
@@ -155,7 +171,7 @@ public final class RunFiles {
 
     private Path write(String name, Function<Path, byte[]> content) {
         try {
-            return WholeFile.write(directory().resolve(name), content.apply(directory));
+            return OutputFiles.write(directory().resolve(name), content.apply(directory));
         } catch (IOException | UnsupportedOperationException e) {
             String problem = "cannot write " + name + " under " + out + ": " + FileErrors.words(e);
             boolean moved = moveToTemporaryDirectory();
@@ -193,6 +209,7 @@ public final class RunFiles {
     /** Renames a saved file within its directory. Returns its new path. */
     public Path rename(Path file, String name) {
         try {
+            OutputFiles.requireReplaceable(file.resolveSibling(name));
             return Files.move(file, file.resolveSibling(name), StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             notes.accept("cannot rename " + file + " to " + name + ": " + FileErrors.words(e));

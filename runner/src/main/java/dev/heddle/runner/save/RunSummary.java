@@ -1,6 +1,6 @@
 package dev.heddle.runner.save;
 
-import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.junit.Markdown;
 import dev.heddle.report.junit.TestReport;
@@ -92,14 +92,14 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
                         + " ran in a second schedule, so races may have been missed; increase the time limit");
     }
 
-    /** Deletes an earlier run's summary page and Markdown file. */
-    public static void deleteSummary(Path out) {
-        RunFiles.deleteEarlier(out, List.of(SUMMARY, MARKDOWN)::contains);
+    /** {@linkplain RunFiles#claim Claims} the summary page and the Markdown file. */
+    public static void claim(Path out) {
+        RunFiles.claim(out, List.of(SUMMARY, MARKDOWN));
     }
 
     /** Writes the summary for a pull request, and returns its file. */
     public Path writeMarkdown(Verdict ofRun) throws IOException {
-        StringBuilder text = new StringBuilder("### Heddle: " + summary() + "\n");
+        StringBuilder text = new StringBuilder(OutputFiles.COMMENT + "\n### Heddle: " + summary() + "\n");
         neglect(verdicts).ifPresent(warning -> text.append("\n**not covered**: ").append(warning).append("\n"));
         List<Row> told = rows().filter(row -> !row.verdict.news().isEmpty()).sorted(WORST_FIRST).toList();
         for (Row row : told.subList(0, Math.min(told.size(), MAX_EXPLAINED))) {
@@ -115,7 +115,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
         if (!ofRun.reason().isEmpty()) {
             text.append("\n**not passed**: ").append(ofRun.reason()).append("\n");
         }
-        return WholeFile.write(Files.createDirectories(out).resolve(MARKDOWN), text.toString());
+        return OutputFiles.write(Files.createDirectories(out).resolve(MARKDOWN), text.toString());
     }
 
     private long count(Kind outcome) {
@@ -125,7 +125,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     /** Writes the summary page for existing tests, and returns its file. */
     public Path writePage(Verdict ofRun) throws IOException {
         String page = page(new SummaryPage.Heading("existing tests", summary(), ofRun.passed()), List.of());
-        return WholeFile.write(Files.createDirectories(out).resolve(SUMMARY), page);
+        return OutputFiles.write(Files.createDirectories(out).resolve(SUMMARY), page);
     }
 
     /** Returns the page that ranks the failures by frequency. */

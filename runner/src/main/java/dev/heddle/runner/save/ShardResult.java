@@ -1,9 +1,8 @@
 package dev.heddle.runner.save;
 
 import dev.heddle.harness.search.Tally;
-import dev.heddle.harness.support.file.EarlierResults;
 import dev.heddle.harness.support.file.FileErrors;
-import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.report.json.Json;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.Shard;
@@ -59,21 +58,21 @@ public record ShardResult(int module, Shard shard, List<TestVerdict> verdicts, S
 
     /** Returns the file content, with paths relative to the given directory. */
     public String json(Path directory) {
-        return new JsonMapper(directory).write(new Json().put("version", VERSION).put("result", this)) + "\n";
+        return new JsonMapper(directory).write(new Json().put("heddleResult", VERSION).put("result", this)) + "\n";
     }
 
     /** Writes the file into a directory that earlier runs may have used, and returns it. */
     public Path write(Path directory) throws IOException {
         // The result of an earlier run with a different number of shards would count twice.
-        EarlierResults.delete(directory, name -> isName(name) && !name.endsWith("-of-" + shard.of() + ".json"));
-        return WholeFile.write(Files.createDirectories(directory).resolve(shard.fileName()), json(directory));
+        OutputFiles.deleteEarlier(directory, name -> isName(name) && !name.endsWith("-of-" + shard.of() + ".json"));
+        return OutputFiles.write(Files.createDirectories(directory).resolve(shard.fileName()), json(directory));
     }
 
     /** @throws UsageException if the file is unreadable or malformed, or has a different version */
     public static ShardResult read(Path file) {
         try {
             Map<String, Object> json = JsonMapper.parse(Files.readString(file));
-            if (!(json.get("version") instanceof Integer version)) {
+            if (!(json.get("heddleResult") instanceof Integer version)) {
                 throw new IllegalArgumentException("missing version");
             } else if (version != VERSION) {
                 throw new UsageException(file + " has format version " + version

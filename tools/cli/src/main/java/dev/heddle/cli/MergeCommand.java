@@ -51,7 +51,7 @@ final class MergeCommand extends Subcommand {
 
     @Override
     public Integer call() {
-        RunSummary.deleteSummary(Path.of(out));
+        RunSummary.claim(Path.of(out));
         List<Path> files =
                 directories.stream().flatMap(directory -> resultFiles(directory).stream()).distinct().toList();
         if (files.isEmpty()) {

@@ -95,7 +95,7 @@ final class TestCommand extends Subcommand {
             reports = reports.resolve("replay");
         }
         RunFiles.requireWritable(out.toString());
-        RunSummary.deleteSummary(out);
+        RunSummary.claim(out);
         Shard shard = settings().find(Settings.SHARD).orElse(Shard.WHOLE);
         boolean acceptsUnsupported = settings().get(Settings.ACCEPT_UNSUPPORTED);
         if (!replays) {

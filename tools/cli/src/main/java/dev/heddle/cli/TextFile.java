@@ -1,6 +1,7 @@
 package dev.heddle.cli;
 
 import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
@@ -39,6 +40,10 @@ final class TextFile {
             if (file.equals(Path.of(STANDARD_OUTPUT))) {
                 environment.out().print(text);
             } else {
+                // The user may name a pipe, or a link to a file.
+                if (Files.isRegularFile(file)) {
+                    OutputFiles.requireReplaceable(file.toRealPath());
+                }
                 WholeFile.write(file, text);
             }
         } catch (IOException e) {

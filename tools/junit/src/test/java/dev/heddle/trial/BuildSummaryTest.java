@@ -3,6 +3,7 @@ package dev.heddle.trial;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.save.MergedResults;
 import dev.heddle.runner.suite.EmbeddedSuite;
@@ -41,7 +42,8 @@ class BuildSummaryTest {
         run("1/1", One.class, Two.class, One.class);
 
         String summary = "2 tests, in the default schedule: 2 passed";
-        assertEquals("### Heddle: " + summary + "\n", Files.readString(OUT.resolve("summary.md")));
+        assertEquals(OutputFiles.COMMENT + "\n### Heddle: " + summary + "\n",
+                Files.readString(OUT.resolve("summary.md")));
         assertTrue(Files.readString(OUT.resolve("index.html")).contains(summary));
     }
 

@@ -1,6 +1,6 @@
 package dev.heddle.maven;
 
-import dev.heddle.harness.support.file.EarlierResults;
+import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.probe.TestLaunch;
 import dev.heddle.report.junit.TestReport;
@@ -280,12 +280,12 @@ abstract class HeddleMojo extends AbstractMojo {
         if (values.has(Settings.SCHEDULE)) {
             return;
         }
-        EarlierResults.delete(summaryDirectory(goal), any -> true);
+        OutputFiles.deleteSummaries(summaryDirectory(goal));
         Path runs = module.getBasedir().toPath().resolve(out());
         try (Stream<Path> directories = Files.isDirectory(runs) ? Files.list(runs) : Stream.of()) {
             for (Path directory : directories.toList()) {
                 if (directory.getFileName().toString().matches(goal + "(-\\d+)?")) {
-                    EarlierResults.delete(directory, any -> true);
+                    OutputFiles.deleteSummaries(directory);
                 }
             }
         }
@@ -297,7 +297,7 @@ abstract class HeddleMojo extends AbstractMojo {
 
     /** Deletes the named reports left by an earlier run. */
     final void deleteReports(List<String> names) throws IOException {
-        EarlierResults.delete(reports(), TestReport.fileNames(names)::contains);
+        OutputFiles.deleteEarlier(reports(), TestReport.fileNames(names)::contains);
     }
 
     /** Writes a report, and logs it except for errors, which the caller throws. Returns the report. */

@@ -1,6 +1,6 @@
 package dev.heddle.cli.option;
 
-import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
@@ -76,7 +76,7 @@ public final class ClassPathOption {
         Path file = directory.resolve("classpath-" + Integer.toHexString(given.hashCode()));
         try {
             Files.createDirectories(directory);
-            WholeFile.write(file, arguments().stream()
+            OutputFiles.write(file, arguments().stream()
                     .map(word -> '"' + word.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n")
                     .collect(Collectors.joining()));
             return List.of("@" + file);
