@@ -57,13 +57,13 @@ check_maven_reports() {
     maven_project
     arrange pass
     mkdir -p $reports target/heddle/test{,-2,-summary}
-    touch $reports/{TEST-{Shop,heddle.replay}.xml,{Shop,heddle.replay}.md} target/heddle/test{,-2,-summary}/summary.md
+    earlier_results $reports/{TEST-{Shop,heddle.replay}.xml,{Shop,heddle.replay}.md} target/heddle/test{,-2,-summary}/summary.md
     expect 1 "mvn -B -ntp $goal:test $broken" 'Too small maximum heap'
     expect 1 "mvn -B -ntp $goal:replay -Dheddle.schedules=a.schedule $broken" 'Too small maximum heap'
     expect 1 "mvn -B -ntp $goal:fuzz -Dheddle.scenarios=Shop $broken" 'Too small maximum heap'
     expect 1 "find $reports target/heddle -type f | grep ."
 
-    touch target/heddle/test{,-summary}/summary.md
+    earlier_results target/heddle/test{,-summary}/summary.md
     echo 'class Broken {' > src/test/java/Broken.java
     expect 1 "mvn -B -ntp $goal:test" 'COMPILATION ERROR'
     expect 1 'find target/heddle -type f | grep .'
@@ -97,7 +97,7 @@ check_gradle_guide() {
         > vintage/src/main/java/App.java
     expect 0 "$root/heddle init" 'wrote vintage/src/heddle/AppScenario.java' 'the service starts'
 
-    touch vintage/build/heddle/test/summary.md
+    earlier_results vintage/build/heddle/test/summary.md
     echo 'class Broken {' > vintage/src/test/java/Broken.java
     expect 1 'gradle :vintage:testClasses :vintage:heddleTest' 'Compilation failed'
     expect 1 'test -e vintage/build/heddle/test/summary.md'

@@ -14,6 +14,17 @@
   <description>Adds the task heddleTest, which runs existing tests in many schedules.</description>
 
   <dependencies>
+    <!-- For the JVM's flags and Heddle's files. No other library gets on the classpath of the user's build. -->
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-runner</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-harness</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- This jar has 150 MB, which is why only the profile "gradle" builds this module. -->
     <dependency>
       <groupId>dev.gradleplugins</groupId>

@@ -2,7 +2,7 @@ package dev.heddle;
 
 import dev.heddle.api.fuzz.Fuzzer;
 import dev.heddle.api.fuzz.ScenarioSupplier;
-import dev.heddle.runner.check.CheckSettings;
+import dev.heddle.runner.embedded.CheckSettings;
 
 /**
  * Tests scenarios from any test framework, or from a {@code main} method:

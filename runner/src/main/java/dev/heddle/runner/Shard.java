@@ -1,14 +1,19 @@
 package dev.heddle.runner;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** One part of a run that is split across machines. Shards are numbered from 1. */
 public record Shard(int number, int of) {
     public static final Shard WHOLE = new Shard(1, 1);
 
+    private static final int MAX_SHARDS = 999_999;
+
     public Shard {
-        if (number < 1 || number > of) {
+        if (number < 1 || number > of || of > MAX_SHARDS) {
             throw new IllegalArgumentException("shard " + number + " of " + of + " is out of range");
         }
     }
@@ -35,6 +40,23 @@ public record Shard(int number, int of) {
                 .toList();
     }
 
+    /** Returns true if a name belongs to this shard, for a JVM that may not see all of the build's classes. */
+    public boolean includes(String name) {
+        return !select(List.of(name)).isEmpty();
+    }
+
+    /** Returns all shards of this shard's run. */
+    public List<Shard> siblings() {
+        return IntStream.rangeClosed(1, of).mapToObj(other -> new Shard(other, of)).toList();
+    }
+
+    /** Returns a clause that says that these shards have no result, or empty if there are none. */
+    public static Optional<String> missing(Collection<Shard> shards) {
+        String names = shards.stream().map(Shard::toString).collect(Collectors.joining(", "));
+        return shards.isEmpty() ? Optional.empty()
+                : Optional.of("the results of " + names + " are missing or incomplete");
+    }
+
     /** Returns true if the run is split into several shards. */
     public boolean isShard() {
         return of > 1;
@@ -43,6 +65,11 @@ public record Shard(int number, int of) {
     /** Returns the name of the file with this shard's result. */
     public String fileName() {
         return "result-" + number + "-of-" + of + ".json";
+    }
+
+    /** Returns true for the {@link #fileName} of any shard. */
+    public static boolean isFileName(String name) {
+        return name.matches("result-[0-9]+-of-[0-9]+\\.json");
     }
 
     @Override

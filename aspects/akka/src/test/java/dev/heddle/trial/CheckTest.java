@@ -13,14 +13,14 @@ import dev.heddle.api.Scenario;
 import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.check.CallingTest;
-import dev.heddle.runner.check.CheckSettings;
-import dev.heddle.runner.check.ScenarioName;
-import dev.heddle.runner.check.TestCase;
+import dev.heddle.runner.embedded.CallingTest;
+import dev.heddle.runner.embedded.CheckSettings;
+import dev.heddle.runner.schedule.ScenarioName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -76,11 +76,12 @@ class CheckTest {
     @Tag("long")
     void theScheduleOfAnotherScenarioDoesNotMakeACheckPass(@TempDir Path directory) throws IOException {
         String other = scheduleOf("full", directory).toString();
-        List<TestCase> cases = new CheckSettings().set("executions", 20).cases(
-                new ScenarioName(CheckTest.class.getName(), "overflowing"), CheckTest.class,
-                CallingTest.ofMethod(CheckTest.class.getName(), "overflowing"), Map.of("heddle.schedule", other)::get);
+        List<Runnable> cases = new ArrayList<>();
+        CheckSettings.Check check = new CheckSettings.Check(new ScenarioName(CheckTest.class.getName(), "overflowing"),
+                CheckTest.class, CallingTest.ofMethod(CheckTest.class.getName(), "overflowing"));
+        new CheckSettings().set("executions", 20).run(check, Map.of("heddle.schedule", other)::get, cases::add);
 
-        String violation = assertThrows(AssertionError.class, () -> cases.forEach(TestCase::run)).getMessage();
+        String violation = assertThrows(AssertionError.class, () -> cases.forEach(Runnable::run)).getMessage();
         assertTrue(violation.startsWith("spills violated"), violation);
         String refusal = assertThrows(RuntimeException.class,
                 () -> Heddle.settings().schedule(Path.of(other)).fuzz(CheckTest::overflowing)).getMessage();

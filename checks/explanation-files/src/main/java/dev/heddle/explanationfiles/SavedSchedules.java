@@ -10,7 +10,7 @@ import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.ScenarioSource;
-import dev.heddle.runner.check.TestClassPath;
+import dev.heddle.runner.suite.TestClassPath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,16 +23,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A mapping between JSON and plain data: records, lists, sets, maps, enums, paths, strings, numbers and booleans.
+ * A mapping between JSON and plain data: records, sealed interfaces of records, optionals, lists, sets, maps, enums,
+ * paths, strings, numbers and booleans.
  *
  * <p>The output is ASCII without {@code <}, so that it can be embedded in an HTML page. The input never names a class:
- * only the declared types of a record's components are instantiated.
+ * only the declared types of a record's components, and the records that these types permit, are instantiated.
  *
  * @param directory the directory that paths are relative to, or null to keep paths as they are
  */
 public record JsonMapper(Path directory) {
     /** The mapper that keeps paths as they are. */
     public static final JsonMapper DEFAULT = new JsonMapper(null);
+
+    /** The member that says which record of a sealed interface an object is. */
+    private static final String VARIANT = "@type";
 
     /**
      * The characters to escape. The library puts a backslash between {@code <} and a slash, which is then redundant.
@@ -58,6 +63,8 @@ public record JsonMapper(Path directory) {
     private Object toTree(Object value) {
         if (value instanceof Json object) {
             return toTree(object.members());
+        } else if (value instanceof Optional<?> optional) {
+            return toTree(optional.orElse(null));
         } else if (value instanceof Record record) {
             return toTree(components(record));
         } else if (value instanceof Map<?, ?> map && map.keySet().stream().anyMatch(Record.class::isInstance)) {
@@ -80,6 +87,9 @@ public record JsonMapper(Path directory) {
 
     private static Map<String, Object> components(Record record) {
         Map<String, Object> values = new LinkedHashMap<>();
+        if (Stream.of(record.getClass().getInterfaces()).anyMatch(Class::isSealed)) {
+            values.put(VARIANT, record.getClass().getSimpleName());
+        }
         for (RecordComponent component : record.getClass().getRecordComponents()) {
             try {
                 Method accessor = component.getAccessor();
@@ -137,7 +147,9 @@ public record JsonMapper(Path directory) {
     private Object fromTree(Object value, Type declared) {
         if (declared instanceof ParameterizedType generic) {
             Type[] arguments = generic.getActualTypeArguments();
-            if (arguments.length == 2) {
+            if (generic.getRawType() == Optional.class) {
+                return Optional.ofNullable(value).map(present -> fromTree(present, arguments[0]));
+            } else if (arguments.length == 2) {
                 return toMap(value, arguments[0], arguments[1]);
             }
             List<Object> elements = ((List<?>) value).stream().map(element -> fromTree(element, arguments[0])).toList();
@@ -148,6 +160,10 @@ public record JsonMapper(Path directory) {
             return null;
         } else if (type.isRecord()) {
             return convert(value, type.asSubclass(Record.class));
+        } else if (type.isInterface() && type.isSealed()) {
+            Object variant = ((Map<?, ?>) value).get(VARIANT);
+            return fromTree(value, Stream.of(type.getPermittedSubclasses())
+                    .filter(permitted -> permitted.getSimpleName().equals(variant)).findAny().orElseThrow());
         } else if (type.isEnum()) {
             return Stream.of(type.getEnumConstants()).filter(one -> one.toString().equals(value)).findAny()
                     .orElseThrow();
@@ -158,7 +174,7 @@ public record JsonMapper(Path directory) {
             case "long", "Long" -> Long.valueOf(value.toString());
             case "double", "Double" -> Double.valueOf(value.toString());
             case "boolean" -> (Boolean) value;
-            case "Path" -> directory == null ? Path.of((String) value) : directory.resolve((String) value);
+            case "Path" -> directory == null ? Path.of((String) value) : directory.resolve((String) value).normalize();
             default -> type.cast(value);
         };
     }

@@ -33,12 +33,7 @@ public record TestReport(String name, List<Case> cases) {
      * @param message one line, empty if the case passed
      * @param text the details
      */
-    public record Case(String name, double seconds, Status status, String message, String text) {
-        /** Returns a copy with an added line that points to the report page. */
-        public Case shownIn(Object page) {
-            return new Case(name, seconds, status, message, text + "\nreport: " + page);
-        }
-    }
+    public record Case(String name, double seconds, Status status, String message, String text) {}
 
     /** Returns the error messages. */
     public List<String> errors() {

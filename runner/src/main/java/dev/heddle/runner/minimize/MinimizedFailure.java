@@ -6,8 +6,12 @@ import dev.heddle.minimizer.Minimized;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.explain.Explainer;
+import dev.heddle.runner.result.MinimizerSummary;
+import dev.heddle.runner.result.Problem;
+import dev.heddle.runner.result.SavedSchedule;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The result of minimizing a schedule.
@@ -40,14 +44,23 @@ public record MinimizedFailure(
         return schedule != null && minimized != null && !verification.failed();
     }
 
-    /** Returns a note in parentheses if minimization ended early, or an empty string otherwise. */
-    public String earlyEnd() {
-        return switch (minimized.ending()) {
-            case DONE -> "";
-            case TIME -> " (time limit reached)";
-            case STEPS -> " (step limit reached)";
-            case STOPPED -> " (interrupted)";
-        };
+    /** Returns this result as plain data. */
+    public MinimizerSummary summary() {
+        if (refusal != null) {
+            return new MinimizerSummary.Abandoned(refusal.message,
+                    Optional.ofNullable(refusal.uncontrolled).map(Problem.Unsupported::of),
+                    Optional.ofNullable(schedule));
+        }
+        MinimizerSummary.Effort effort = new MinimizerSummary.Effort(
+                minimized.replays(), minimized.nanos(), minimized.oneMinimal(), minimized.ending());
+        return new MinimizerSummary.Reduced(variant(minimized.execution(), schedule, verification),
+                SavedSchedule.Counts.of(minimized.start().schedule()), effort,
+                others.stream().map(other -> variant(other.execution, other.file, Verification.NONE)).toList());
+    }
+
+    private static MinimizerSummary.Variant variant(Execution execution, Path file, Verification verified) {
+        return new MinimizerSummary.Variant(
+                SavedSchedule.of(file, execution.schedule(), verified), Problem.Violated.of(execution.violation()));
     }
 
     public int exit() {

@@ -4,15 +4,20 @@ import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.minimize.Minimization;
+import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.result.FailureSummary;
+import dev.heddle.runner.result.SearchPage;
+import dev.heddle.runner.result.SearchSetup;
+import dev.heddle.runner.result.SearchSummary;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.search.Distribution;
 import dev.heddle.runner.search.ScenarioSearch;
+import dev.heddle.runner.verdict.ScenarioFacts;
 import dev.heddle.runner.verdict.SearchEvidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -29,33 +34,36 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      * @param accepted the failures that are only counted
      */
     public record Plan(SearchOptions options, Minimization.Terms minimizing, Distribution distribution,
-            AcceptedFailures accepted) {
-        /** Returns the scenario's signatures from the accepted failures file. */
-        public Set<String> listed() {
-            return accepted.signatures(options.header().target());
-        }
-
-        public boolean accepts(String signature) {
-            return accepted.growing() || listed().contains(signature);
-        }
-    }
+            AcceptedFailures accepted) {}
 
     /**
+     * Runs the search and the later stages, and saves the summary page.
+     *
      * @param verified receives each failure before it is minimized. An expensive failure has not been verified by then,
      *     and is passed again if its verification fails.
      */
-    public FuzzResult run(Consumer<ScenarioFailure> verified) {
+    public SearchSummary run(Consumer<FailureSummary> verified) {
+        double secondsBefore = Launch.secondsSinceStart();
         target.source().remark().ifPresent(context.listener()::note);
+        SearchSetup.Accepted accepted =
+                new SearchSetup.Accepted(plan.accepted.signatures(target.header().target()), plan.accepted.growing());
         ScenarioSearch.Result search = new ScenarioSearch(context, target, files, plan.distribution)
-                .run(plan.options, plan::accepts);
+                .run(plan.options, accepted::accepts);
         List<ScenarioFailure> failures = new ArrayList<>();
         search.failures().forEach(saved -> failures.add(new ScenarioFailure(this, saved, failures)));
-        new Pipeline(context.control()::stopRequested, context.listener()::note).run(failures, verified);
-        failures.stream().filter(ScenarioFailure::failedDeferredVerification).forEach(verified);
+        new Pipeline(context.control()::stopRequested, context.listener()::note)
+                .run(failures, failure -> verified.accept(failure.summary()));
+        failures.stream().filter(ScenarioFailure::failedDeferredVerification).map(ScenarioFailure::summary)
+                .forEach(verified);
         boolean mayPass = failures.isEmpty() && !context.control().stopRequested();
         SearchEvidence.Completeness completeness = new SearchEvidence.Completeness(
                 plan.distribution.isShard(), mayPass ? plan.distribution.lostExecutions() : Optional.empty());
-        return new FuzzResult(plan, search, failures, new SearchEvidence(
-                target.target(), target.target().invariants(target.invariants()), search.tally(), completeness));
+        SearchEvidence evidence = new SearchEvidence(
+                ScenarioFacts.of(target.target(), target.invariants()), search.tally(), completeness);
+        SearchSummary summary = new SearchSummary(SearchSetup.of(plan.options, accepted), evidence,
+                failures.stream().map(ScenarioFailure::summary).toList(),
+                new SearchSummary.Coverage(secondsBefore + search.nanosToFailure() / 1e9, search.code().summary(),
+                        search.code().remarks(), Optional.empty()));
+        return new SearchPage(summary, search.code()).saveIn(files);
     }
 }

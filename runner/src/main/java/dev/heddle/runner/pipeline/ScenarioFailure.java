@@ -4,29 +4,31 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.search.FailingExecution;
-import dev.heddle.harness.support.text.Quantity;
-import dev.heddle.harness.world.error.HookError;
-import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Recordings;
+import dev.heddle.runner.UsageException;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.explain.Explainer;
 import dev.heddle.runner.minimize.Minimization;
 import dev.heddle.runner.minimize.MinimizedFailure;
-import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.result.FailureSummary;
+import dev.heddle.runner.result.Problem;
+import dev.heddle.runner.result.SavedSchedule;
 import dev.heddle.runner.save.CounterexampleFiles;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.RunSummary;
-import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verify.ReplayCheck;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** A failing execution of a scenario, with the results of the stages that it has completed. */
-public final class ScenarioFailure implements Counterexample {
+final class ScenarioFailure implements Counterexample {
     private final FuzzRun run;
     private final FailingExecution failing;
     /** All failures in the run, used to number this one. */
@@ -64,8 +66,8 @@ public final class ScenarioFailure implements Counterexample {
             schedule = verified.file();
             verification = verified.result();
         }
-        explanation = exit() == ExitCode.VIOLATION ? Explainer.interrupted(violation()) : Explanation.NONE;
-        return exit() == ExitCode.VIOLATION;
+        explanation = isRepeatableViolation() ? Explainer.interrupted(violation()) : Explanation.NONE;
+        return isRepeatableViolation();
     }
 
     @Override
@@ -105,7 +107,8 @@ public final class ScenarioFailure implements Counterexample {
     @Override
     public void save() {
         if (replayable()) {
-            boolean primary = FuzzResult.primary(all).orElseThrow() == this;
+            boolean primary = this == Collections.min(
+                    all, Comparator.comparing(ScenarioFailure::summary, FailureSummary.PRECEDENCE));
             Explainer.Shown found = new Explainer.Shown("found", failing.schedule(), schedule);
             List<Explainer.Shown> shown = !shortened() ? List.of(found)
                     : deferred ? List.of(minimized.shown()) : List.of(minimized.shown(), found);
@@ -114,100 +117,56 @@ public final class ScenarioFailure implements Counterexample {
         }
     }
 
-    public FailingExecution original() {
-        return failing;
-    }
-
     @Override
     public Path schedule() {
         return schedule;
     }
 
-    public Verification verification() {
-        return verification;
-    }
-
-    /** Returns the minimization result, or null if minimization was not attempted. */
-    public MinimizedFailure minimized() {
-        return minimized;
-    }
-
-    /** Returns the explanation of the {@link #shortest} schedule. */
-    public Explanation explanation() {
+    /** Returns the explanation of the shortest schedule. */
+    private Explanation explanation() {
         return shortened() ? minimized.explanation() : explanation;
     }
 
-    /** Returns the report page, or null. */
-    public Path page() {
-        return page;
-    }
-
     /** Returns the violation, or null. */
-    public Violation violation() {
+    private Violation violation() {
         return failing.outcome() instanceof Outcome.Violated violated ? violated.violation() : null;
     }
 
-    /** Returns the target's uncontrolled behavior that ended the execution, or null. */
-    public UncontrolledBehavior uncontrolled() {
-        return failing.outcome() instanceof Outcome.Unsupported rejected ? rejected.uncontrolled() : null;
-    }
-
-    boolean exceedsLimit() {
-        return uncontrolled() != null && uncontrolled().exceedsLimit();
-    }
-
-    /** Returns the error in the scenario's own code, or null. */
-    public HookError error() {
-        return failing.outcome() instanceof Outcome.Faulty faulty ? faulty.error() : null;
-    }
-
-    /** Returns a one-line description of uncontrolled behavior in the search or in the verification replay, or null. */
-    public String rejection() {
-        return uncontrolled() != null ? uncontrolled().what() : verification.rejection();
-    }
-
-    /** Returns the run's exit code if this is the primary failure. */
-    public int exit() {
-        if (error() != null) {
-            return ExitCode.USAGE;
-        }
-        return uncontrolled() != null ? ExitCode.UNSUPPORTED : verification.exit();
+    /** Returns true for a violation that has not failed verification. */
+    private boolean isRepeatableViolation() {
+        return failing.outcome() instanceof Outcome.Violated && !verification.failed();
     }
 
     /** Returns true if a violation's schedule was saved and did not fail verification. */
-    public boolean replayable() {
-        return exit() == ExitCode.VIOLATION && schedule != null;
+    private boolean replayable() {
+        return isRepeatableViolation() && schedule != null;
     }
 
     /** Returns true if a minimized schedule was saved and did not fail verification. */
-    public boolean shortened() {
+    private boolean shortened() {
         return minimized != null && minimized.replayable();
     }
 
-    /** Returns the minimized schedule if usable, otherwise the original. */
-    public Path shortest() {
-        return shortened() ? minimized.schedule() : schedule;
+    /** Returns the results so far as plain data. */
+    FailureSummary summary() {
+        SearchOptions options = run.plan().options();
+        FailureSummary.Found found = new FailureSummary.Found(failing.execution(), failing.signature(),
+                options.kindOf(failing), options.profileOf(failing),
+                SavedSchedule.of(schedule, failing.schedule(), verification));
+        Path shortest = shortened() ? minimized.schedule() : schedule;
+        String replay = shortest == null ? "" : run.context().verifier().command(shortest);
+        return new FailureSummary(problem(), found, Optional.ofNullable(minimized).map(MinimizedFailure::summary),
+                new FailureSummary.Explained(explanation().body(), Optional.ofNullable(page), replay));
     }
 
-    /** Returns the command that replays the {@link #shortest} schedule. */
-    public String replayCommand() {
-        return run.context().verifier().command(shortest());
-    }
-
-    /** Returns the violation in the {@link #shortest} schedule. */
-    public Violation shortestViolation() {
-        return shortened() ? minimized.minimized().execution().violation() : violation();
-    }
-
-    /** Returns the verdict on the violated property, or on the whole scenario if the failure is not a violation. */
-    TestVerdict verdict() {
-        String message = violation() != null ? shortestViolation().detail()
-                : error() != null ? error().getMessage() : uncontrolled().what();
-        String origin = "execution " + Quantity.of(failing.execution());
-        return new TestVerdict(run.target().header().target(), violation() == null ? "" : violation().signature(),
-                exit() == ExitCode.UNSUPPORTED ? TestVerdict.Kind.UNSUPPORTED : TestVerdict.Kind.FAILED,
-                new TestVerdict.Executions(1, 1, failing.execution(), 0, false), message,
-                Stream.concat(Stream.of(origin), explanation().body().stream()).toList(),
-                schedule == null ? null : new TestVerdict.Saved(shortest(), page, replayCommand()));
+    private Problem problem() {
+        if (failing.outcome() instanceof Outcome.Unsupported unsupported) {
+            return Problem.Unsupported.of(unsupported.uncontrolled());
+        }
+        if (failing.outcome() instanceof Outcome.Faulty faulty) {
+            String partial = schedule == null ? "" : "; the partial schedule is " + schedule;
+            return Problem.Mistake.of(new UsageException(faulty.error().getMessage() + partial, faulty.error()));
+        }
+        return Problem.Violated.of(violation());
     }
 }

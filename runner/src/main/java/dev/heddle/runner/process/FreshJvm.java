@@ -75,7 +75,7 @@ public class FreshJvm {
             List<String> command = command(flags, arguments);
             ProcessBuilder builder = new ProcessBuilder(command);
             builder.environment().putAll(SecretOptions.GIVEN.environment());
-            builder.environment().put(ParentProcess.VARIABLE, Long.toString(ProcessHandle.current().pid()));
+            ParentProcess.bindToThisJvm(builder);
             Process process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
             running.add(process);
             try {
@@ -107,16 +107,20 @@ public class FreshJvm {
     public void abandonAll() {
         abandoned = true;
         killAll();
-        directories.deleteAll();
+        directories.close();
+    }
+
+    /** Returns the flags of this JVM that a child can have too. */
+    public static List<String> inheritedFlags() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(flag -> OWN.stream().noneMatch(flag::startsWith)).toList();
     }
 
     /** Returns the command line for a JVM with the same binary, flags and classpath as this one. */
     List<String> command(List<String> moreFlags, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(JAVA);
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(flag -> OWN.stream().noneMatch(flag::startsWith))
-                .forEach(command::add);
+        command.addAll(inheritedFlags());
         command.addAll(moreFlags);
         command.addAll(startsLikeThisJvm() ? List.of("-jar", classPath) : List.of("-cp", classPath, mainClass));
         command.addAll(arguments);

@@ -67,6 +67,15 @@ public final class Interrupts {
         }
     }
 
+    /** Removes a shutdown hook, unless it is running already. */
+    public static void removeHook(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException shuttingDown) {
+            // The hook has been started.
+        }
+    }
+
     private void ended(Consumer<Boolean> end) {
         if (finished.getCount() == 0) {
             return;

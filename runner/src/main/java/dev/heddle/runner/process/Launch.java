@@ -15,9 +15,6 @@ public final class Launch {
     /** The prefix of progress lines on standard error. */
     public static final String PROGRESS = "progress: ";
 
-    /** The prefix of result lines that a build tool shows before this process exits. */
-    public static final String RESULT = "result: ";
-
     /** The property in which a build plugin passes its replay command, with {@code %s} for the schedule. */
     private static final String REPLAY = "heddle.replay";
     /** The property that holds the directory against which the replay command resolves a relative path. */
@@ -46,6 +43,11 @@ public final class Launch {
         return ofBuild == null
                 ? commandLine(arguments)
                 : ofBuild.replace("%s", quoted(inModule ? schedule.substring(module.length() + 1) : schedule));
+    }
+
+    /** Returns the options that give a JVM a build tool's replay command, with {@code %s} for the schedule. */
+    public static List<String> replayOptions(String command, Path module) {
+        return List.of("-D" + REPLAY + "=" + command, "-D" + MODULE + "=" + module);
     }
 
     /** Returns true if a build tool started this JVM and shows its messages. */

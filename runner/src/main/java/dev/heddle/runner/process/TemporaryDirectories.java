@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Temporary directories, which are deleted even if their command is interrupted. Thread-safe. */
-public final class TemporaryDirectories {
+public final class TemporaryDirectories implements AutoCloseable {
     private final Path parent = Path.of(System.getProperty("java.io.tmpdir"));
     private final Set<Path> directories = ConcurrentHashMap.newKeySet();
 
@@ -31,7 +31,8 @@ public final class TemporaryDirectories {
     }
 
     /** Deletes all remaining directories. Ignores errors. */
-    public void deleteAll() {
+    @Override
+    public void close() {
         for (Path directory : directories) {
             try {
                 delete(directory);

@@ -7,6 +7,7 @@ import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.junit.TestReport.Status;
 import dev.heddle.report.page.Section;
 import dev.heddle.report.page.SummaryPage;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.TestVerdict.Warning;
@@ -29,6 +30,9 @@ import java.util.stream.Stream;
 public record RunSummary(List<TestVerdict> verdicts, Path out) {
     /** The file name of the summary page. */
     public static final String SUMMARY = "index.html";
+    /** The file name of a search's {@code --json} output. */
+    public static final String JSON = "summary.json";
+
     private static final String MARKDOWN = "summary.md";
 
     /** The maximum number of tests explained in the Markdown, because pull request comments are limited in size. */
@@ -97,6 +101,16 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
         RunFiles.claim(out, List.of(SUMMARY, MARKDOWN));
     }
 
+    /** Deletes an earlier run's summary page and Markdown file. */
+    public static void deleteEarlier(Path out) {
+        RunFiles.deleteEarlier(out, List.of(SUMMARY, MARKDOWN)::contains);
+    }
+
+    /** Claims the result file of a shard too. */
+    public static void claim(Path out, Shard shard) {
+        RunFiles.claim(out, List.of(SUMMARY, MARKDOWN, shard.fileName()));
+    }
+
     /** Writes the summary for a pull request, and returns its file. */
     public Path writeMarkdown(Verdict ofRun) throws IOException {
         StringBuilder text = new StringBuilder(OutputFiles.COMMENT + "\n### Heddle: " + summary() + "\n");
@@ -137,16 +151,16 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
 
     private SummaryPage.Result result(Row row) {
         TestVerdict verdict = row.verdict;
+        Optional<Path> page = Optional.ofNullable(verdict.files()).map(TestVerdict.Saved::page);
         return new SummaryPage.Result(row.label(), verdict.name(),
-                verdict.files() == null ? null : link(verdict.files().page()), verdict.message(),
+                page.map(this::link).orElse(null), verdict.message(),
                 verdict.reason().cause(), verdict.details());
     }
 
-    private String link(Path file) {
-        return file == null
-                ? null
-                : out.toAbsolutePath().normalize().relativize(file.toAbsolutePath().normalize()).toString()
-                        .replace(File.separatorChar, '/');
+    /** Returns the relative URL from the page to a file. A colon is escaped, as it could make the URL absolute. */
+    public String link(Path file) {
+        Path relative = out.toAbsolutePath().normalize().relativize(file.toAbsolutePath().normalize());
+        return relative.toString().replace(File.separatorChar, '/').replace(":", "%3A").replace("\\", "%5C");
     }
 
     /** Writes the XML file for one class. An accepted test appears as skipped, with the reason. */

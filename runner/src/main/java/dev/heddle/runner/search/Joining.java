@@ -1,6 +1,7 @@
 package dev.heddle.runner.search;
 
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.result.SearchPlan;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -14,6 +14,7 @@ import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.result.ReachedCode;
 import dev.heddle.runner.save.CounterexampleFiles;
 import dev.heddle.runner.save.RunFiles;
 import java.util.ArrayList;
@@ -60,10 +61,6 @@ public final class ScenarioSearch {
         List<CounterexampleFiles.Saved> failures = files.save(own.failures());
         // Line coverage analysis takes a second, and says little if the search stopped at its first failure.
         ReachedCode reached = failures.isEmpty() || options.keepGoing() ? reached(own.tally()) : ReachedCode.NONE;
-        if (distribution instanceof MergedSearch) {
-            // The shards ran the code, so the coverage of this process would be misleading.
-            reached = new ReachedCode(List.of(), false, new byte[0], reached.remarks());
-        }
         Tally total = context.control().stopRequested() ? own.tally() : distribution.total(own.tally());
         // Another process may have started this search earlier.
         long headStartNanos = Math.max(0, total.nanos() - own.tally().nanos());

@@ -20,6 +20,7 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.minimize.Minimization;
 import dev.heddle.runner.pipeline.FuzzRun;
+import dev.heddle.runner.process.JvmFlags;
 import dev.heddle.runner.search.Distribution;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -45,6 +46,27 @@ public record SearchSettings(SettingValues values) {
                 values.with(Settings.SEED, values.seed()).withDefaultLimit(Settings.EXECUTIONS, EXECUTIONS_IN_BUILD));
     }
 
+    /**
+     * Returns the settings of a search that a person has started: a minute with a new seed, unless they say otherwise.
+     *
+     * @throws UsageException for a shard without a seed
+     */
+    public static SettingValues interactive(SettingValues values, long freshSeed) {
+        if (values.has(Settings.SHARD)) {
+            requireSeed(values, values.spelling(Settings.SHARD));
+        }
+        return values.with(Settings.SEED, values.find(Settings.SEED).orElse(freshSeed))
+                .withDefaultLimit(Settings.TIME, JvmFlags.INTERACTIVE_TIME);
+    }
+
+    /** Rejects an option that divides a search among processes, unless the user has chosen the seed. */
+    public static void requireSeed(SettingValues values, String option) {
+        if (!values.has(Settings.SEED)) {
+            throw new UsageException(
+                    option + " requires --seed, so that all processes run the same search; add --seed N");
+        }
+    }
+
     /** Returns a random seed that is short enough to type. */
     public static long freshSeed() {
         return new Random().nextInt(1_000_000_000);
@@ -58,10 +80,15 @@ public record SearchSettings(SettingValues values) {
                 + values.find(Settings.SHARD).map(shard -> ", shard " + shard).orElse("");
     }
 
-    /** Returns the header used to open a target for new executions; see {@link #complete}. */
-    public Header header(String target, long seed) {
-        return Settings.HEADER.apply(values, withChecks(Header.of(target, values.get(Settings.NODES), seed)
-                .withBugs(bugs()).withTargetOptions(targetOptions(target)).withTiming(timing(Timing.ASYNCHRONOUS))));
+    /**
+     * Returns the header used to open a target for new executions; see {@link #complete}.
+     *
+     * @param more target options beyond those in the settings
+     */
+    public Header header(String target, long seed, Map<String, String> more) {
+        Header header = Header.of(target, values.get(Settings.NODES), seed).withBugs(bugs())
+                .withTargetOptions(targetOptions(target, more)).withTiming(timing(Timing.ASYNCHRONOUS));
+        return Settings.HEADER.apply(values, withChecks(header));
     }
 
     /**
@@ -86,8 +113,8 @@ public record SearchSettings(SettingValues values) {
         return given.stream().filter(id -> !id.equals(NO_BUG)).distinct().toList();
     }
 
-    private SortedMap<String, String> targetOptions(String target) {
-        SortedMap<String, String> options = new TreeMap<>();
+    private SortedMap<String, String> targetOptions(String target, Map<String, String> more) {
+        SortedMap<String, String> options = new TreeMap<>(more);
         for (String given : values.get(Settings.TARGET_OPTIONS)) {
             String name = values.spelling(Settings.TARGET_OPTIONS);
             String masked = SecretOptions.GIVEN.maskAndKeep(target, given);

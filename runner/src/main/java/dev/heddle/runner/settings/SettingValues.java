@@ -1,30 +1,37 @@
 package dev.heddle.runner.settings;
 
 import dev.heddle.runner.Nearest;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.result.TestPolicy;
 import dev.heddle.runner.save.AcceptedFailures;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** The settings that a user specified. Instances are immutable, and contain only valid values. */
-public final class SettingValues {
+/**
+ * The settings that a user specified. The methods that add a value reject an invalid one.
+ *
+ * @param given the values by setting name
+ */
+public record SettingValues(Map<String, Given> given) {
     public static final SettingValues NONE = new SettingValues(Map.of());
 
     /** The seed to use if none is specified or generated. */
     private static final long DEFAULT_SEED = 1;
 
-    private final Map<Setting<?>, Given> given;
-
     /** @param spelling the name that the user specified for the setting, such as {@code HEDDLE_SEED} */
-    private record Given(String spelling, List<String> texts) {}
+    public record Given(String spelling, List<String> texts) {}
 
-    private SettingValues(Map<Setting<?>, Given> given) {
-        this.given = given;
+    public SettingValues {
+        given = Collections.unmodifiableMap(new TreeMap<>(given));
     }
 
     /**
@@ -46,8 +53,8 @@ public final class SettingValues {
     public SettingValues with(Setting<?> setting, String spelling, List<String> texts) {
         Given entry = new Given(spelling, List.copyOf(texts));
         parse(setting, entry);
-        Map<Setting<?>, Given> copy = new LinkedHashMap<>(given);
-        copy.put(setting, entry);
+        Map<String, Given> copy = new LinkedHashMap<>(given);
+        copy.put(setting.name(), entry);
         return new SettingValues(copy);
     }
 
@@ -71,10 +78,21 @@ public final class SettingValues {
         return has(Settings.TIME) || has(Settings.EXECUTIONS) ? this : with(limit, value);
     }
 
+    /** Returns the specified settings that are neither among the supported ones nor JVM-wide. */
+    public List<Setting<?>> outside(List<Setting<?>> supported) {
+        return Settings.all().stream().filter(this::has)
+                .filter(setting -> !supported.contains(setting) && setting.topic() != Setting.Topic.JVM).toList();
+    }
+
+    /** Returns a copy without the settings that are {@link #outside} the supported ones. */
+    public SettingValues restrictedTo(List<Setting<?>> supported) {
+        return without(outside(supported).toArray(Setting<?>[]::new));
+    }
+
     /** Returns a copy without the given settings. */
     public SettingValues without(Setting<?>... settings) {
-        Map<Setting<?>, Given> copy = new LinkedHashMap<>(given);
-        List.of(settings).forEach(copy::remove);
+        Map<String, Given> copy = new LinkedHashMap<>(given);
+        List.of(settings).forEach(setting -> copy.remove(setting.name()));
         return new SettingValues(copy);
     }
 
@@ -84,18 +102,19 @@ public final class SettingValues {
      */
     public SettingValues overriddenBy(SettingValues other) {
         SettingValues kept = other.has(Settings.TIME) ? without(Settings.EXECUTIONS) : this;
-        Map<Setting<?>, Given> copy = new LinkedHashMap<>(kept.given);
+        Map<String, Given> copy = new LinkedHashMap<>(kept.given);
         copy.putAll(other.given);
         return new SettingValues(copy);
     }
 
     public boolean has(Setting<?> setting) {
-        return given.containsKey(setting);
+        return given.containsKey(setting.name());
     }
 
     /** Returns the specified value, or else the default of the setting's type. */
     public <T> Optional<T> find(Setting<T> setting) {
-        return has(setting) ? Optional.of(parse(setting, given.get(setting))) : setting.type().defaultValue();
+        return has(setting) ? Optional.of(parse(setting, given.get(setting.name())))
+                : setting.type().defaultValue();
     }
 
     /** Returns the value of a flag, of a list, or of a setting that has a default. */
@@ -105,6 +124,15 @@ public final class SettingValues {
 
     public long seed() {
         return find(Settings.SEED).orElse(DEFAULT_SEED);
+    }
+
+    public Shard shard() {
+        return find(Settings.SHARD).orElse(Shard.WHOLE);
+    }
+
+    /** @param acceptSetting one of the constants of {@link TestPolicy} */
+    public TestPolicy testPolicy(String acceptSetting) {
+        return new TestPolicy(shard(), get(Settings.ACCEPT_UNSUPPORTED), get(Settings.FAIL_ON_WARNINGS), acceptSetting);
     }
 
     public int jobs() {
@@ -127,12 +155,17 @@ public final class SettingValues {
 
     /** Returns the name that the user specified for a setting. */
     public String spelling(Setting<?> setting) {
-        return given.get(setting).spelling;
+        return given.get(setting.name()).spelling;
     }
 
     /** Returns a specified setting's value in property syntax. */
     public String text(Setting<?> setting) {
-        return String.join(",", given.get(setting).texts);
+        return String.join(",", texts(setting));
+    }
+
+    /** Returns the strings that the user specified for a setting, if any. */
+    public List<String> texts(Setting<?> setting) {
+        return has(setting) ? given.get(setting.name()).texts : List.of();
     }
 
     /** Returns the given settings as command-line arguments, omitting any that are not set. */
@@ -144,7 +177,7 @@ public final class SettingValues {
         if (setting.type().arity() == ValueType.Arity.FLAG) {
             return get(setting).equals(true) ? List.of(setting.option()) : List.of();
         }
-        return given.get(setting).texts.stream().flatMap(text -> List.of(setting.option(), text).stream()).toList();
+        return texts(setting).stream().flatMap(text -> Stream.of(setting.option(), text)).toList();
     }
 
     private static <T> T parse(Setting<T> setting, Given given) {

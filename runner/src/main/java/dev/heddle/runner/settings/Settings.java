@@ -162,7 +162,7 @@ public final class Settings {
 
     public static final Setting<Path> REGRESSIONS = add("regressions", new Role(BOTH, PROCESS),
             DIRECTORY.withDefault("src/test/heddle"),
-            "The directory for regression schedules, which are replayed first in builds and test runs.");
+            "The directory for regression schedules, which are replayed before each search.");
 
     public static final Setting<Boolean> KEEP = add("keep", new Role(SCENARIOS, PROCESS),
             FLAG,
@@ -243,5 +243,10 @@ public final class Settings {
      */
     public static List<Setting<?>> ofFuzz() {
         return ofRun(SCENARIOS).stream().filter(setting -> !setting.equals(SCHEDULE)).toList();
+    }
+
+    /** Returns the settings for a build's task that replays saved schedules. */
+    public static List<Setting<?>> ofSchedules() {
+        return List.of(REGRESSIONS, INVARIANTS, SKIP_INVARIANTS);
     }
 }

@@ -5,7 +5,6 @@ import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.loading.PlainClassLoader;
 import dev.heddle.loading.TargetClassPath;
-import dev.heddle.runner.check.TestClassPath;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.process.ParentProcess;

@@ -22,6 +22,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,12 +32,13 @@ public final class SuiteRun {
     private final RunListener listener;
     private final RunControl control;
     /** The idle executors, which later runs may use; null if each run has its own. */
-    private final Queue<TestExecutor> spare;
+    private Queue<TestExecutor> spare;
     private final NormalRun plain;
     private final ExecutionProfiler profiler;
     private final Queue<Judged> judged = new ConcurrentLinkedQueue<>();
     private boolean acceptsUnsupported;
     private boolean failsOnWarnings;
+    private Caveats caveats = new Caveats(Set.of());
 
     /** The receiver of verdicts. It is called on the thread that runs the suite. */
     public interface Verdicts {
@@ -47,25 +49,28 @@ public final class SuiteRun {
 
         /** Receives the final verdicts of a class. Without a time limit, classes are reported in order. */
         default void ofClass(String className, List<TestVerdict> verdicts) {}
-
-        /** Receives the caveats that apply to all verdicts. */
-        default void atEnd(Caveats caveats) {}
     }
 
     /** @param last false if further executions of the class may follow */
     private record Judged(ClassRun run, List<TestVerdict> verdicts, boolean last) {}
 
     public SuiteRun(SuiteOptions options, RunListener listener, RunControl control) {
-        this(options, listener, control, null);
-    }
-
-    SuiteRun(SuiteOptions options, RunListener listener, RunControl control, Queue<TestExecutor> spare) {
         this.options = options;
         this.listener = listener;
         this.control = control;
-        this.spare = spare;
         plain = new NormalRun(options.classes(), listener::note);
         profiler = new ExecutionProfiler(listener::note);
+    }
+
+    /** Makes this run take its executors from earlier runs, and leave them to later ones. Returns this run. */
+    public SuiteRun reusing(IdleExecutors idle) {
+        spare = idle.queue;
+        return this;
+    }
+
+    /** Returns the caveats that apply to all verdicts, once the run has ended. */
+    public Caveats caveats() {
+        return caveats;
     }
 
     /** Sets whether unsupported tests are accepted, so that they do not fail the run. Returns this run. */
@@ -112,12 +117,11 @@ public final class SuiteRun {
         RunSummary.neglect(verdicts).ifPresent(listener::note);
         // The default schedule has no preemptions at all, so it would be misleading to list specific libraries as not
         // preempted.
-        Caveats caveats = new Caveats(Stream
+        caveats = new Caveats(Stream
                 .concat(runs.stream().flatMap(run -> run.remarks().stream()), Orphans.withoutClass(options).stream())
                 .filter(remark -> options.plan().executions() > 1 || remark.topic() != Remark.Topic.NOT_PREEMPTED)
                 .collect(Collectors.toSet()));
         caveats.lines().forEach(listener::note);
-        receiver.atEnd(caveats);
         return verdicts;
     }
 
@@ -190,5 +194,12 @@ public final class SuiteRun {
                 }
             }
         }
+    }
+
+    /** Reruns a class's accepted unsupported tests without Heddle, and returns the verdicts with their results. */
+    public static List<TestVerdict> withAcceptedTestsRun(
+            Class<?> type, List<String> tests, List<TestVerdict> verdicts, Consumer<String> notes) {
+        return new NormalResults(new NormalRun(TestClasses.of(type), notes)::run)
+                .withAcceptedTestsRun(verdicts, new TestSelection(type.getName(), tests));
     }
 }

@@ -1,6 +1,5 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.runner.check.TestClassPath;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.schedule.Similarity;
-import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.loading.PlainClassLoader;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
@@ -78,21 +77,21 @@ public final class TestDiscovery {
         return List.copyOf(found.values());
     }
 
-    /**
-     * Returns the tests listed in a file with one {@code CLASS} or {@code CLASS#TEST} per line, sorted by class. A
-     * JUnit 4 suite stands for its members.
-     *
-     * @throws UsageException if the file is unreadable
-     */
-    public List<TestSelection> read(Path file) {
+    /** Returns the tests of a build tool's list, sorted by class. A JUnit 4 suite stands for its members. */
+    public List<TestSelection> resolve(List<String> names) {
         SortedMap<String, TestSelection> found = new TreeMap<>();
         try (PlainClassLoader loader = new PlainClassLoader(classPath)) {
-            Files.readAllLines(file).stream().flatMap(name -> members(name, loader)).map(TestSelection::parse)
+            names.stream().flatMap(name -> members(name, loader)).map(TestSelection::parse)
                     .forEach(one -> found.merge(one.className(), one, TestDiscovery::union));
         } catch (IOException e) {
-            throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
+            throw new UncheckedIOException(e);
         }
         return List.copyOf(found.values());
+    }
+
+    /** Returns true if a loaded class contains tests for a supported framework. */
+    public static boolean hasTests(Class<?> type) {
+        return TestLoader.frameworks(type.getClassLoader()).hasTests(type);
     }
 
     /** Returns the test classes of a JUnit 4 suite. Returns any other name as it is. */

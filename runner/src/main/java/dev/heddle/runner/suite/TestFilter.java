@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
  * @param names a test's name must match one of these patterns, with {@code *} for any text; empty for any test
  */
 public record TestFilter(List<String> tags, List<String> excludedTags, List<String> names) {
+    public static final TestFilter NONE = new TestFilter(List.of(), List.of(), List.of());
     /**
      * Returns the tests that pass the filter. They are listed in a simulation, as that runs a suite's constructor.
      *

@@ -1,26 +1,20 @@
 package dev.heddle.runner.verdict;
 
-import dev.heddle.harness.inject.command.Workload;
-import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Remark.Topic;
 import dev.heddle.harness.run.ExecutionEnd;
-import dev.heddle.harness.run.Target;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.runner.verdict.ScenarioFacts.Check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * The facts that decide whether a search without a failure passes.
- *
- * @param selected the invariants that were to be checked
- */
-public record SearchEvidence(Target target, List<Invariant> selected, Tally tally, Completeness completeness) {
+/** The facts that decide whether a search without a failure passes. */
+public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness completeness) {
     /**
      * The extent to which the tally covers the whole search.
      *
@@ -113,9 +107,9 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
         if (statistics().count(ExecutionEnd.FAILURE) == tally.executions()) {
             return Optional.of(NOTHING + "every execution ended at an accepted failure; fix that bug first");
         }
-        List<Invariant> decisive = properties().isEmpty() ? selected : properties();
+        List<Check> decisive = properties().isEmpty() ? scenario.selected() : properties();
         // Without commands, a property may still check the actors' initial state.
-        boolean idle = isIdle() && (properties().isEmpty() || target.workload() != Workload.NONE);
+        boolean idle = isIdle() && (properties().isEmpty() || scenario.activity().hasWorkload());
         return when(idle || decisive.stream().allMatch(this::wasNeverTried), NOTHING + String.join("; ", gaps())
                 + (idle ? "; send commands with clientsSend, and run long enough to deliver them" : ""));
     }
@@ -128,12 +122,12 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
      * Returns the reason why a property counts as undecided. Executions to which it does not apply, such as those
      * without a crash for a property about recovery, are ignored.
      */
-    private Optional<String> undecided(Invariant property) {
+    private Optional<String> undecided(Check property) {
         long decided = count(Topic.CHECKED, property);
         long undecided = count(Topic.UNDECIDED, property);
         // An execution that ends before its recovery phase cannot tell whether the property would have applied.
         long recovered = statistics().count(ExecutionEnd.RECOVERY_PHASE) + statistics().count(ExecutionEnd.STUCK);
-        long unrecovered = property.within() != null && target.preferences().recoveryShare() >= 1
+        long unrecovered = property.hasDeadline() && scenario.alwaysRecovers()
                 ? tally.executions() - Math.max(recovered, decided)
                 : 0;
         if (undecided > 0 && undecided >= decided || isAtLeastHalf(unrecovered)) {
@@ -150,28 +144,28 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     }
 
     /** Returns the reason why a property was left undecided, and the remedy. */
-    private String obstacle(Invariant property) {
+    private String obstacle(Check property) {
         return remarksOn(property, Topic.OBSTACLE).findFirst().orElse(property.appliesToEachExecution()
                 ? "an actor that it reads was in a handler most of the time; avoid blocking in that handler"
                 : "those executions reached a limit; " + AT_LIMIT);
     }
 
-    private boolean isSeldomChecked(Invariant invariant) {
+    private boolean isSeldomChecked(Check invariant) {
         boolean lackedSubjects = !invariant.isSituation() && soughtInVain(invariant).isPresent();
         return (invariant.appliesToEachExecution() || lackedSubjects) && !wasNeverTried(invariant)
                 && isAtLeastHalf(tally.executions() - count(Topic.CHECKED, invariant));
     }
 
-    private String seldomChecked(Invariant invariant) {
+    private String seldomChecked(Check invariant) {
         return invariant.id() + " was checked in only " + share(count(Topic.CHECKED, invariant));
     }
 
     /** Returns a clause describing actors or replies that a property looked for at some point but did not find. */
-    private Optional<String> soughtInVain(Invariant invariant) {
+    private Optional<String> soughtInVain(Check invariant) {
         return remarksOn(invariant, Topic.SOUGHT).findFirst();
     }
 
-    private Stream<String> remarksOn(Invariant invariant, Topic topic) {
+    private Stream<String> remarksOn(Check invariant, Topic topic) {
         return statistics().remarks().keySet().stream()
                 .filter(remark -> remark.topic() == topic && remark.subject().equals(invariant.id())).map(Remark::text);
     }
@@ -179,27 +173,26 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     /** Returns a clause describing each property and each behavior that the search never exercised. */
     public List<String> gaps() {
         List<String> clauses = new ArrayList<>();
-        if (selected.isEmpty()) {
+        if (scenario.selected().isEmpty()) {
             clauses.add("all invariants are skipped");
-        } else if (Stream.concat(target.invariants().stream(), target.optionalInvariants().stream())
-                .allMatch(Invariant::builtIn)) {
+        } else if (!scenario.hasProperties()) {
             clauses.add("the scenario has no properties (add one with always, never or eventually)");
         }
         if (isIdle()) {
             clauses.add("no actor received a message after startup");
         }
-        if (tally.commands() == 0 && !target.needsNoCommands()) {
+        if (tally.commands() == 0 && scenario.activity().needsCommands()) {
             clauses.add("clients issued no commands");
         } else if (tally.commands() > 0 && tally.replies() == 0) {
             clauses.add("replies, because none of the " + Quantity.of(tally.commands(), "command") + " received one");
         }
-        selected.stream().filter(invariant -> wasNeverTried(invariant) && !invariant.needs().isEmpty())
+        scenario.selected().stream().filter(invariant -> wasNeverTried(invariant) && !invariant.needs().isEmpty())
                 .map(this::neverChecked).sorted().forEach(clauses::add);
-        selected.stream().filter(this::isSeldomChecked).map(this::seldomChecked).forEach(clauses::add);
+        scenario.selected().stream().filter(this::isSeldomChecked).map(this::seldomChecked).forEach(clauses::add);
         return clauses;
     }
 
-    private String neverChecked(Invariant invariant) {
+    private String neverChecked(Check invariant) {
         if (invariant.isSituation()) {
             return "the 'sometimes' condition " + invariant.id() + " never held";
         }
@@ -209,19 +202,21 @@ public record SearchEvidence(Target target, List<Invariant> selected, Tally tall
     }
 
     /** Returns the scenario's own invariants, excluding {@code sometimes} conditions. */
-    private List<Invariant> properties() {
-        return selected.stream().filter(invariant -> !invariant.builtIn() && !invariant.isSituation()).toList();
+    private List<Check> properties() {
+        return scenario.selected().stream().filter(invariant -> !invariant.builtIn() && !invariant.isSituation())
+                .toList();
     }
 
     private boolean isIdle() {
-        return !target.needsNoCommands() && tally.deliveries() <= tally.executions() * target.nodes().size();
+        return scenario.activity().needsCommands()
+                && tally.deliveries() <= tally.executions() * scenario.activity().nodes();
     }
 
-    private boolean wasNeverTried(Invariant invariant) {
+    private boolean wasNeverTried(Check invariant) {
         return count(Topic.CHECKED, invariant) + count(Topic.UNDECIDED, invariant) == 0;
     }
 
-    private long count(Topic topic, Invariant invariant) {
+    private long count(Topic topic, Check invariant) {
         return statistics().count(new Remark(topic, invariant.id()));
     }
 

@@ -155,10 +155,9 @@ public record TestVerdict(
         return reason.details;
     }
 
-    /** Returns the verdict for tests that belong to no class, such as Cucumber tests, given an example test name. */
-    public static TestVerdict withoutClass(String example) {
-        return new TestVerdict("(no class)", example, Kind.UNSUPPORTED, Executions.NONE,
-                "and other tests without a class cannot be run", List.of(), null);
+    /** Returns the verdict for a test that has not run, with the words that follow its name. */
+    public static TestVerdict notRun(String className, String test, Kind outcome, String reason) {
+        return new TestVerdict(className, test, outcome, Executions.NONE, reason, List.of(), null);
     }
 
     /** Returns this verdict, adjusted for whether the user accepts unsupported tests. */

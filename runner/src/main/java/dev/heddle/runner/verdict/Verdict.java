@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.process.ExitCode;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,6 +55,11 @@ public record Verdict(int exit, String reason) {
         }
         return checked || shard ? PASS : new Verdict(ExitCode.USAGE, "no test was checked: none were found, or all"
                 + " were skipped or unsupported; select or enable a test that Heddle can run");
+    }
+
+    /** Returns the verdict whose exit code takes precedence, or a pass if there are none. */
+    public static Verdict worstOf(List<Verdict> verdicts) {
+        return verdicts.stream().min(Comparator.comparingInt(verdict -> ExitCode.rank(verdict.exit))).orElse(PASS);
     }
 
     /** Returns the advice for an unsupported test. */

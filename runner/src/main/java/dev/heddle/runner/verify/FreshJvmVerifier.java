@@ -1,40 +1,55 @@
 package dev.heddle.runner.verify;
 
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.Verification.Status;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
+import dev.heddle.runner.process.JvmFlags;
 import dev.heddle.runner.process.Launch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Verifies schedules with {@code heddle replay} in a child JVM.
  *
- * @param options returns additional options, such as the classpath, for the schedules in a directory
+ * @param arguments returns the command and options that replay a schedule
  * @param notes receives a note if the replay ended without a result
  */
-public record FreshJvmVerifier(FreshJvm jvm, Function<Path, List<String>> options, RunControl control,
+public record FreshJvmVerifier(FreshJvm jvm, Function<Path, List<String>> arguments, RunControl control,
         Consumer<String> notes) implements Verifier {
+
+    /** The parts of the output of {@code replay --json} that are needed here. */
+    private record Replays(List<Replayed> schedules) {}
+
+    private record Replayed(List<String> details, Optional<Unsupported> rejected) {}
+
+    private record Unsupported(String what, boolean exceedsLimit) {}
     @Override
     public Verification verify(Path file, Schedule schedule) {
         FreshJvm.Result result;
         try {
-            // A single replay ends before the optimizing compiler pays off.
-            result = jvm.run(List.of("-XX:TieredStopAtLevel=1"),
-                    Stream.concat(arguments(file).stream(), Stream.of("--no-explanation", "--verifying")).toList());
+            List<String> command = new ArrayList<>(arguments.apply(file));
+            command.addAll(List.of("--no-explanation", "--json"));
+            result = jvm.run(JvmFlags.SHORT_RUN.compiler(), command);
         } catch (IOException e) {
             return unknown(e.getMessage());
         }
-        String said = result.text();
+        Optional<Replayed> replayed = parse(result.out());
+        String said = replayed.map(one -> String.join("\n", one.details)).orElse(result.text());
+        Optional<Unsupported> overLimit = replayed.flatMap(Replayed::rejected).filter(Unsupported::exceedsLimit);
+        if (overLimit.isPresent()) {
+            // The limit depends on the machine, so reaching it does not disprove the violation.
+            return unknown(overLimit.get().what);
+        }
         return switch (result.exit()) {
             case ExitCode.VIOLATION -> Verification.CONFIRMED;
             case ExitCode.INTERRUPTED -> Verification.NONE;
@@ -54,12 +69,16 @@ public record FreshJvmVerifier(FreshJvm jvm, Function<Path, List<String>> option
 
     @Override
     public String command(Path file) {
-        return Launch.replayCommand(file.toString(), arguments(file));
+        return Launch.replayCommand(file.toString(), arguments.apply(file));
     }
 
-    private List<String> arguments(Path file) {
-        List<String> arguments = new ArrayList<>(List.of("replay", file.toString()));
-        arguments.addAll(options.apply(file.resolveSibling("")));
-        return arguments;
+    /** Returns empty if the JVM ended before it had replayed the schedule. Some JVM flags print lines of their own. */
+    private static Optional<Replayed> parse(String output) {
+        try {
+            return output.lines().filter(line -> line.startsWith("{")).findFirst()
+                    .map(json -> JsonMapper.DEFAULT.convert(JsonMapper.parse(json), Replays.class).schedules.get(0));
+        } catch (IllegalArgumentException endedEarly) {
+            return Optional.empty();
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.heddle.runner.suite;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.runner.embedded.EmbeddedSuite;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.invariant.coverage.Caveats;
 import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.runner.RunControl;
-import dev.heddle.runner.check.TestClassPath;
-import dev.heddle.runner.check.TestLog;
+import dev.heddle.runner.embedded.EmbeddedSuite;
+import dev.heddle.runner.embedded.TestLog;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.verdict.TestVerdict;
@@ -59,16 +58,12 @@ class SuiteRunTest {
         SuiteOptions options = new SuiteOptions(new TestClasses(TestClassPath.of(SuiteRunTest.class), true),
                 new InterleavingPlan(1, null, executions, InterleavingPlan.UNTIMED), List.of(), AcceptedFailures.NONE,
                 directory.resolve("out"), Path::toString);
-        SuiteRun.Verdicts receiver = new SuiteRun.Verdicts() {
-            @Override
-            public void atEnd(Caveats caveats) {
-                notCovered = caveats.notCovered();
-            }
-        };
         try (TestLog log = new TestLog(name, "running")) {
-            return new SuiteRun(options, log, control)
-                    .run(List.of(TestSelection.parse(PACKAGE + name)), 1, receiver)
-                    .stream().collect(Collectors.toMap(TestVerdict::test, verdict -> verdict));
+            SuiteRun run = new SuiteRun(options, log, control);
+            List<TestVerdict> verdicts =
+                    run.run(List.of(TestSelection.parse(PACKAGE + name)), 1, new SuiteRun.Verdicts() {});
+            notCovered = run.caveats().notCovered();
+            return verdicts.stream().collect(Collectors.toMap(TestVerdict::test, verdict -> verdict));
         }
     }
 

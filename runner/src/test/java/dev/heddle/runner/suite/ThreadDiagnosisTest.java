@@ -3,6 +3,7 @@ package dev.heddle.runner.suite;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.runner.embedded.EmbeddedSuite;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

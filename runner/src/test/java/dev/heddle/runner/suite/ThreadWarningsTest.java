@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.runner.Shard;
+import dev.heddle.runner.embedded.EmbeddedSuite;
+import dev.heddle.runner.result.ResultFile;
+import dev.heddle.runner.result.RunResult;
+import dev.heddle.runner.result.SuiteSummary;
 import dev.heddle.runner.save.RunSummary;
-import dev.heddle.runner.save.ShardResult;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.TestVerdict.Warning;
@@ -70,7 +73,8 @@ class ThreadWarningsTest {
 
     @Test
     void allReportsShowTheWarningsOfAShard(@TempDir Path out) throws IOException {
-        List<TestVerdict> read = ShardResult.read(new ShardResult(0, Shard.WHOLE, verdicts).write(out)).verdicts();
+        RunResult result = RunResult.ofSuite(Verdict.PASS, Shard.WHOLE, new SuiteSummary(0, verdicts));
+        List<TestVerdict> read = ResultFile.read(ResultFile.write(result, out)).suite().orElseThrow().verdicts();
         RunSummary summary = new RunSummary(read, out);
         RunSummary.writeXml(read, out);
 

@@ -12,11 +12,12 @@ import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.check.TestClassPath;
+import dev.heddle.runner.result.MergedTests;
+import dev.heddle.runner.result.ResultFile;
+import dev.heddle.runner.result.RunResult;
+import dev.heddle.runner.result.SuiteSummary;
 import dev.heddle.runner.save.AcceptedFailures;
-import dev.heddle.runner.save.MergedResults;
 import dev.heddle.runner.save.RunSummary;
-import dev.heddle.runner.save.ShardResult;
 import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
@@ -31,9 +32,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,7 +52,7 @@ class WholeBuildTest {
     /** The number of orders ends these runs, and not the time. */
     private static final InterleavingPlan TIMED = new InterleavingPlan(1, null, 30, TimeUnit.HOURS.toNanos(1));
     private static final InterleavingPlan UNTIMED = new InterleavingPlan(1, null, 30, InterleavingPlan.UNTIMED);
-    private static final Queue<TestExecutor> EXECUTORS = new ConcurrentLinkedQueue<>();
+    private static final IdleExecutors EXECUTORS = new IdleExecutors();
 
     private final List<TestVerdict> told = new ArrayList<>();
     private final List<String> notes = new CopyOnWriteArrayList<>();
@@ -70,15 +69,15 @@ class WholeBuildTest {
 
     @AfterAll
     static void closeExecutors() {
-        EXECUTORS.forEach(TestExecutor::close);
+        EXECUTORS.close();
     }
 
     /** Returns one of the executors that all tests share, because loading classes takes long. */
     private static TestExecutor executor() {
-        if (EXECUTORS.isEmpty()) {
-            EXECUTORS.add(new TestExecutor(TestClasses.of(WholeBuildTest.class), () -> false));
+        if (EXECUTORS.queue.isEmpty()) {
+            EXECUTORS.queue.add(new TestExecutor(TestClasses.of(WholeBuildTest.class), () -> false));
         }
-        return EXECUTORS.element();
+        return EXECUTORS.queue.element();
     }
 
     private SuiteOptions options(InterleavingPlan plan, AcceptedFailures known, Schedule... kept) {
@@ -91,7 +90,7 @@ class WholeBuildTest {
     }
 
     private Map<String, TestVerdict> run(String name, SuiteOptions options, int jobs) {
-        return new SuiteRun(options, listener, RunControl.NONE, EXECUTORS)
+        return new SuiteRun(options, listener, RunControl.NONE).reusing(EXECUTORS)
                 .run(List.of(TestSelection.parse(PACKAGE + name)), jobs, new SuiteRun.Verdicts() {
                     @Override
                     public void known(TestVerdict verdict) {
@@ -365,8 +364,8 @@ class WholeBuildTest {
     void mergingKeepsTheVerdictsAndNeedsAllParts() throws IOException {
         TestVerdict flaky = new TestVerdict("A", "a\tb\\n", Kind.FLAKY, new TestVerdict.Executions(9, 2, 4L, 0.5, true),
                 "fails", List.of("one", "two"), new TestVerdict.Saved(directory.resolve("a.schedule"), null, "replay"));
-        Path first = new ShardResult(0, new Shard(1, 2), List.of(flaky)).write(directory);
-        Path second = new ShardResult(0, new Shard(2, 2), List.of()).write(directory);
+        Path first = saved(0, new Shard(1, 2), List.of(flaky));
+        Path second = saved(0, new Shard(2, 2), List.of());
 
         assertEquals(List.of(flaky), merged(List.of(first, first, second)));
         assertEquals("the results of 2/2 are missing or incomplete; run those shards with the same tests, and pass"
@@ -376,8 +375,8 @@ class WholeBuildTest {
 
     @Test
     void aPartOfAnotherModuleDoesNotReplaceAMissingPart() throws IOException {
-        Path first = new ShardResult(7, new Shard(1, 2), List.of()).write(directory);
-        Path second = new ShardResult(8, new Shard(2, 2), List.of()).write(directory);
+        Path first = saved(7, new Shard(1, 2), List.of());
+        Path second = saved(8, new Shard(2, 2), List.of());
 
         assertThrows(UsageException.class, () -> merged(List.of(first, second)));
     }
@@ -404,10 +403,14 @@ class WholeBuildTest {
     }
 
     private static List<TestVerdict> merged(List<Path> files) {
-        return MergedResults.read(files).requireAllShards().verdicts();
+        return new MergedTests(files.stream().map(ResultFile::read).toList()).requireAllShards().verdicts();
     }
 
     private AcceptedFailures accepted(boolean growing) {
         return AcceptedFailures.read(directory.resolve(AcceptedFailures.FILE_NAME), growing);
+    }
+
+    private Path saved(int module, Shard shard, List<TestVerdict> verdicts) throws IOException {
+        return ResultFile.write(RunResult.ofSuite(Verdict.PASS, shard, new SuiteSummary(module, verdicts)), directory);
     }
 }

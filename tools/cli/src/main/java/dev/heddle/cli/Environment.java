@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The environment that commands run in, which tests can replace.
@@ -64,13 +65,18 @@ record Environment(
 
     /** Finds and configures a target. */
     ResolvedTarget open(Header header, ClassPathOption classPath) {
+        return open(header.target(), header, classPath);
+    }
+
+    /** Finds a target by a name that may be more exact than the header's, and configures it. */
+    ResolvedTarget open(String name, Header header, ClassPathOption classPath) {
         status.begins("loading " + header.target());
         List<Path> paths = classPath.paths();
         classPath.warnings().forEach(warning -> err.println("heddle: " + warning));
         List<String> list = new ArrayList<>(List.of("list", header.target()));
         list.addAll(classPath.arguments());
         String help = "; " + Launch.commandLine(list) + " shows them";
-        return HangGuard.open(() -> ResolvedTarget.open(catalog.open(header.target(), paths), header, help));
+        return HangGuard.open(() -> ResolvedTarget.open(catalog.open(name, paths), header, help));
     }
 
     /** Opens a target for new executions. */
@@ -80,8 +86,16 @@ record Environment(
 
     /** Returns the context of a run that reports to the terminal, and verifies its schedules in a fresh JVM. */
     RunContext context(ClassPathOption classPath, TerminalListener listener) {
-        return new RunContext(listener, control(),
-                new FreshJvmVerifier(freshJvm, classPath::shortArguments, control(), listener::note));
+        return context(listener, file -> {
+            List<String> arguments = new ArrayList<>(List.of("replay", file.toString()));
+            arguments.addAll(classPath.shortArguments(file.resolveSibling("")));
+            return arguments;
+        });
+    }
+
+    /** @param replay returns the command and options that replay a schedule */
+    RunContext context(TerminalListener listener, Function<Path, List<String>> replay) {
+        return new RunContext(listener, control(), new FreshJvmVerifier(freshJvm, replay, control(), listener::note));
     }
 
     /** Returns a handle that stops a run on Ctrl-C or SIGTERM. */

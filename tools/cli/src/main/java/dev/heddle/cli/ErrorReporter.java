@@ -75,8 +75,13 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
 
     /** Prints or saves the stack trace of an internal error. Returns a one-line summary. */
     String internal(Throwable e) {
+        return bugReport(e) + " and the command line: " + Launch.commandLine(output.argumentsWithSeed());
+    }
+
+    /** Like {@link #internal}, for a JVM without a command line. */
+    String bugReport(Throwable e) {
         return "internal error: " + oneLine(e.toString()) + "; this is a bug in Heddle; please report it with "
-                + stack(e) + " and the command line: " + Launch.commandLine(output.argumentsWithSeed());
+                + stack(e);
     }
 
     private int refused(String message, CommandLine command, Throwable e) {
@@ -118,7 +123,7 @@ record ErrorReporter(Output output) implements IParameterExceptionHandler, IExec
         return message.isEmpty() ? message : Character.toLowerCase(message.charAt(0)) + message.substring(1);
     }
 
-    private static String oneLine(String message) {
+    static String oneLine(String message) {
         return Secrets.mask(message).strip().replaceAll("\\s*\\R\\s*", " ");
     }
 }

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntSupplier;
 
 /** The entry point of the jar. */
 public final class Main {
@@ -27,6 +28,11 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
+        start(arguments, prepare(arguments));
+    }
+
+    /** Sets up logging and the standard streams of this process. */
+    static Environment prepare(String... arguments) {
         // Loggers read their level once, when the first one is created.
         Logging.configure(Arrays.asList(arguments).contains("--debug"));
         Environment environment = new Environment(
@@ -39,7 +45,7 @@ public final class Main {
         PrintStream actors = unclosable(environment.err());
         System.setOut(actors);
         System.setErr(actors);
-        start(arguments, environment);
+        return environment;
     }
 
     private static Environment withStatus(Environment environment, boolean json) {
@@ -87,17 +93,20 @@ public final class Main {
         }, true);
     }
 
-    /**
-     * Runs one command line and exits the process, regardless of any threads and hooks the application leaves behind.
-     */
+    /** Runs one command line, and exits the process. */
     static void start(String[] arguments, Environment environment) {
+        runAndExit(environment, () -> run(environment, layout(), arguments));
+    }
+
+    /** Exits with the code that a program returns, regardless of any threads and hooks that it leaves behind. */
+    static void runAndExit(Environment environment, IntSupplier program) {
         Interrupts interrupts = environment.interrupts();
         if (!interrupts
                 .install(requested -> halt(environment, requested ? ExitCode.INTERRUPTED : ExitCode.UNSUPPORTED))) {
             return;
         }
         ParentProcess.onEnd(() -> halt(environment, ExitCode.INTERRUPTED));
-        int exit = run(environment, layout(), arguments);
+        int exit = program.getAsInt();
         interrupts.finished();
         // After an interrupt, the shutdown hook waits for this thread and then halts the JVM.
         if (!interrupts.requested()) {
@@ -111,8 +120,7 @@ public final class Main {
         Output output = new Output(environment.out(), environment.err(), all, layout);
         environment.interrupts().lastWords(() -> output.result(output.ended(ExitCode.INTERRUPTED, "interrupted")));
         if (!output.quiet() && (Environment.hasTerminal() || Launch.isInBuild())) {
-            // The Maven plugin holds back lines that begin with "heddle: " until the end, so its note has no prefix.
-            TargetClassPath.beforeWeaving(Launch.isInBuild() ? output::note : output::wrappedRemark);
+            TargetClassPath.beforeWeaving(output::wrappedRemark);
         }
         ErrorReporter failures = new ErrorReporter(output);
         environment.interrupts().onExit(failures::exited);

@@ -1,92 +1,140 @@
 package dev.heddle.cli;
 
-import dev.heddle.cli.distribution.CommandSettings;
-import dev.heddle.cli.option.ClassPathOption;
+import dev.heddle.cli.report.FuzzReport;
+import dev.heddle.cli.report.JsonParts;
+import dev.heddle.cli.report.SuiteJson;
 import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.report.json.Json;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.save.MergedResults;
+import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.result.FailureSummary;
+import dev.heddle.runner.result.MergedSearch;
+import dev.heddle.runner.result.MergedTests;
+import dev.heddle.runner.result.ResultFile;
+import dev.heddle.runner.result.RunResult;
+import dev.heddle.runner.result.SearchSetup;
+import dev.heddle.runner.result.SearchSummary;
+import dev.heddle.runner.result.TestCase;
+import dev.heddle.runner.result.TestPolicy;
 import dev.heddle.runner.save.RunSummary;
-import dev.heddle.runner.save.ShardResult;
 import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code heddle merge}: combines the results of {@code fuzz --shard}. Runs {@code fuzz} on the failing executions only,
- * which gives the same result as a single-machine run. For {@code test}, it aggregates the verdicts of shards and
- * modules.
+ * {@code heddle merge}: adds up the results of shards and modules, and judges the sums.
  *
- * <p>The results are not trusted: the classpath and all other files come from the command line only.
+ * <p>The results may come from a stranger's CI job, so they are only data. No class is loaded, nothing is run, and the
+ * files that a result names are linked to but never opened.
  */
 @Command(name = "merge", description = "Combine the results of 'fuzz --shard' or 'test' into one report.")
 final class MergeCommand extends Subcommand {
     @Parameters(paramLabel = "DIRECTORY", arity = "1..*", description = "Directories with the results of all shards.")
     private List<Path> directories;
 
-    @Mixin
-    private ClassPathOption classPath;
-
-    @Option(names = "--config", paramLabel = "FILE", description = "The file that was passed to 'fuzz' with --config.")
-    private Path config;
-
     @Option(names = "--out", paramLabel = "DIR", description = "The directory for the result files (default: runs).")
-    private String out = "runs";
+    private Path out = Path.of("runs");
 
-    @Option(names = "--partial", hidden = true,
-            description = "Merge the module results for a single shard.")
-    private boolean partial;
+    /** The sum for one scenario, for the regression schedules, or for all existing tests. */
+    private record Sum(Verdict verdict, Json json) {}
 
     MergeCommand() {
-        super(List.of(Settings.ACCEPT, Settings.ACCEPT_UNSUPPORTED, Settings.FAIL_ON_WARNINGS));
+        super(List.of(Settings.ACCEPT_UNSUPPORTED, Settings.FAIL_ON_WARNINGS));
     }
 
     @Override
     public Integer call() {
-        RunSummary.claim(Path.of(out));
-        List<Path> files =
-                directories.stream().flatMap(directory -> resultFiles(directory).stream()).distinct().toList();
-        if (files.isEmpty()) {
+        RunSummary.deleteEarlier(out);
+        List<RunResult> results = directories.stream().flatMap(directory -> resultFiles(directory).stream()).distinct()
+                .map(ResultFile::read).toList();
+        List<Sum> sums = new ArrayList<>();
+        MergedSearch.byScenario(results).forEach(shards -> sums.add(search(shards)));
+        tests(new MergedTests(results)).ifPresent(sums::add);
+        failedRegressions(results).ifPresent(sums::add);
+        if (sums.isEmpty()) {
             throw new UsageException("found no results from 'fuzz --shard' or 'test' in " + directories.get(0)
                     + "; specify the directories that were passed to --out, or target/heddle/test of each module");
         }
-        MergedResults merged = MergedResults.read(files);
-        ShardResult.Search search = merged.results().get(0).search();
-        return search == null ? summarize(partial ? merged : merged.requireAllShards()) : rerun(search, files);
-    }
 
-    private int rerun(ShardResult.Search search, List<Path> files) {
-        if (!CommandSettings.areRecorded(search.arguments())) {
-            throw ShardResult.damaged(files.get(0), null);
+        Verdict worst = Verdict.worstOf(sums.stream().map(Sum::verdict).toList());
+        if (sums.size() == 1) {
+            output().result(sums.get(0).json);
+        } else {
+            long passed = sums.stream().filter(sum -> sum.verdict.passed()).count();
+            String message = passed + " of the " + sums.size() + " results above passed";
+            output().line(message);
+            output().result(
+                    JsonParts.result(worst.exit(), message).put("results", sums.stream().map(Sum::json).toList()));
         }
-        List<String> arguments = new ArrayList<>(List.of("fuzz"));
-        arguments.addAll(search.arguments());
-        arguments.addAll(classPath.arguments());
-        Stream.ofNullable(config).forEach(file -> arguments.add("--config=" + file));
-        settings().find(Settings.ACCEPT).ifPresent(file -> arguments.add("--accept=" + file));
-        arguments.add("--out=" + out);
-        files.forEach(file -> arguments.add("--merged=" + file));
-        return CommandTree.execute(environment(), output(), arguments.toArray(String[]::new));
+        return worst.exit();
     }
 
-    private int summarize(MergedResults merged) {
-        List<TestVerdict> verdicts = merged.verdicts().stream()
-                .map(verdict -> verdict.failingOnWarnings(settings().get(Settings.FAIL_ON_WARNINGS)))
-                .map(verdict -> verdict.accepting(settings().get(Settings.ACCEPT_UNSUPPORTED))).toList();
-        verdicts.forEach(verdict -> verdict.addTo(output().layout()));
-        verdicts.stream().flatMap(verdict -> Stream.of(verdict.news(), verdict.warningLines()))
-                .filter(lines -> !lines.isEmpty()).forEach(output()::paragraph);
+    private Sum search(MergedSearch shards) {
+        RunResult result = shards.conclude(out, output()::remark);
+        SearchSummary search = result.search().orElseThrow();
+        SearchSetup.Subject subject = search.setup().subject();
+        ResultPrinter printer = new ResultPrinter(output());
+        output().line(subject.heading());
+        for (FailureSummary failure : search.failures()) {
+            Optional<String> headline = printer.found(failure);
+            output().detail("");
+            failure.explanation().stream().filter(line -> !headline.equals(Optional.of(line)))
+                    .forEach(output()::detail);
+            output().detail("");
+        }
+        printer.search(new FuzzReport(search, false), failure -> replayCommand(failure, subject));
+        Json json = FuzzReport.json(result, subject);
+        printer.saveBesidePage(search, json);
+        return new Sum(result.verdict(), json);
+    }
+
+    /** Returns a new command, because the shard's own has the paths of its machine. */
+    private String replayCommand(FailureSummary failure, SearchSetup.Subject subject) {
+        boolean bundled = environment().catalog().names().contains(subject.target());
+        return Launch.commandLine(List.of("replay", failure.shortest().orElseThrow().toString()))
+                + (bundled ? "" : " --classpath JARS");
+    }
+
+    private Optional<Sum> tests(MergedTests modules) {
+        if (modules.results().isEmpty()) {
+            return Optional.empty();
+        }
+        RunSummary.claim(out);
+        RunResult result = modules.requireAllShards()
+                .conclude(settings().testPolicy(TestPolicy.ON_COMMAND_LINE), out, output()::remark);
+        List<TestVerdict> verdicts = result.suite().orElseThrow().verdicts();
+        ResultPrinter printer = new ResultPrinter(output());
+        verdicts.forEach(printer::test);
         RunSummary.neglect(verdicts).ifPresent(output()::remark);
-        return SuiteConclusion.print(new RunSummary(verdicts, Path.of(out)), output(), false, partial,
-                result -> result);
+        printer.suite(result);
+        return Optional.of(new Sum(result.verdict(), SuiteJson.of(result)));
+    }
+
+    /** Reports each schedule once, although every shard has replayed it. */
+    private Optional<Sum> failedRegressions(List<RunResult> results) {
+        Map<String, TestCase> failed = new TreeMap<>();
+        results.stream().flatMap(result -> result.replays().stream()).filter(one -> !one.result().verdict().passed())
+                .forEach(one -> failed.putIfAbsent(one.headline(), one));
+        if (failed.isEmpty()) {
+            return Optional.empty();
+        }
+        failed.values().forEach(new ResultPrinter(output())::testCase);
+        Verdict verdict = RunResult.ofCases(Shard.WHOLE, List.copyOf(failed.values()), Optional.empty()).verdict();
+        return Optional.of(new Sum(verdict, JsonParts.result(verdict.exit(), verdict.reason())
+                .put("regressions", failed.values().stream().map(JsonParts::replay).toList())));
     }
 
     private static List<Path> resultFiles(Path directory) {
@@ -98,7 +146,7 @@ final class MergeCommand extends Subcommand {
                         throw new UsageException(
                                 link + " is a symbolic link, which is not allowed in Heddle results; remove it");
                     });
-            return files.stream().filter(file -> ShardResult.isName(String.valueOf(file.getFileName()))).toList();
+            return files.stream().filter(file -> Shard.isFileName(String.valueOf(file.getFileName()))).toList();
         } catch (IOException e) {
             throw new UsageException("cannot read " + directory + ": " + FileErrors.words(e), e);
         }

@@ -20,12 +20,14 @@ import dev.heddle.runner.explain.Explainer;
 import dev.heddle.runner.minimize.Minimization;
 import dev.heddle.runner.minimize.MinimizedFailure;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.result.SavedSchedule;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,8 +77,8 @@ final class MinimizeCommand extends Subcommand {
 
     private int report(MinimizedFailure result, Path page, Verifier verifier) {
         int exit = environment().interrupts().requested() ? ExitCode.INTERRUPTED : result.exit();
-        Stream.concat(Stream.of(page), new MinimizeReport(result).paths()).forEach(output().layout()::addPath);
-        output().paragraph(new MinimizeReport(result).lines());
+        Stream.concat(Stream.of(page), result.summary().files()).forEach(output().layout()::addPath);
+        output().paragraph(new MinimizeReport(result.summary()).lines());
         if (page != null) {
             output().detail("report: " + page);
         }
@@ -89,15 +91,15 @@ final class MinimizeCommand extends Subcommand {
     }
 
     private Json json(MinimizedFailure result, int exit) {
-        MinimizeReport report = new MinimizeReport(result);
+        MinimizeReport report = new MinimizeReport(result.summary());
         Minimized minimized = result.minimized();
         return JsonParts.result(exit, report.message())
                 .put("schedule", file)
                 .put("violation", minimized == null ? null : JsonParts.violation(minimized.execution().violation()))
                 .put("explanation", result.explanation().lines())
                 .put("rejected", report.rejection())
-                .put("found",
-                        minimized == null ? null : JsonParts.size(minimized.start().schedule()).put("schedule", file))
+                .put("found", Optional.ofNullable(minimized).map(
+                        done -> JsonParts.size(SavedSchedule.Counts.of(done.start().schedule())).put("schedule", file)))
                 .put("minimized", report.json());
     }
 }

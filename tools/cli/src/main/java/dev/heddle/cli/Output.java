@@ -3,7 +3,6 @@ package dev.heddle.cli;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.report.json.Json;
 import dev.heddle.report.text.TextLayout;
-import dev.heddle.runner.process.Launch;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +27,7 @@ final class Output {
         this.out = out;
         this.err = err;
         this.arguments = arguments;
-        // The parent of a verifying JVM quotes its lines, and wraps them itself.
-        this.layout = arguments.contains("--verifying") ? new TextLayout(TextLayout.UNLIMITED, false) : layout;
+        this.layout = layout;
     }
 
     /** Adds the output options to a command. */
@@ -89,14 +87,6 @@ final class Output {
     void paragraph(List<String> lines) {
         line(lines.get(0));
         lines.stream().skip(1).forEach(this::detail);
-    }
-
-    /** Prints a paragraph. A build tool receives it immediately, although the JSON will repeat it. */
-    void news(List<String> lines) {
-        paragraph(lines);
-        if (json() && Launch.isInBuild()) {
-            layout.wrap(lines).forEach(line -> note(Launch.RESULT + line));
-        }
     }
 
     /**

@@ -3,26 +3,23 @@ package dev.heddle.cli;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.ReplayVerdict;
-import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Header;
-import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import dev.heddle.report.explanation.Explanation;
-import dev.heddle.report.json.Json;
-import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.check.CaseResult;
-import dev.heddle.runner.check.ScheduleJudge;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.request.RunRequest;
+import dev.heddle.runner.request.RunTask;
+import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
-import dev.heddle.runner.verdict.TestStatus;
+import dev.heddle.runner.verdict.Verdict;
 import dev.heddle.runner.verify.SecondHashes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,10 +57,8 @@ final class ReplayCommand extends Subcommand {
             description = "Skip the explanation, which requires extra replays.")
     private boolean noExplanation;
 
-    @Option(names = "--verifying", hidden = true, description = "Report a replay that exceeds a limit as an error.")
-    private boolean verifying;
-
-    @Option(names = "--as-test", hidden = true, description = "Report each schedule as a test case.")
+    @Option(names = "--as-test",
+            description = "Judge the schedules as regression tests: pass if none violates anything.")
     private boolean asTest;
 
     ReplayCommand() {
@@ -102,40 +97,20 @@ final class ReplayCommand extends Subcommand {
         return deciding.exit();
     }
 
-    /** Reports a {@code case} for each schedule, or a {@code message} if it cannot be evaluated. */
     private int replayAsTests() {
-        List<Json> results = new ArrayList<>();
-        int exit = ExitCode.OK;
-        for (String file : files) {
-            Json json = new Json().put("schedule", file);
-            try {
-                CaseResult result = testCase(file);
-                output().line(file + ": " + (result.message().isEmpty() ? "passed" : result.message()));
-                TextLayout.wrapResult(result.details()).forEach(output()::verbatim);
-                exit = result.status() == TestStatus.FAILED ? ExitCode.VIOLATION : exit;
-                results.add(json.put("case", result));
-            } catch (UsageException | HookError | UncontrolledException e) {
-                String message = e instanceof UsageException usage ? usage.about(file).getMessage()
-                        : file + ": " + e.getMessage();
-                output().line(message);
-                exit = Math.max(exit, ExitCode.USAGE);
-                results.add(json.put("message", message));
-            }
+        if (lenient || times != 1 || trace != null || noExplanation || settings().has(Settings.BUGS)) {
+            throw new UsageException("--as-test cannot be combined with --lenient, --times, --trace, --no-explanation"
+                    + " or --bug; remove one");
         }
-        output().result(JsonParts.result(ExitCode.OK, null).put("schedules", results));
-        // A reader of the JSON evaluates the cases itself.
-        return output().json() ? ExitCode.OK : exit;
-    }
-
-    private CaseResult testCase(String name) {
-        Path file = Path.of(name);
-        Schedule schedule = readSchedule(name).schedule();
+        RunTask task = new RunTask.Schedules(files.stream().map(Path::of).toList());
+        RunRequest request = new RunRequest(task, classPath.paths(), settings(), Path.of("runs"));
         TerminalListener listener = new TerminalListener(output(), status(), false);
-        String command = environment().context(classPath, listener).verifier().command(file);
-        try (ResolvedTarget resolved = environment().open(schedule.header(), classPath)) {
-            status().begins("replaying " + file.getFileName());
-            return new ScheduleJudge(file, schedule, resolved, command).judge(listener);
-        }
+        RunResult result = new TerminalHost(environment(), request, classPath, listener)
+                .run(new TerminalObserver(output(), request));
+        Verdict verdict = result.verdict();
+        output().result(JsonParts.result(verdict.exit(), verdict.passed() ? null : verdict.reason())
+                .put("regressions", result.replays().stream().map(JsonParts::replay).toList()));
+        return verdict.exit();
     }
 
     private ReplayVerdict replayOrError(String file) {
@@ -164,10 +139,6 @@ final class ReplayCommand extends Subcommand {
             Replay replay = new Replay(source.schedule(), lenient, times, trace != null || compared);
             Replay.Result result = source.followed(
                     () -> replay.run(resolved.target(), resolved.invariants(), this::writeTrace));
-            if (verifying && result.outcome() instanceof Outcome.Unsupported end && end.uncontrolled().exceedsLimit()) {
-                // The limit depends on the machine, so reaching it does not disprove the violation.
-                return ReplayVerdict.failed(file, ExitCode.INTERNAL, end.uncontrolled().what());
-            }
             String difference = compared && result.record() != null
                     ? SecondHashes.difference(Path.of(file), source.schedule(), result.record())
                     : null;

@@ -11,7 +11,6 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
@@ -22,9 +21,6 @@ abstract class Subcommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec;
-
-    @Option(names = "--from-build", hidden = true, description = "Also read settings from properties and variables.")
-    private boolean fromBuild;
 
     private final SettingOptions options;
     private SettingValues values;
@@ -49,8 +45,7 @@ abstract class Subcommand implements Callable<Integer> {
     final SettingValues settings() {
         if (values == null) {
             options.ignored(System.getenv()).forEach(output()::remark);
-            values = (fromBuild ? options.ofBuild(output()::remark) : SettingValues.NONE)
-                    .overriddenBy(options.read(spec));
+            values = options.read(spec);
         }
         return values;
     }

@@ -1,7 +1,10 @@
 package dev.heddle.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -169,6 +172,23 @@ class DependencyTest {
         noClasses().that().resideInAPackage("dev.heddle.runner..")
                 .should().dependOnClassesThat(resideInAnyPackage(
                         "org.slf4j..", "dev.heddle.raft..", "dev.heddle.examples..", "dev.heddle.akka..", "akka.."))
+                .check(CLASSES);
+    }
+
+    /** A result may come from a stranger, so the code that reads one has no means to load or start anything. */
+    @Test
+    void noResultBecomesARequest() {
+        noClasses().that().resideInAPackage("dev.heddle.runner.result").or().haveSimpleName("MergeCommand")
+                .should().dependOnClassesThat(resideInAnyPackage("dev.heddle.runner.request", "dev.heddle.runner.run",
+                        "dev.heddle.runner.fork", "dev.heddle.loading..", "dev.heddle.cli.init")
+                        .or(nameMatching(".*\\.(CommandTree|FreshJvm|TargetSource|ResolvedTarget|ProcessBuilder)")))
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyTheRunnerStartsASearch() {
+        noClasses().that().resideOutsideOfPackage("dev.heddle.runner.run")
+                .should().callConstructorWhere(target(owner(nameMatching(".*\\.(FuzzRun|SuiteRun)"))))
                 .check(CLASSES);
     }
 

@@ -77,7 +77,6 @@ class TextIsOutputTest {
             entry("EventParser", "events that the user types in the debugger"),
             entry("AcceptedFailures", "the list of accepted failures"),
             entry("TraceComparison", "the hash files of an audit"),
-            entry("CommandLine", "the line prefixes of a child JVM"),
             entry("FreshJvm", "the line prefixes of a child JVM"));
 
     private static final Set<String> MATCHING_METHODS = Set.of("startsWith", "endsWith", "contains", "matches",

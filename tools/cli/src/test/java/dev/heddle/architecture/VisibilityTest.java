@@ -24,7 +24,7 @@ class VisibilityTest {
     void everyPublicTypeIsNeededByAnotherPackage() {
         Set<String> declared = new TreeSet<>();
         Set<String> needed = new HashSet<>();
-        for (Path file : SourceTree.sources()) {
+        for (Path file : SourceTree.files(List.of(".java", ".aj", ".scala"))) {
             String name = file.getFileName().toString().replace(".java", "");
             List<String> lines = SourceTree.lines(file);
             if (INTERNAL.matcher(SourceTree.root().relativize(file).toString()).matches()

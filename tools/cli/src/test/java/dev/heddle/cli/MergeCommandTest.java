@@ -4,15 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.cli.targets.Catalog;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.save.ShardResult;
+import dev.heddle.runner.result.ResultFile;
+import dev.heddle.runner.result.RunResult;
+import dev.heddle.runner.result.SuiteSummary;
 import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,10 +58,13 @@ class MergeCommandTest {
         }
         CliRun merged = merge();
         assertEquals(ExitCode.VIOLATION, merged.exit(), merged.toString());
-        assertEquals(file("whole", "found.schedule"), file("merged", "found.schedule"));
-        assertEquals(file("whole", "minimized.schedule"), file("merged", "minimized.schedule"));
+        for (String stage : List.of("found", "minimized")) {
+            Path ofShard = Path.of((String) ((Map<?, ?>) merged.json().get(stage)).get("schedule"));
+            assertEquals(file("whole", stage + ".schedule"), Files.readString(ofShard));
+            assertTrue(file("merged", "index.html").contains("href=\"../../" + directory.relativize(ofShard)));
+        }
         for (String member : List.of("executions", "deliveries", "simulatedTime", "endedBy", "signatures", "notCovered",
-                "unchecked")) {
+                "unchecked", "violation", "explanation")) {
             assertEquals(whole.get(member), merged.json().get(member), member);
         }
     }
@@ -85,7 +93,7 @@ class MergeCommandTest {
     void shardsOfDifferentSearchesAreRefused() {
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/2");
         run("shards", "fuzz", "toy", "--seed", "8", "--executions", "10", "--shard", "2/2");
-        assertRefused("--seed is '7' here and '8' in another process");
+        assertRefused("--seed is '7' in shard 1/2 and '8' in shard 2/2");
     }
 
     @Test
@@ -95,7 +103,7 @@ class MergeCommandTest {
             run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", shard, "--accept=" + causes);
         }
 
-        assertRefused("accepted failures is '2/2' here and '1/2' in", "--accept=" + directory.resolve("causes.txt"));
+        assertRefused("accepted failures is '1/2' in shard 1/2 and '2/2' in shard 2/2");
     }
 
     @Test
@@ -126,40 +134,6 @@ class MergeCommandTest {
     }
 
     @Test
-    @Tag("long")
-    void theClassPathComesOnlyFromTheCommandLine() {
-        Path shards = directory.resolve("shards");
-        CliRun.fuzzCase("Logins", shards, "--executions 1 --commands 0 --shard 1/1");
-        String[] merge = {"merge", shards.toString(), "--out", directory.resolve("merged").toString()};
-        String loaded = "seed 1: dev.heddle.cases.Logins";
-        assertTrue(CliRun.withTestClasses(merge).toString().contains(loaded));
-        assertTrue(CliRun.distribution(merge).err().contains("run 'merge' with the same --classpath"));
-    }
-
-    @Test
-    @Tag("long")
-    void aPartCannotBringItsOwnClasses() throws IOException {
-        Path shards = directory.resolve("shards");
-        CliRun.fuzzCase("Logins", shards, "--executions 1 --commands 0 --shard 1/1");
-        Path part = shards.resolve("dev.heddle.cases.Logins-none-1/result-1-of-1.json");
-        Files.writeString(part, Files.readString(part).replaceFirst(",\"--", ",\"--classpath=target/test-classes\"$0"));
-
-        CliRun run = CliRun.distribution("merge", shards.toString(), "--out", directory.resolve("merged").toString());
-        assertFalse(run.toString().contains("seed 1: dev.heddle.cases.Logins"), "the class was loaded: " + run);
-        assertTrue(run.err().contains("result-1-of-1.json is corrupt"), run.err());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"toy --as-test=corpus", "toy --accept=pom.xml", "@pom.xml", "toy @pom.xml", "--classpath=.",
-        "toy --join=localhost"})
-    void aPartCannotNameAFileOrAHost(String arguments) throws IOException {
-        Path part = onlyPart();
-        String list = "\"arguments\":[\"";
-        Files.writeString(part, Files.readString(part).replace(list + "toy", list + arguments.replace(" ", "\",\"")));
-        assertRefused("result-1-of-1.json is corrupt");
-    }
-
-    @Test
     void aMemberThatIsNullIsDamage() throws IOException {
         Path part = onlyPart();
         Files.writeString(part, Files.readString(part).replace("\"shard\":", "\"shard\":null,\"other\":"));
@@ -170,7 +144,7 @@ class MergeCommandTest {
     void aLinkAmongTheResultsIsNotWrittenThrough() throws IOException {
         Path victim = Files.writeString(directory.resolve("victim"), "mine");
         Path shards = Files.createDirectories(directory.resolve("shards"));
-        new ShardResult(0, Shard.WHOLE, List.of(TestVerdict.withoutClass("a"))).write(shards);
+        savePassedTest(shards);
         Files.createSymbolicLink(shards.resolve("summary.md"), victim);
 
         CliRun merged = run("shards", "merge", shards.toString());
@@ -182,7 +156,7 @@ class MergeCommandTest {
     void aPartThatLacksExecutionsDoesNotPass() throws IOException {
         Path part = onlyPart();
         String whole = Files.readString(part);
-        Files.writeString(part, whole.replace("\"executions\":10", "\"executions\":9"));
+        Files.writeString(part, whole.replace("\"executions\":10,\"deliveries", "\"executions\":9,\"deliveries"));
         assertRefused("the results of 1/1 are missing or incomplete");
         Files.writeString(part, whole.substring(0, whole.indexOf("\"nanos\"")));
         assertRefused("result-1-of-1.json is corrupt");
@@ -191,8 +165,8 @@ class MergeCommandTest {
     @Test
     void aPartOfAnotherVersionIsRefusedInOneLine() throws IOException {
         Path part = onlyPart();
-        Files.writeString(part, "{\"version\":4,\"outcome\":{}}");
-        assertRefused(part + " has format version 4, but this release of Heddle requires version 3;"
+        Files.writeString(part, "{\"heddleResult\":5,\"outcome\":{}}");
+        assertRefused(part + " has format version 5, but this release of Heddle requires version 4;"
                 + " use the same version");
         assertEquals(1, merge().err().lines().count());
     }
@@ -217,12 +191,62 @@ class MergeCommandTest {
     }
 
     @Test
-    void aBuildJudgesItsShardByItself() throws IOException {
-        Map<?, ?> json = run("shards", "fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7", "--shard", "2/2",
-                "--as-test", "--json").json();
+    void aShardMinimizesAndExplainsItsOwnFailure() throws IOException {
+        CliRun shard = greedyShard();
 
-        assertEquals(1, (long) ((Map<?, ?>) json.get("found")).get("execution") % 2);
+        assertEquals(1, (long) ((Map<?, ?>) shard.json().get("found")).get("execution") % 2);
         assertTrue(file("shards", "minimized.schedule").contains("violation: fair-share"));
-        assertRefused("found no results from");
+        assertFalse(shard.explanation().isEmpty());
+    }
+
+    private CliRun greedyShard() {
+        return run("shards", "fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7", "--shard", "2/2", "--json");
+    }
+
+    @Test
+    void loadsNoTarget() {
+        CliRun shard = greedyShard();
+        AtomicBoolean loaded = new AtomicBoolean();
+        Catalog watched = new Catalog(Map.of("toy", () -> {
+            loaded.set(true);
+            return ToyTargets.supplier().get();
+        }));
+
+        CliRun merged = CliRun.with(watched, ToyMain.freshJvm(), "merge", directory.resolve("shards").toString(),
+                "--out", directory.resolve("merged").toString(), "--json");
+
+        assertFalse(loaded.get());
+        assertEquals(ExitCode.VIOLATION, merged.exit(), merged.toString());
+        assertEquals(shard.explanation(), merged.explanation());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"results/src/heddle/Attack.java", "dev.heddle.cases.Logins", "@pom.xml", "--classpath=.",
+        "--join=localhost", "../../elsewhere"})
+    void theTargetOfAResultIsOnlyALabel(String target) throws IOException {
+        Path part = onlyPart();
+        Files.writeString(part, Files.readString(part).replace("\"toy\"", "\"" + target + "\""));
+
+        CliRun merged = merge();
+
+        assertEquals(ExitCode.OK, merged.exit(), merged.toString());
+        assertEquals(target, merged.json().get("target"));
+        assertTrue(Path.of((String) merged.json().get("search")).normalize().startsWith(directory.resolve("merged")));
+    }
+
+    @Test
+    void passingTestsDoNotHideAFailingScenario() throws IOException {
+        greedyShard();
+        savePassedTest(directory.resolve("shards"));
+
+        CliRun merged = merge();
+
+        assertEquals(ExitCode.VIOLATION, merged.exit(), merged.toString());
+        assertEquals("1 of the 2 results above passed", merged.json().get("message"));
+    }
+
+    private static void savePassedTest(Path out) throws IOException {
+        List<TestVerdict> tests = List.of(TestVerdict.notRun("A", "a", TestVerdict.Kind.PASSED, ""));
+        ResultFile.write(RunResult.ofSuite(Verdict.PASS, Shard.WHOLE, new SuiteSummary(0, tests)), out);
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.search.watchdog.Watchdog;
+import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.runner.process.ExitCode;
 import java.io.File;
 import java.io.IOException;
@@ -93,7 +94,7 @@ public class TestCommandTest {
     void aRunThatDoesNotEndLeavesNoEarlierResult() throws IOException {
         for (String name : List.of("summary.md", "index.html", "result-1-of-1.json", "notes.md",
                 "TEST-dev.heddle.cases.OwnFutures.xml")) {
-            Files.writeString(out.resolve(name), "an earlier run");
+            Files.writeString(out.resolve(name), OutputFiles.COMMENT);
         }
 
         test("OwnFutures");
@@ -103,7 +104,7 @@ public class TestCommandTest {
 
     @Test
     void aMergeThatFailsLeavesNoEarlierSummary() throws IOException {
-        Files.writeString(out.resolve("summary.md"), "an earlier run");
+        Files.writeString(out.resolve("summary.md"), OutputFiles.COMMENT);
 
         assertEquals(ExitCode.USAGE, CliRun.distribution("merge", out.toString(), "--out", out.toString()).exit());
         assertEquals(List.of(), List.of(out.toFile().list()));

@@ -1,7 +1,10 @@
 package dev.heddle.gradle;
 
+import dev.heddle.runner.process.JvmFlags;
 import java.io.File;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.ResourceBundle;
 import org.gradle.api.GradleException;
 import org.gradle.api.Plugin;
@@ -85,7 +88,10 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
     private static void prepareJvm(Test task) {
         // One JVM uses all cores, and gives each class fresh static fields.
         task.setMaxParallelForks(1);
-        task.jvmArgs("-XX:+EnableDynamicAgentLoading", "-XX:-OmitStackTraceInFastThrow");
+        // Settings can come from the test classpath, so the length of the run is not known yet.
+        List<String> flags = new ArrayList<>(JvmFlags.LONG_RUN.before(task.getAllJvmArgs(), task.getEnvironment()));
+        flags.addAll(Objects.requireNonNullElse(task.getJvmArgs(), List.of()));
+        task.setJvmArgs(flags);
         if (task.getMaxHeapSize() == null) {
             // Gradle's 512 MB heap is meant for one copy of the classes under test, but each worker has its own.
             task.setMaxHeapSize("2g");

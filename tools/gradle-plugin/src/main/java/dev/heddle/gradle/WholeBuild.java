@@ -1,11 +1,12 @@
 package dev.heddle.gradle;
 
+import dev.heddle.harness.support.file.OutputFiles;
+import dev.heddle.runner.Shard;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.Stream;
 import org.gradle.api.Action;
 import org.gradle.api.GradleException;
 import org.gradle.api.Task;
@@ -57,27 +58,25 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
     }
 
     private static void deleteEarlierResults(List<File> directories) {
-        for (File file : results(directories)) {
+        for (File directory : directories) {
             try {
-                Files.delete(file.toPath());
+                OutputFiles.deleteSummaries(directory.toPath());
             } catch (IOException e) {
-                throw new GradleException("cannot delete " + file + ", left over from an earlier run", e);
+                throw new GradleException("cannot delete the results of an earlier run in " + directory, e);
             }
         }
     }
 
     private static void requireResults(List<File> directories) {
-        if (results(directories).isEmpty()) {
+        if (directories.stream().noneMatch(WholeBuild::hasResult)) {
             throw new GradleException(
                     "Heddle did not run any tests;"
                             + " see the errors above, or run heddleTest in a project that has tests");
         }
     }
 
-    /** Returns the summary files. Saved schedules are in subdirectories. */
-    private static List<File> results(List<File> directories) {
-        return directories.stream().distinct().map(directory -> directory.listFiles(File::isFile))
-                .filter(Objects::nonNull)
-                .flatMap(files -> List.of(files).stream()).toList();
+    private static boolean hasResult(File directory) {
+        String[] names = directory.list();
+        return names != null && Stream.of(names).anyMatch(Shard::isFileName);
     }
 }

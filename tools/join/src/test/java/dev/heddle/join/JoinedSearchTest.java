@@ -25,7 +25,7 @@ import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.search.SearchPlan;
+import dev.heddle.runner.result.SearchPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;

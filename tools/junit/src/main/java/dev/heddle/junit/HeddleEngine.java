@@ -1,13 +1,13 @@
 package dev.heddle.junit;
 
-import dev.heddle.runner.suite.EmbeddedSuite;
+import dev.heddle.runner.embedded.EmbeddedSuite;
+import dev.heddle.runner.suite.TestDiscovery;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,7 +109,7 @@ public final class HeddleEngine implements TestEngine {
             request.getSelectorsByType(ClassSelector.class)
                     .forEach(type -> selected.put(type.getJavaClass(), List.of()));
             selected.forEach((type, tests) -> {
-                if (!isInner(type) && EmbeddedSuite.hasTests(type)) {
+                if (!isInner(type) && TestDiscovery.hasTests(type)) {
                     CLAIMED.add(type.getName());
                     root.addChild(new OfClass(id.append("class", type.getName()), type, tests));
                 }
@@ -135,27 +135,22 @@ public final class HeddleEngine implements TestEngine {
         EngineExecutionListener listener = request.getEngineExecutionListener();
         TestDescriptor root = request.getRootTestDescriptor();
         listener.executionStarted(root);
+        listener.executionFinished(root, isOn() ? run(root, request) : TestExecutionResult.successful());
+    }
+
+    private static TestExecutionResult run(TestDescriptor root, ExecutionRequest request) {
         Map<Class<?>, List<String>> selected = new LinkedHashMap<>();
         List<OfClass> classes = root.getChildren().stream().map(OfClass.class::cast).toList();
         classes.forEach(type -> type.selectedTests().ifPresent(tests -> selected.put(type.type, tests)));
-        Map<Class<?>, CompletableFuture<List<TestVerdict>>> results =
-                EmbeddedSuite.judgeAll(selected, settings(request));
-        classes.forEach(type -> report(
-                type, results.getOrDefault(type.type, CompletableFuture.completedFuture(List.of())), request));
-        boolean complete = results.values().stream().noneMatch(CompletableFuture::isCompletedExceptionally);
-        listener.executionFinished(root,
-                isOn() && complete ? resultOfRun(results.values(), request) : TestExecutionResult.successful());
-    }
-
-    private static TestExecutionResult resultOfRun(
-            Collection<CompletableFuture<List<TestVerdict>>> classes, ExecutionRequest request) {
-        List<TestVerdict> unclaimed = UNCLAIMED.stream().filter(test -> test.getParent().isPresent()).limit(1)
-                .map(test -> TestVerdict.withoutClass(test.getDisplayName())).toList();
+        List<String> unclaimed = UNCLAIMED.stream().filter(test -> test.getParent().isPresent())
+                .map(TestDescriptor::getDisplayName).toList();
         UNCLAIMED.clear();
-        return EmbeddedSuite
-                .failureOfRun(classes.stream().flatMap(type -> type.join().stream()).toList(), unclaimed,
-                        settings(request))
-                .map(TestExecutionResult::failed).orElse(TestExecutionResult.successful());
+        EmbeddedSuite.Running running = EmbeddedSuite.start(selected, unclaimed, settings(request));
+        CompletableFuture<List<TestVerdict>> filteredOut = CompletableFuture.completedFuture(List.of());
+        for (OfClass type : classes) {
+            report(type, running.classes().getOrDefault(type.type.getName(), filteredOut), request);
+        }
+        return running.failureOfRun().map(TestExecutionResult::failed).orElse(TestExecutionResult.successful());
     }
 
     private static UnaryOperator<String> settings(ExecutionRequest request) {

@@ -2,14 +2,15 @@ package dev.heddle.junit;
 
 import dev.heddle.api.Scenario;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.check.CallingTest;
-import dev.heddle.runner.check.CheckSettings;
-import dev.heddle.runner.check.ScenarioName;
-import dev.heddle.runner.check.StaleScheduleException;
-import dev.heddle.runner.check.TestCase;
+import dev.heddle.runner.embedded.CallingTest;
+import dev.heddle.runner.embedded.CaseReporter;
+import dev.heddle.runner.embedded.CheckSettings;
+import dev.heddle.runner.embedded.SkippedCaseException;
+import dev.heddle.runner.schedule.ScenarioName;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -73,12 +74,44 @@ public final class ScenarioEngine implements TestEngine {
         requireUniqueName(parent.testClass, method);
         String type = parent.testClass.getName();
         CheckSettings settings = settings(AnnotationSupport.findAnnotation(method, HeddleTest.class).orElseThrow());
-        for (TestCase one : settings.cases(new ScenarioName(type, method.getName()), parent.testClass,
-                CallingTest.ofMethod(type, method.getName()),
-                name -> request.getConfigurationParameters().get(name).orElse(null))) {
-            TestDescriptor test = parent.addCase(one.name());
-            request.getEngineExecutionListener().dynamicTestRegistered(test);
-            report(test, request.getEngineExecutionListener(), one::run);
+        CheckSettings.Check check = new CheckSettings.Check(new ScenarioName(type, method.getName()), parent.testClass,
+                CallingTest.ofMethod(type, method.getName()));
+        DynamicCases cases = new DynamicCases(parent, request.getEngineExecutionListener());
+        try {
+            settings.run(check, name -> request.getConfigurationParameters().get(name).orElse(null), cases);
+        } catch (RuntimeException | Error e) {
+            cases.finishRunning(TestExecutionResult.failed(e));
+            throw e;
+        }
+    }
+
+    /** Registers each case of a scenario as a test when it starts. */
+    private static final class DynamicCases implements CaseReporter {
+        private final ScenarioDescriptor parent;
+        private final EngineExecutionListener listener;
+        private Optional<TestDescriptor> running = Optional.empty();
+
+        DynamicCases(ScenarioDescriptor parent, EngineExecutionListener listener) {
+            this.parent = parent;
+            this.listener = listener;
+        }
+
+        @Override
+        public void started(String name) {
+            TestDescriptor test = parent.addCase(name);
+            listener.dynamicTestRegistered(test);
+            listener.executionStarted(test);
+            running = Optional.of(test);
+        }
+
+        @Override
+        public void ended(Runnable outcome) {
+            finishRunning(resultOf(outcome));
+        }
+
+        void finishRunning(TestExecutionResult result) {
+            running.ifPresent(test -> listener.executionFinished(test, result));
+            running = Optional.empty();
         }
     }
 
@@ -95,15 +128,18 @@ public final class ScenarioEngine implements TestEngine {
 
     private static void report(TestDescriptor node, EngineExecutionListener listener, Runnable work) {
         listener.executionStarted(node);
-        TestExecutionResult result = TestExecutionResult.successful();
+        listener.executionFinished(node, resultOf(work));
+    }
+
+    private static TestExecutionResult resultOf(Runnable work) {
         try {
             work.run();
-        } catch (StaleScheduleException stale) {
-            result = TestExecutionResult.aborted(new TestAbortedException(stale.getMessage(), stale));
+            return TestExecutionResult.successful();
+        } catch (SkippedCaseException skipped) {
+            return TestExecutionResult.aborted(new TestAbortedException(skipped.getMessage(), skipped));
         } catch (Throwable failure) {
-            result = TestExecutionResult.failed(failure);
+            return TestExecutionResult.failed(failure);
         }
-        listener.executionFinished(node, result);
     }
 
     /** Returns the settings from an annotation. An element is named after its setting, and is unset by default. */

@@ -1,7 +1,7 @@
 package dev.heddle.junit;
 
+import dev.heddle.runner.embedded.EmbeddedSuite;
 import dev.heddle.runner.settings.InterleavingPlan;
-import dev.heddle.runner.suite.EmbeddedSuite;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;

@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.runner.Shard;
-import dev.heddle.runner.save.MergedResults;
-import dev.heddle.runner.suite.EmbeddedSuite;
+import dev.heddle.runner.embedded.EmbeddedSuite;
+import dev.heddle.runner.result.MergedTests;
+import dev.heddle.runner.result.ResultFile;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,8 +32,8 @@ class BuildSummaryTest {
 
     private static void run(String shard, Class<?>... classes) {
         for (Class<?> type : classes) {
-            EmbeddedSuite.judgeAll(Map.of(type, List.of()),
-                    Map.of("heddle.executions", "1", "heddle.shard", shard)::get).get(type).join();
+            EmbeddedSuite.start(Map.of(type, List.of()), List.of(),
+                    Map.of("heddle.executions", "1", "heddle.shard", shard)::get).result().join();
         }
     }
 
@@ -58,6 +59,6 @@ class BuildSummaryTest {
     }
 
     private static List<TestVerdict> merged(List<Path> files) {
-        return MergedResults.read(files).requireAllShards().verdicts();
+        return new MergedTests(files.stream().map(ResultFile::read).toList()).requireAllShards().verdicts();
     }
 }

@@ -14,8 +14,9 @@ import dev.heddle.junit.Simulated;
 import dev.heddle.junit.SimulatedRunner;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.save.MergedResults;
-import dev.heddle.runner.suite.EmbeddedSuite;
+import dev.heddle.runner.embedded.EmbeddedSuite;
+import dev.heddle.runner.result.MergedTests;
+import dev.heddle.runner.result.ResultFile;
 import dev.heddle.runner.verdict.TestStatus;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
@@ -55,7 +56,6 @@ import org.junitpioneer.jupiter.ClearSystemProperty;
 import org.junitpioneer.jupiter.SetSystemProperty;
 import org.junitpioneer.jupiter.StdErr;
 import org.junitpioneer.jupiter.StdIo;
-import sbt.testing.Status;
 
 /** Runs ordinary tests through the entries for Gradle, JUnit 4 and {@code @Simulated}. */
 @SetSystemProperty(key = "heddle.executions", value = "30")
@@ -305,8 +305,9 @@ class EntriesTest {
                 .map(argument -> argument.substring(2).split("="))
                 .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
         List<String> tests = Stream.of(arguments).filter(argument -> !argument.startsWith("-D")).toList();
-        List<TestVerdict> verdicts = EmbeddedSuite.judgeAll(Map.of(type, tests), settings::get).get(type).join();
-        EmbeddedSuite.failureOfRun(verdicts, List.of(), settings::get).ifPresent(failure -> {
+        EmbeddedSuite.Running running = EmbeddedSuite.start(Map.of(type, tests), List.of(), settings::get);
+        List<TestVerdict> verdicts = running.classes().get(type.getName()).join();
+        running.failureOfRun().ifPresent(failure -> {
             throw new IllegalStateException(failure);
         });
         return verdicts.stream().collect(Collectors.toMap(TestVerdict::test, verdict -> verdict.outcome().status()));
@@ -381,6 +382,6 @@ class EntriesTest {
     }
 
     private static List<TestVerdict> merged(List<Path> files) {
-        return MergedResults.read(files).requireAllShards().verdicts();
+        return new MergedTests(files.stream().map(ResultFile::read).toList()).requireAllShards().verdicts();
     }
 }

@@ -8,7 +8,7 @@ import dev.heddle.Heddle;
 import dev.heddle.api.Scenario;
 import dev.heddle.junit.HeddleTest;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.suite.EmbeddedSuite;
+import dev.heddle.runner.embedded.EmbeddedSuite;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package dev.heddle.maven;
 
-import java.nio.file.Path;
+import dev.heddle.runner.result.RunResult;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.eclipse.aether.SessionData;
 /** The results of the {@code test} goal across a build's modules, and the remaining time. Thread-safe. */
 final class BuildResults {
     private final Set<String> ended = new HashSet<>();
-    private final Map<Path, ResultJson> runs = new LinkedHashMap<>();
+    private final List<RunResult> runs = new ArrayList<>();
     private final Map<MavenProject, MojoFailureException> deferred = new LinkedHashMap<>();
     private long spentNanos;
     private boolean tried;
@@ -31,13 +32,9 @@ final class BuildResults {
         return (BuildResults) data.get(key);
     }
 
-    /**
-     * Records a Heddle run.
-     *
-     * @param file its result file
-     */
-    synchronized void add(Path file, ResultJson result, long nanos) {
-        runs.put(file, result);
+    /** Records a Heddle run. */
+    synchronized void add(RunResult result, long nanos) {
+        runs.add(result);
         spentNanos += nanos;
     }
 
@@ -67,12 +64,8 @@ final class BuildResults {
         return tried && runs.isEmpty();
     }
 
-    synchronized List<Path> files() {
-        return List.copyOf(runs.keySet());
-    }
-
-    synchronized List<ResultJson> all() {
-        return List.copyOf(runs.values());
+    synchronized List<RunResult> all() {
+        return List.copyOf(runs);
     }
 
     /** Records the failure of a module, after which the other modules still run. */

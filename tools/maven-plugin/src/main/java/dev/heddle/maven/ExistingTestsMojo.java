@@ -2,10 +2,17 @@ package dev.heddle.maven;
 
 import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.probe.TestLaunch;
-import dev.heddle.runner.Shard;
+import dev.heddle.runner.fork.ForkedJvm;
+import dev.heddle.runner.request.RunRequest;
+import dev.heddle.runner.request.RunTask;
+import dev.heddle.runner.result.MergedTests;
+import dev.heddle.runner.result.RunResult;
+import dev.heddle.runner.result.SuiteSummary;
+import dev.heddle.runner.result.TestPolicy;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.runner.suite.TestFilter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,12 +42,6 @@ import org.codehaus.plexus.util.FileUtils;
 
 /** The base class for the goals that run the project's existing tests. */
 abstract class ExistingTestsMojo extends HeddleMojo {
-    /** The exit codes that the command line uses to report test results. */
-    private static final int PASSED = 0;
-    private static final int USAGE = 2;
-    private static final int FAILED = 10;
-    private static final int UNSUPPORTED = 13;
-
     private static final String SKIPPING = "; or skip the goal with -Dheddle.skip";
 
     /** The properties omitted from the replay command, because they are unnecessary or must not be shown. */
@@ -77,7 +78,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         deleteSummaries(goalName(), project());
         // Plugins such as JaCoCo's set their properties in the copy of the project that compiled the tests.
         project().getExecutionProject().getProperties().forEach(project().getProperties()::put);
-        List<ResultJson> results = new ArrayList<>();
+        List<RunResult> results = new ArrayList<>();
         Path root = Path.of(session().getExecutionRootDirectory());
         schedule = values().find(Settings.SCHEDULE).map(Path::toString).orElse(null);
         if (schedule != null && modules().size() > 1 && Files.exists(root.resolve(schedule))) {
@@ -90,7 +91,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             int first = firstRunner(runners.size());
             for (int i = first; i < runners.size() && (schedule == null || results.isEmpty()); i++) {
                 Path directory = base().resolve(out()).resolve(goalName() + (results.isEmpty() ? "" : "-" + (i + 1)));
-                Optional<ResultJson> result = run(runners.get(i), directory, runners.size() - i);
+                Optional<RunResult> result = run(runners.get(i), directory, runners.size() - i);
                 Optional<TestRunner> recent = runners.get(i).forJunit5(project());
                 if (result.isEmpty() && recent.isPresent()) {
                     result = run(recent.get(), directory, runners.size() - i);
@@ -100,7 +101,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         }
         // A goal that is bound to a phase fails immediately, so that a module with a flaky test is not installed.
         if (!calledDirectly() || modules().size() == 1 || schedule != null) {
-            for (ResultJson result : results) {
+            for (RunResult result : results) {
                 requirePassed(result);
             }
         } else {
@@ -120,7 +121,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
      *
      * @param remaining the number of executions that share the module's remaining time
      */
-    private Optional<ResultJson> run(TestRunner runner, Path directory, int remaining)
+    private Optional<RunResult> run(TestRunner runner, Path directory, int remaining)
             throws IOException, MojoExecutionException {
         long startNanos = WallClock.nanos();
         getLog().info("discovering the tests and settings of " + runner.name() + " (dry run)");
@@ -131,18 +132,16 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 getLog().info("there are no tests");
                 return Optional.empty();
             }
-            Path selected = Files.write(temporary.resolve("tests"), launch.tests());
-            ResultJson result = heddle(options(launch, directory).put("--selected", selected)
-                    .put("--without-class", launch.unsupported().stream().findFirst().orElse(null))
-                    .put("--time", timeLeft(remaining)).putAll("--classpath", classPath(launch, temporary)), launch,
-                    List.of("-Dheddle.replay=" + replayCommand() + "%s", "-Dheddle.module=" + base()));
-            int exit = (int) result.number("exit");
-            if (!List.of(PASSED, FAILED, UNSUPPORTED).contains(exit) && (exit != USAGE || !result.has("tests"))) {
-                throw new MojoExecutionException(result.text("message"));
+            ForkedJvm.Host host =
+                    new ForkedJvm.Host(Path.of(launch.javaHome()), Path.of(launch.directory()), launch.environment());
+            RunResult result = jvm(host, launch.flags()).replayingWith(replayCommand() + "%s", base())
+                    .run(request(launch, classPath(launch, temporary), directory, remaining), getLog()::info);
+            if (result.isError() || result.isInterrupted()) {
+                throw new MojoExecutionException(result.verdict().reason());
             }
-            getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.text("message"), result.number("seconds")));
-            Path saved = directory.resolve(shard().fileName());
-            results().add(saved, result, WallClock.nanos() - startNanos);
+            long nanos = WallClock.nanos() - startNanos;
+            getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.testConclusion(), nanos / 1e9));
+            results().add(result, nanos);
             return Optional.of(result);
         } finally {
             FileUtils.deleteDirectory(temporary.toFile());
@@ -150,7 +149,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     }
 
     /** Returns the test classpath, which stands in for the module path of a project that has one. */
-    private List<String> classPath(TestLaunch launch, Path temporary) throws IOException {
+    private List<Path> classPath(TestLaunch launch, Path temporary) throws IOException {
         List<String> entries = new ArrayList<>(launch.classPath());
         Build build = project().getBuild();
         if (Stream.of(build.getOutputDirectory(), build.getTestOutputDirectory()).anyMatch(ModuleServices::isModule)) {
@@ -158,14 +157,17 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                     + " encapsulation will fail");
             entries.add(ModuleServices.write(entries, temporary.resolve("services")).toString());
         }
-        return entries;
+        return entries.stream().map(Path::of).toList();
     }
 
-    private Options options(TestLaunch launch, Path directory) {
+    private RunRequest request(TestLaunch launch, List<Path> classPath, Path directory, int remaining)
+            throws IOException {
         boolean relative = modules().size() == 1 && Path.of(launch.directory()).equals(base());
         Function<Path, Path> shown = path -> relative ? relative(path) : base().resolve(path);
-        // The time is divided among the modules.
-        SettingValues own = values().without(Settings.TIME).with(Settings.REGRESSIONS, shown.apply(regressions()));
+        SettingValues own = values().with(Settings.REGRESSIONS, shown.apply(regressions()));
+        if (own.has(Settings.TIME)) {
+            own = own.with(Settings.TIME, timeLeft(remaining));
+        }
         if (own.has(Settings.ACCEPT)) {
             own = own.with(Settings.ACCEPT, shown.apply(own.get(Settings.ACCEPT)));
         }
@@ -173,15 +175,14 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             own = own.without(Settings.BEGINS_AT, Settings.SHARD).with(Settings.SCHEDULE,
                     shown.apply(Path.of(schedule)));
         }
-        return new Options("test").add(own.arguments(supportedSettings())).put("--reports", reports())
-                .put("--out", shown.apply(directory));
+        RunTask.Selection selection =
+                new RunTask.ByBuild(launch.tests(), RunTask.Unrunnable.withoutClass(launch.unsupported()));
+        return new RunRequest(
+                new RunTask.Tests(selection, TestFilter.NONE, reports()), classPath, own, shown.apply(directory));
     }
 
-    /** Returns this module's share of the time, or null. A module gets more if it has more test files. */
+    /** Returns this module's share of the time. A module gets more if it has more test files. */
     private String timeLeft(int remaining) throws IOException {
-        if (!values().has(Settings.TIME)) {
-            return null;
-        }
         Map<String, Long> sizes = new HashMap<>();
         for (MavenProject module : modules()) {
             Path tests = Path.of(module.getBuild().getTestSourceDirectory()).getParent();
@@ -200,7 +201,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         Properties given = session().getUserProperties();
         // Plugins can add user properties, so keep only those on the command line.
         String typed = System.getProperty("sun.java.command", "");
-        return "mvn " + goal() + (profiles.isEmpty() ? "" : " -P" + String.join(",", profiles))
+        return "mvn " + goal(goalName()) + (profiles.isEmpty() ? "" : " -P" + String.join(",", profiles))
                 + given.stringPropertyNames().stream().sorted().filter(NOT_REPLAYED.asMatchPredicate().negate())
                         .filter(typed::contains)
                         .map(name -> " -D" + name + "=" + given.getProperty(name))
@@ -224,7 +225,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 .max(Comparator.comparingInt(Path::getNameCount)).map(base()::equals).orElse(hasClass);
     }
 
-    private static void requirePassed(ResultJson result) throws MojoFailureException {
+    private void requirePassed(RunResult result) throws MojoFailureException {
         Optional<MojoFailureException> failure = failureOf(result);
         if (failure.isPresent()) {
             throw failure.get();
@@ -232,14 +233,20 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     }
 
     /** Returns a run's failure. If the run checked no tests, the build-wide verdict decides. */
-    private static Optional<MojoFailureException> failureOf(ResultJson result) {
-        return Optional.of(result).filter(json -> json.number("exit") == FAILED || json.number("exit") == UNSUPPORTED)
-                .map(json -> new MojoFailureException(
-                        json.text("message") + "; see above, and " + json.text("report")));
+    private Optional<MojoFailureException> failureOf(RunResult result) {
+        if (result.verdict().passed() || result.checkedNoTest()) {
+            return Optional.empty();
+        }
+        String page = pagesOf(result).map(pages -> ", and " + shown(pages.html())).orElse("");
+        return Optional.of(new MojoFailureException(result.testConclusion() + "; see above" + page));
     }
 
-    private Shard shard() {
-        return values().find(Settings.SHARD).orElse(Shard.WHOLE);
+    private static Optional<SuiteSummary.Pages> pagesOf(RunResult result) {
+        return result.suite().flatMap(SuiteSummary::pages);
+    }
+
+    private Path shown(Path file) {
+        return modules().size() == 1 ? relative(file) : file;
     }
 
     private BuildResults results() {
@@ -258,17 +265,18 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         } else if (results().isUnchecked()) {
             throw new MojoFailureException("no test was checked: the build has no tests" + SKIPPING);
         }
-        List<ResultJson> all = results().all();
+        List<RunResult> all = results().all();
         if (modules().size() > 1 && schedule == null && !all.isEmpty()) {
-            ResultJson sum = heddle(new Options("merge").add(shard().isShard() ? List.of("--partial") : List.of())
-                    .put("--out", summaryDirectory(goalName()))
-                    .add(results().files().stream().map(Path::toString).toList()));
-            getLog().info("all modules: " + sum.text("message") + "; Markdown summary in " + sum.text("markdown"));
+            // Each module has applied its own settings to its verdicts.
+            TestPolicy policy = new TestPolicy(values().shard(), false, false, TestPolicy.IN_PLUGIN);
+            RunResult sum = new MergedTests(all).conclude(policy, summaryDirectory(goalName()), getLog()::warn);
+            getLog().info("all modules: " + sum.testConclusion()
+                    + pagesOf(sum).map(pages -> "; Markdown summary in " + pages.markdown()).orElse(""));
             results().failDeferred(session().getResult(), project());
             all = List.of(sum);
         }
-        if (!all.isEmpty() && all.stream().allMatch(result -> result.number("exit") == USAGE)) {
-            throw new MojoFailureException(all.get(0).text("message") + SKIPPING);
+        if (!all.isEmpty() && all.stream().allMatch(RunResult::checkedNoTest)) {
+            throw new MojoFailureException(all.get(0).testConclusion() + SKIPPING);
         }
     }
 }

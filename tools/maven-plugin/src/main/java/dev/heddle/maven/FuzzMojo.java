@@ -1,10 +1,10 @@
 package dev.heddle.maven;
 
 import dev.heddle.report.junit.TestReport;
-import dev.heddle.report.junit.TestReport.Case;
+import dev.heddle.runner.request.RunTask;
+import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.Setting;
-import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,14 +17,12 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Searches for violations in random executions of scenarios. Violations are saved, minimized and reported. They fail
- * the build, so this goal runs after the integration tests have cleaned up.
+ * Replays the regression schedules of scenarios, and searches for violations. These are saved, minimized and reported.
+ * They fail the build, so this goal runs after the integration tests have cleaned up.
  */
 @Mojo(name = "fuzz", defaultPhase = LifecyclePhase.VERIFY,
         requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 final class FuzzMojo extends HeddleMojo {
-    private static final long MOST_EXECUTIONS_OF_SHORT_RUN = 1_000;
-
     /** The class names of the scenarios, each fuzzed with the same options. */
     @Parameter(property = "heddle.scenarios")
     private List<String> scenarios;
@@ -44,25 +42,16 @@ final class FuzzMojo extends HeddleMojo {
         deleteReports(scenarios);
         List<TestReport> reports = new ArrayList<>();
         for (String scenario : scenarios) {
-            reports.add(report(scenario, List.of(fuzz(scenario))));
+            reports.add(report(scenario, fuzz(scenario.strip())));
         }
         requireAllPassed(reports);
     }
 
-    private Case fuzz(String scenario) throws IOException {
-        SearchSettings search = SearchSettings.inBuild(values().with(Settings.REGRESSIONS, regressions()));
-        Options options = new Options("fuzz", scenario, "--as-test").put("--out", out())
-                .add(search.values().arguments(supportedSettings()));
-        String name = search.caseName();
-        getLog().info("running " + scenario + ", " + name);
-        return heddle(options, isShort(search.values()) ? CommandLine.SHORT_RUN : List.of()).testCase(name);
-    }
-
-    /**
-     * Returns true if a search is likely to take only seconds. Clusters and HTTP servers have much longer executions.
-     */
-    private boolean isShort(SettingValues search) {
-        return search.limit(Settings.EXECUTIONS) <= MOST_EXECUTIONS_OF_SHORT_RUN && project().getArtifacts().stream()
-                .noneMatch(artifact -> artifact.getArtifactId().matches("(akka|pekko)-(remote|http-core)_.*"));
+    private RunResult fuzz(String scenario) throws IOException {
+        SearchSettings search = SearchSettings.inBuild(values());
+        RunTask.Regressions regressions = ReplayMojo.hasReplayed(project(), regressions()) ? RunTask.Regressions.SKIP
+                : RunTask.Regressions.REPLAY_AND_REJECT_ORPHANS;
+        getLog().info("running " + scenario + ", " + search.caseName());
+        return run(new RunTask.Fuzz(scenario, regressions), search.values());
     }
 }

@@ -2,10 +2,15 @@ package dev.heddle.maven;
 
 import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.harness.support.text.Quantity;
-import dev.heddle.probe.TestLaunch;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.fork.ForkedJvm;
+import dev.heddle.runner.request.RunRequest;
+import dev.heddle.runner.request.RunTask;
+import dev.heddle.runner.result.RunResult;
+import dev.heddle.runner.result.TestCase;
+import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.settings.BuildProperties;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.SettingValues;
@@ -18,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.execution.MavenSession;
@@ -29,11 +35,8 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 
-/** The base class for all goals. Holds the common parameters and runs Heddle's CLI. */
+/** The base class for all goals. Holds the common parameters, and starts Heddle's JVM. */
 abstract class HeddleMojo extends AbstractMojo {
-    /** The replay command, to which a file name is appended. */
-    static final String REPLAY = "mvn heddle:replay -Dheddle.schedules=";
-
     @Parameter(defaultValue = "${project}", readonly = true, required = true)
     private MavenProject project;
 
@@ -118,11 +121,9 @@ abstract class HeddleMojo extends AbstractMojo {
         SettingValues given = BuildProperties.read(
                 name -> session.getUserProperties().getProperty(name, session.getSystemProperties().getProperty(name)),
                 System.getenv());
-        for (Setting<?> setting : Settings.all()) {
-            if (warnsAboutOtherSettings() && given.has(setting) && setting.topic() != Setting.Topic.JVM
-                    && !supportedSettings().contains(setting)) {
-                getLog().warn(given.spelling(setting) + " has no effect on the goal " + goalName());
-            }
+        if (warnsAboutOtherSettings()) {
+            given.outside(supportedSettings()).forEach(
+                    setting -> getLog().warn(given.spelling(setting) + " has no effect on the goal " + goalName()));
         }
         return ofPom.overriddenBy(given);
     }
@@ -137,8 +138,9 @@ abstract class HeddleMojo extends AbstractMojo {
         return List.of();
     }
 
+    /** Returns the settings without those that are meant for other goals. */
     final SettingValues values() {
-        return values;
+        return values.restrictedTo(supportedSettings());
     }
 
     abstract void run() throws IOException, MojoExecutionException, MojoFailureException;
@@ -146,51 +148,32 @@ abstract class HeddleMojo extends AbstractMojo {
     /** Called instead of {@link #run} if the user skipped the goal. */
     void skipped() throws IOException, MojoFailureException {}
 
-    /** Runs a CLI command in a JVM with additional flags. Returns its JSON. */
-    final ResultJson heddle(Options options, List<String> flags) throws IOException {
-        return commandLine(flags).run(complete(options.add(List.of("--json"))));
+    /** Runs a task on the test classpath, in a JVM of its own. */
+    final RunResult run(RunTask task, SettingValues given) throws IOException {
+        RunRequest request = new RunRequest(task, classPath(), given.with(Settings.REGRESSIONS, regressions()), out());
+        return jvm().run(request, getLog()::info);
     }
 
-    /** Runs a CLI command that needs no classpath. Returns its JSON. */
-    final ResultJson heddle(Options options) throws IOException {
-        return commandLine(CommandLine.SHORT_RUN).run(options.add(List.of("--json")).list());
+    /** Returns the JVM for scenarios. */
+    final ForkedJvm jvm() {
+        return jvm(ForkedJvm.Host.in(base()), List.of())
+                .replayingWith("mvn " + goal("replay") + " -Dheddle.schedules=%s", base());
     }
 
-    /** Runs a CLI command in a JVM configured like the build's test JVM, with additional flags. Returns its JSON. */
-    final ResultJson heddle(Options options, TestLaunch launch, List<String> more) throws IOException {
-        List<String> flags = Stream.concat(launch.flags().stream(), more.stream()).toList();
-        CommandLine.Host host =
-                new CommandLine.Host(Path.of(launch.javaHome()), Path.of(launch.directory()), launch.environment());
-        return commandLine(flags, host).run(options.add(List.of("--json")).list());
-    }
-
-    /** Runs a CLI command in the terminal. Returns its exit code. */
-    final int show(Options options) throws IOException {
-        return commandLine(List.of()).show(complete(options));
-    }
-
-    private CommandLine commandLine(List<String> ofGoal) {
-        return commandLine(ofGoal, CommandLine.Host.ofMaven(base()));
-    }
-
-    private CommandLine commandLine(List<String> ofGoal, CommandLine.Host host) {
+    /** @param ofTests the options of the build's test JVM */
+    final ForkedJvm jvm(ForkedJvm.Host host, List<String> ofTests) {
         List<Path> own = pluginArtifacts.stream().map(artifact -> artifact.getFile().toPath()).toList();
-        List<String> flags = new ArrayList<>(ofGoal);
-        flags.addAll(jvmArguments == null ? List.of() : jvmArguments);
-        Settings.about(Setting.Topic.JVM).stream().filter(values::has)
-                .forEach(setting -> flags.add("-D" + setting.property() + "=" + values.text(setting)));
-        return new CommandLine(own, flags, host, getLog()::info);
+        List<String> options = new ArrayList<>(ofTests);
+        options.addAll(jvmArguments == null ? List.of() : jvmArguments);
+        return new ForkedJvm(host, own, options);
     }
 
-    private List<String> complete(Options options) {
-        List<String> existing = testClassPath.stream().filter(entry -> Files.exists(Path.of(entry))).toList();
-        List<String> arguments = options.putAll("--classpath", existing).list();
-        getLog().debug("heddle " + String.join(" ", arguments));
-        return arguments;
+    final List<Path> classPath() {
+        return testClassPath.stream().map(Path::of).filter(Files::exists).toList();
     }
 
     /** Fails the goal with the given errors, if any. */
-    final void requireNoErrors(List<String> errors) throws MojoExecutionException {
+    private void requireNoErrors(List<String> errors) throws MojoExecutionException {
         if (!errors.isEmpty()) {
             Path tests = Path.of(project.getBuild().getTestOutputDirectory());
             String fix = Files.exists(tests) ? "" : "; " + relative(tests) + " does not exist: compile the tests first,"
@@ -215,12 +198,11 @@ abstract class HeddleMojo extends AbstractMojo {
     }
 
     /**
-     * Returns this goal as the user has to type it: with the plugin's coordinates, unless the POM declares the plugin.
+     * Returns a goal as the user has to type it: with the plugin's coordinates, unless the POM declares the plugin.
      */
-    final String goal() {
+    final String goal(String name) {
         boolean declared = project.getPlugin(execution.getPlugin().getKey()) != null;
-        return (declared ? "heddle" : execution.getPlugin().getKey() + ":" + execution.getVersion()) + ":"
-                + execution.getGoal();
+        return (declared ? "heddle" : execution.getPlugin().getKey() + ":" + execution.getVersion()) + ":" + name;
     }
 
     final String goalName() {
@@ -296,25 +278,29 @@ abstract class HeddleMojo extends AbstractMojo {
     }
 
     /** Deletes the named reports left by an earlier run. */
-    final void deleteReports(List<String> names) throws IOException {
-        OutputFiles.deleteEarlier(reports(), TestReport.fileNames(names)::contains);
+    final void deleteReports(List<String> names) {
+        RunFiles.claim(reports(), new TreeSet<>(TestReport.fileNames(names)));
     }
 
-    /** Writes a report, and logs it except for errors, which the caller throws. Returns the report. */
-    final TestReport report(String name, List<TestReport.Case> cases) throws IOException {
-        TestReport report = new TestReport(name, cases);
-        report.write(reports());
-        for (TestReport.Case c : report.cases()) {
-            String line = report.name() + ", " + c.name() + ": " + (c.message().isEmpty() ? "passed" : c.message());
-            switch (c.status()) {
-                case PASSED -> getLog().info(line);
+    /** Writes a result's report, and logs it except for errors, which the caller throws. Returns the report. */
+    final TestReport report(String name, RunResult result) throws IOException {
+        List<TestReport.Case> cases = new ArrayList<>();
+        if (result.isError()) {
+            cases.add(new TestReport.Case(goalName(), 0, TestReport.Status.ERROR, result.verdict().reason(), ""));
+        }
+        for (TestCase one : result.cases()) {
+            cases.add(one.inReport());
+            String line = name + ", " + one.headline();
+            switch (one.result().kind().status()) {
+                case PASSED, WARNING -> getLog().info(line);
                 case SKIPPED -> getLog().warn(line);
                 case FAILED -> TextLayout.ofBuild().wrap(List.of(line)).forEach(getLog()::error);
                 case ERROR -> {}
             }
-            TextLayout.wrapResult(c.text().lines().map(l -> l.isEmpty() ? l : "  " + l).toList())
-                    .forEach(getLog()::info);
+            one.body().forEach(getLog()::info);
         }
+        TestReport report = new TestReport(name, cases);
+        report.write(reports());
         return report;
     }
 }

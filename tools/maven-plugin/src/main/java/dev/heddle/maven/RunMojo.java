@@ -1,6 +1,8 @@
 package dev.heddle.maven;
 
+import dev.heddle.runner.fork.ForkedJvm;
 import java.io.IOException;
+import java.util.List;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -15,7 +17,8 @@ final class RunMojo extends HeddleMojo {
 
     @Override
     void run() throws IOException, MojoFailureException {
-        int exit = show(new Options(arguments.strip().split(" +")));
+        List<String> words = List.of(arguments.strip().split(" +"));
+        int exit = jvm().withSettings(values()).runInTerminal(ForkedJvm.withClassPath(words, classPath()));
         if (exit != 0) {
             throw new MojoFailureException("heddle " + arguments + " exited with code " + exit + "; see above");
         }

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.junit.TestReport.Case;
 import dev.heddle.report.junit.TestReport.Status;
+import dev.heddle.runner.result.CaseResult;
+import dev.heddle.runner.result.Problem;
+import dev.heddle.runner.result.TestCase;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
@@ -46,11 +49,15 @@ class TestReportTest {
     }
 
     @Test
-    void aCaseIsTakenFromTheRunnerAndAnythingElseIsAnError() throws IOException {
-        assertEquals(new Case("a", 0, Status.SKIPPED, "stale", "one\ntwo"), ResultJson.parse("""
-                {"case":{"status":"SKIPPED","message":"stale","details":["one","two"]}}""").testCase("a"));
-        assertEquals(new Case("a", 0, Status.ERROR, "the search checked nothing", ""), ResultJson.parse("""
-                {"outcome":"error","exit":2,"message":"the search checked nothing"}""").testCase("a"));
+    void aCaseHasTheStatusThatTheRunnerGaveIt() {
+        assertEquals(new Case("a", 0, Status.SKIPPED, "stale", "one\ntwo"),
+                inReport(CaseResult.skipped("stale", List.of("one", "two"))));
+        assertEquals(new Case("a", 0, Status.ERROR, "the search checked nothing", ""),
+                inReport(CaseResult.invalid(new Problem.Mistake("the search checked nothing"))));
+    }
+
+    private static Case inReport(CaseResult result) {
+        return new TestCase("a", Optional.empty(), 0, result).inReport();
     }
 
     @Test

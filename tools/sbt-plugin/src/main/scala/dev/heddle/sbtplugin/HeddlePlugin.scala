@@ -6,7 +6,7 @@ import sbt.Keys._
 import sbt._
 import sbt.complete.DefaultParsers.spaceDelimited
 
-/** The tasks that run Heddle's command line on a project and on those that it aggregates. Other tasks are unchanged. */
+/** The tasks that run Heddle on a project and on those that it aggregates. Other tasks are unchanged. */
 object HeddlePlugin extends AutoPlugin {
   object autoImport {
 
@@ -15,7 +15,7 @@ object HeddlePlugin extends AutoPlugin {
 
     val heddleTest = inputKey[Unit]("Runs the tests under many schedules, and explains those that are flaky.")
     val heddleInit = inputKey[Unit]("Writes a starter scenario for the service, and runs it once.")
-    val heddleFuzz = inputKey[Unit]("Searches the scenarios in src/heddle for failures.")
+    val heddleFuzz = inputKey[Unit]("Replays the regression schedules, and searches the scenarios in src/heddle.")
     val heddleReplay = inputKey[Unit]("Replays the given schedules, or those in src/test/heddle.")
     val heddle = inputKey[Unit]("Runs any other command, such as report or audit, with the scenarios' classpath.")
   }
@@ -42,7 +42,7 @@ object HeddlePlugin extends AutoPlugin {
     }.evaluated,
     heddleFuzz := ScenarioModule.fuzz(heddleScenarios.?.all(projects).value.flatten, arguments.parsed),
     heddleReplay := ScenarioModule.replay(heddleScenarios.?.all(projects).value.flatten, arguments.parsed),
-    heddle := HeddleJvm.requirePass(Seq(heddleScenarios.value.run(arguments.parsed))),
+    heddle := heddleScenarios.value.runCommand(arguments.parsed),
     heddleInit := Def.inputTaskDyn {
       val service = ServiceModule.choose(heddleService.?.all(projects).value.flatten, arguments.parsed)
       service.writeScenario()

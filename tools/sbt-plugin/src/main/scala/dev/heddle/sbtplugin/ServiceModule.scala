@@ -16,9 +16,8 @@ private final case class ServiceModule(jvm: HeddleJvm, classpath: Seq[File], mai
     mains == other.mains && other.classpath.headOption.exists(classpath.drop(1).contains)
 
   private def init(entries: Seq[File], more: Seq[String]): Unit =
-    HeddleJvm.requirePass(Seq(jvm.run(
-      Seq("init", mains.head, "--module", jvm.path("")) ++ options.map("--jvm-option=" + _) ++ more,
-      entries, "heddleReplay")))
+    HeddleJvm.requireSuccess(jvm.runCommand(
+      Seq("init", mains.head, "--module", jvm.path("").toString) ++ options.map("--jvm-option=" + _) ++ more, entries))
 }
 
 private object ServiceModule {

@@ -1,12 +1,14 @@
 package dev.heddle.sbtplugin
 
+import dev.heddle.runner.suite.TestFilter
 import sbt._
+import scala.collection.JavaConverters._
 
 /** The arguments of `heddleTest`: class patterns, Heddle's options and, after `--`, the test framework's arguments. */
 private final case class TestArguments(words: Seq[String]) {
   private val patterns = words.takeWhile(!_.matches("--.*|-D.*=.*"))
 
-  val options: Seq[String] = words.drop(patterns.size).takeWhile(_ != "--")
+  val options: Seq[String] = TestArguments.joinFilters(words.drop(patterns.size).takeWhile(_ != "--").toList)
   val ofFramework: Seq[String] = words.dropWhile(_ != "--").drop(1)
 
   def replays: Boolean = words.exists(_.matches("(--|-Dheddle\\.)schedule.*")) || sys.env.contains("HEDDLE_SCHEDULE")
@@ -21,6 +23,25 @@ private object TestArguments {
   private val Named = "(?:--tests=)?([^-].*)".r
   /** The arguments that affect only reporting or parallelism. Play's plugin adds several. */
   private val Harmless = "[-+][a-zA-Z]|-[oeP]\\w*|sequential|true|junitxml|console|showtimes|--ignore-runners=.*".r
+
+  private val FilterOptions = Set("--tag", "--exclude-tag", "--name")
+
+  /** Makes each filter one word, as in `--tag=slow`. */
+  private def joinFilters(words: List[String]): List[String] = words match {
+    case option :: value :: more if FilterOptions(option) => s"$option=$value" :: joinFilters(more)
+    case word :: more => word :: joinFilters(more)
+    case Nil => Nil
+  }
+
+  /** Returns the filter that Heddle's options describe. */
+  def filter(options: Seq[String]): TestFilter = {
+    def values(option: String) = options.filter(_.startsWith(option + "=")).map(_.stripPrefix(option + "="))
+    def tags(option: String) = values(option).flatMap(_.split(',')).asJava
+    new TestFilter(tags("--tag"), tags("--exclude-tag"), values("--name").asJava)
+  }
+
+  def withoutFilter(options: Seq[String]): Seq[String] =
+    options.filterNot(word => FilterOptions.exists(option => word.startsWith(option + "=")))
 
   /** Translates the filters of ScalaTest, MUnit and JUnit into Heddle's options. */
   def translate(words: List[String], isScalaTest: Boolean, ignore: String => Unit): List[String] = {

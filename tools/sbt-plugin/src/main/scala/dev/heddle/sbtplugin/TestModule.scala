@@ -1,25 +1,33 @@
 package dev.heddle.sbtplugin
 
+import dev.heddle.harness.support.file.OutputFiles
+import dev.heddle.runner.request.RunTask
+import dev.heddle.runner.result.RunResult
+import dev.heddle.runner.settings.{SettingValues, Setting => HeddleSetting, Settings => HeddleSettings}
 import sbt._
+import scala.collection.JavaConverters._
 
 /** The test classes of a project, each with its framework, and the build's `testOptions`. */
 private final case class TestModule(
     jvm: HeddleJvm, classpath: Seq[File], tests: Map[String, TestFramework], own: Seq[TestOption]) {
 
-  /** Runs the selected tests, and returns the exit codes of the runs that had something to check. */
-  def run(selection: TestArguments): Seq[Int] = {
-    val (classes, unsupported) = tests.keys.toSeq.sorted.filter(isEnabled).filter(isSelected(_, selection))
+  /** Runs the selected tests. */
+  def run(selection: TestArguments): Seq[RunResult] = {
+    val replayed = settings(selection.options ++ selection.ofFramework.filter(_.startsWith("-Dheddle.")))
+      .find(HeddleSettings.SCHEDULE).map[File](jvm.directory.toPath.resolve(_).toFile)
+    val (classes, unsupported) = tests.keys.toSeq.sorted.filter(isEnabled).filter(selection.includes)
+      .filter(test => !replayed.isPresent || isScheduleOf(test, replayed.get))
       .partition(tests(_).implClassNames.exists(_.matches("(?i).*(scalatest|munit|junit|jupiter|specs2|testng).*")))
     if (classes.nonEmpty && own.exists(_.isInstanceOf[Tests.Setup])) jvm.log.warn("heddleTest ignores Tests.Setup")
     val filters = classes.map(tests).distinct.map(framework => framework -> filtersOf(framework, selection)).toMap
     // Frameworks with different filters need separate runs.
-    val exits = classes.groupBy(tests.andThen(filters)).toSeq.sortBy(_._2.head).zipWithIndex.flatMap {
-      case ((options, group), i) => run(group, options, TestModule.Out + (if (i == 0) "" else s"-${i + 1}"), selection)
+    val byFilter = classes.groupBy(tests.andThen(filters)).toSeq.sortBy(_._2.head)
+    val groups = if (byFilter.isEmpty && unsupported.nonEmpty) Seq((Nil, Nil)) else byFilter
+    val unrunnable = unsupported.map(new RunTask.Unrunnable(_, "", "uses a framework that Heddle cannot run"))
+    groups.zipWithIndex.map {
+      case ((options, group), 0) => run(group, unrunnable, options ++ selection.options, TestModule.Out)
+      case ((options, group), i) => run(group, Nil, options ++ selection.options, s"${TestModule.Out}-${i + 1}")
     }
-    unsupported.foreach(name => jvm.log.warn(s"unsupported: $name uses a framework that Heddle cannot run;" +
-      " to accept unsupported tests, use --accept-unsupported"))
-    val accepted = jvm.setting("acceptUnsupported", selection.words).exists(_ != "false")
-    if (unsupported.isEmpty || accepted) exits else exits :+ HeddleJvm.Unsupported
   }
 
   private def isEnabled(test: String): Boolean = own.forall {
@@ -29,9 +37,11 @@ private final case class TestModule(
     case _ => true
   }
 
-  private def isSelected(test: String, selection: TestArguments): Boolean =
-    selection.includes(test) && jvm.setting("schedule", selection.words).map(jvm.directory.toPath.resolve(_).toFile)
-      .forall(schedule => schedule.isFile && HeddleJvm.targetOf(schedule) == "test:" + test)
+  private def isScheduleOf(test: String, schedule: File): Boolean =
+    schedule.isFile && HeddleJvm.targetOf(schedule) == "test:" + test
+
+  private def settings(options: Seq[String]): SettingValues = jvm.withProperties(options)
+    .settings(TestArguments.withoutFilter(options), HeddleSettings.ofRun(HeddleSetting.Scope.EXISTING_TESTS))
 
   private def filtersOf(framework: TestFramework, selection: TestArguments): Seq[String] = {
     val ofBuild = own.collect { case Tests.Argument(only, words) if only.forall(_ == framework) => words }
@@ -41,14 +51,11 @@ private final case class TestModule(
     }
   }
 
-  private def run(classes: Seq[String], filters: Seq[String], out: String, selection: TestArguments): Option[Int] = {
-    val exit = IO.withTemporaryFile("heddle-tests", "") { list =>
-      IO.writeLines(list, classes)
-      jvm.run(Seq("test", "--selected=" + list) ++ jvm.places(out, selection.words) ++ filters ++ selection.options,
-        classpath, "heddleTest --schedule")
-    }
-    // If there is a summary, all tests were filtered out or skipped, which is fine if others run.
-    Some(exit).filterNot(_ == HeddleJvm.NothingChecked && !selection.replays && (jvm.base / out / "summary.md").exists)
+  private def run(
+      classes: Seq[String], unrunnable: Seq[RunTask.Unrunnable], options: Seq[String], out: String): RunResult = {
+    val selection = new RunTask.ByBuild(classes.asJava, unrunnable.asJava)
+    val task = new RunTask.Tests(selection, TestArguments.filter(options), jvm.path(out))
+    jvm.withProperties(options).run(task, classpath, settings(options), out)
   }
 }
 
@@ -56,7 +63,7 @@ private object TestModule {
   private val Out = "target/heddle/test"
 
   def deleteSummary(project: File): Unit =
-    IO.delete(((project / Out).getParentFile * ("test" | "test-*") * "*").get.filter(_.isFile))
+    ((project / Out).getParentFile * ("test" | "test-*")).get.foreach(out => OutputFiles.deleteSummaries(out.toPath))
 
   /** Returns the framework of each test class. */
   def frameworks(tests: Seq[TestDefinition], all: Map[TestFramework, testing.Framework]): Map[String, TestFramework] = {
@@ -70,8 +77,9 @@ private object TestModule {
 
   /** Runs one project at a time, as each uses all cores. */
   def runAll(modules: Seq[TestModule], selection: TestArguments): Unit = {
-    val exits = modules.sortBy(_.jvm.project.project).flatMap(_.run(selection))
-    if (exits.isEmpty) HeddleJvm.fail("no test was checked; correct the class, the filters or the schedule's path")
-    HeddleJvm.requirePass(exits)
+    // A project may have only filtered or skipped tests, if others run.
+    val results = modules.sortBy(_.jvm.project.project).flatMap(_.run(selection)).filterNot(_.checkedNoTest)
+    if (results.isEmpty) HeddleJvm.fail("no test was checked; correct the class, the filters or the schedule's path")
+    HeddleJvm.requirePass(results)
   }
 }

@@ -2,7 +2,7 @@ package dev.heddle.examples.existing;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.heddle.frameworks.InstalledFrameworks;
-import dev.heddle.runner.suite.EmbeddedSuite;
+import dev.heddle.runner.embedded.EmbeddedSuite;
 import dev.heddle.system.suite.TestFramework;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;

@@ -114,7 +114,12 @@ public record UncontrolledBehavior(Clause action, String remedy, Throwable culpr
 
     /** Returns the fix and the stack trace, indented to follow a line with {@link #what}. */
     public List<String> details() {
-        return Stream.concat(Stream.of("fix: " + remedy), stack().stream()).map(line -> "  " + line).toList();
+        return details(remedy, stack());
+    }
+
+    /** Like {@link #details()}, for a behavior of which only the text is left. */
+    public static List<String> details(String remedy, List<String> stack) {
+        return Stream.concat(Stream.of("fix: " + remedy), stack.stream()).map(line -> "  " + line).toList();
     }
 
     /** Describes a step that sends messages in an endless loop. */

@@ -1,7 +1,7 @@
 package dev.heddle.cli.init;
 
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.check.BuildTool;
+import dev.heddle.runner.process.BuildTool;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

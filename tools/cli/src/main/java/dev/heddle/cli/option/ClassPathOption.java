@@ -26,6 +26,13 @@ public final class ClassPathOption {
                     + " repeatable. DIR/* matches all jars in DIR. TARGET is then a class name.")
     private List<String> given = new ArrayList<>();
 
+    /** Returns the option for the classpath of a request. */
+    public static ClassPathOption of(List<Path> entries) {
+        ClassPathOption option = new ClassPathOption();
+        entries.forEach(entry -> option.given.add(entry.toString()));
+        return option;
+    }
+
     /** Returns the entries in order, each a directory or a jar. */
     public List<Path> paths() {
         List<Path> paths = new ArrayList<>();

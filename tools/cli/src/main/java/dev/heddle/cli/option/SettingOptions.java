@@ -1,7 +1,5 @@
 package dev.heddle.cli.option;
 
-import dev.heddle.runner.process.Launch;
-import dev.heddle.runner.settings.BuildProperties;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
@@ -10,8 +8,6 @@ import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -43,21 +39,12 @@ public record SettingOptions(List<Setting<?>> settings) {
         return values;
     }
 
-    /** Returns the values in this JVM's properties and environment, and warns about those without an option. */
-    public SettingValues ofBuild(Consumer<String> warnings) {
-        SettingValues given = BuildProperties.ofThisJvm(System::getProperty);
-        Setting<?>[] others = Settings.all().stream().filter(given::has)
-                .filter(setting -> !settings.contains(setting) && setting.topic() != Setting.Topic.JVM)
-                .toArray(Setting<?>[]::new);
-        Stream.of(others).forEach(setting -> warnings.accept(given.spelling(setting) + " has no effect on this task"));
-        return given.without(others);
-    }
-
     /** Returns a warning for each property or variable that only a build would read. */
     public List<String> ignored(Map<String, String> environment) {
         List<String> warnings = new ArrayList<>();
         for (Setting<?> setting : Settings.about(Setting.Topic.JVM)) {
-            if (environment.containsKey(setting.variable())) {
+            // A build tool turns the variable into the property.
+            if (environment.containsKey(setting.variable()) && System.getProperty(setting.property()) == null) {
                 warnings.add(setting.variable() + " has no effect on the command line; put -D" + setting.property()
                         + " in HEDDLE_JAVA_OPTIONS");
             }
@@ -69,6 +56,6 @@ public record SettingOptions(List<Setting<?>> settings) {
                         + " has no effect on the command line; use " + setting.option());
             }
         }
-        return Launch.isInBuild() ? List.of() : warnings;
+        return warnings;
     }
 }

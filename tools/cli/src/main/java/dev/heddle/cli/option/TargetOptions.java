@@ -3,6 +3,7 @@ package dev.heddle.cli.option;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.Setting;
@@ -10,9 +11,8 @@ import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import java.io.File;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,20 +43,20 @@ public final class TargetOptions {
 
     /** Returns the header of the run's schedules. */
     public Header header(String target, long seed, SettingValues values) {
-        Header header = new SearchSettings(values).header(target, seed);
+        return new SearchSettings(values).header(target, seed, subject(target).options());
+    }
+
+    /** Returns a target with the options that {@code --config} stands for. */
+    public RunTask.Subject subject(String target) {
         if (config == null) {
-            return header;
+            return new RunTask.Subject(target, Map.of());
         } else if (!target.equals("cluster")) {
             throw new UsageException(CONFIG + " applies only to the target 'cluster';"
                     + " a scenario loads its application.conf from the classpath");
         }
         ClusterSettings settings = ClusterSettings.read(config, classPath.hasPekko());
         notCovered = settings.notCovered();
-        SortedMap<String, String> options = new TreeMap<>(header.targetOptions());
-        if (options.put("config", settings.text()) != null) {
-            throw new UsageException("--target-option 'config' is specified twice; remove one");
-        }
-        return header.withTargetOptions(options);
+        return new RunTask.Subject(target, Map.of("config", settings.text()));
     }
 
     /**

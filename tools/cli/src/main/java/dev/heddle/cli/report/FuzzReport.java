@@ -6,42 +6,78 @@ import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.sweep.Matrix;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.UsageException;
-import dev.heddle.runner.pipeline.FuzzResult;
-import dev.heddle.runner.pipeline.ScenarioFailure;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.result.FailureSummary;
+import dev.heddle.runner.result.MinimizerSummary;
+import dev.heddle.runner.result.Problem;
+import dev.heddle.runner.result.RunResult;
+import dev.heddle.runner.result.SearchSetup;
+import dev.heddle.runner.result.SearchSummary;
+import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** A search's result as JSON and as text. */
-public record FuzzReport(FuzzResult result, boolean interrupted, double secondsBefore) {
+public record FuzzReport(SearchSummary result, boolean interrupted) {
     private static final int FEW_EXECUTIONS = 1000;
     private static final int MAX_SIGNATURES = 20;
 
-    public Json json() {
-        ScenarioFailure primary = result.primary().orElse(null);
-        String outcome = exit() == ExitCode.DIVERGED ? "error" : ExitCode.outcome(exit());
-        return JsonParts.result(outcome, exit(), message())
-                .put("target", result.options().header().target())
-                .put("bugs", result.options().header().bugs())
-                .put("seed", result.options().header().seed())
-                .put("executions", tally().executions())
+    /** Returns the JSON of a scenario's run, which has no search if a regression schedule has failed. */
+    public static Json json(RunResult run, SearchSetup.Subject subject) {
+        int exit = run.verdict().exit();
+        Json json = JsonParts.result(exit == ExitCode.DIVERGED ? "error" : ExitCode.outcome(exit), exit, message(run))
+                .put("target", subject.target())
+                .put("bugs", subject.bugs())
+                .put("seed", subject.seed());
+        if (run.search().isPresent()) {
+            new FuzzReport(run.search().get(), run.isInterrupted()).addTo(json);
+        } else {
+            json.put("executions", 0).put("deliveries", 0).put("seconds", Json.rounded(Launch.secondsSinceStart()))
+                    .put("found", null).put("minimized", null).put("report", null);
+        }
+        if (run.search().flatMap(SearchSummary::primary).isEmpty()) {
+            json.put("violation", run.replays().stream().flatMap(one -> one.result().violation().stream()).findFirst()
+                    .map(JsonParts::violation));
+        }
+        return json.put("regressions", run.replays().stream().map(JsonParts::replay).toList());
+    }
+
+    /** Returns the error message, or null. */
+    private static String message(RunResult run) {
+        Verdict verdict = run.verdict();
+        Optional<FailureSummary> cause =
+                run.search().flatMap(SearchSummary::primary).filter(failure -> failure.exit() == verdict.exit());
+        return switch (verdict.exit()) {
+            case ExitCode.OK, ExitCode.VIOLATION -> null;
+            case ExitCode.INTERRUPTED -> "interrupted";
+            case ExitCode.UNSUPPORTED -> cause.flatMap(FailureSummary::unsupportedAction).orElse(verdict.reason());
+            case ExitCode.DIVERGED -> cause.isEmpty() ? verdict.reason()
+                    : "a strict replay in a fresh JVM did not reproduce the violation";
+            default -> verdict.reason();
+        };
+    }
+
+    private void addTo(Json json) {
+        Optional<FailureSummary> primary = result.primary();
+        json.put("executions", tally().executions())
                 .put("deliveries", tally().deliveries())
-                .put("seconds", Json.rounded(seconds()))
+                .put("seconds", Json.rounded(result.coverage().seconds()))
                 .put("deliveriesPerSecond", deliveriesPerSecond())
                 .put("simulatedTime", simulatedTime())
                 .put("endedBy", endedBy())
-                .put("violation", primary == null ? null : JsonParts.violation(primary.violation()))
-                .put("explanation", primary == null ? List.of() : primary.explanation().lines())
-                .put("rejected", primary == null ? null : rejected(primary))
-                .put("found", primary == null ? null : found(primary, new Json()))
-                .put("minimized", primary == null ? null : minimized(primary))
-                .put("violations", result.options().keepGoing() ? violations() : List.of())
+                .put("violation", primary.flatMap(FailureSummary::violation).map(JsonParts::violation))
+                .put("explanation", primary.map(FailureSummary::explanation).orElse(List.of()))
+                .put("rejected", primary.map(FuzzReport::rejected))
+                .put("found", primary.map(failing -> found(failing, new Json())))
+                .put("minimized", primary.flatMap(FuzzReport::minimized))
+                .put("violations", result.setup().budget().keepGoing() ? violations() : List.of())
                 .put("signatures", tally().statistics().signatures())
                 .put("blocked", tally().statistics().texts(Remark.Topic.BLOCKED_CALL))
                 .put("notCovered", result.notCovered())
@@ -50,7 +86,8 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                 .put("unchecked", result.evidence().gaps())
                 .put("faultsWithoutEffect", result.idleFaults())
                 .put("sweep", result.sweep().map(FuzzReport::sweep).orElse(null))
-                .put("report", result.report());
+                .put("report", result.report())
+                .put("search", result.coverage().page());
     }
 
     private static Json sweep(Matrix matrix) {
@@ -82,45 +119,26 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
     }
 
     /** Returns the counts of all executions. */
-    Tally tally() {
-        return result.search().tally();
-    }
-
-    public int exit() {
-        return interrupted ? ExitCode.INTERRUPTED : result.exit();
-    }
-
-    /** Returns the error message, or null. */
-    private String message() {
-        return switch (exit()) {
-            case ExitCode.INTERRUPTED -> "interrupted";
-            case ExitCode.USAGE -> errors().get(0);
-            case ExitCode.UNSUPPORTED -> result.primary().orElseThrow().rejection();
-            case ExitCode.DIVERGED -> "a strict replay in a fresh JVM did not reproduce the violation";
-            default -> null;
-        };
-    }
-
-    /** Returns the seconds from the start of the process to the first failure, or to the end of the search. */
-    private double seconds() {
-        return secondsBefore + result.search().nanosToFailure() / 1e9;
+    private Tally tally() {
+        return result.tally();
     }
 
     /**
      * Returns the search duration in seconds. The search continues after the first failure with {@code --keep-going}.
      */
     private double searchSeconds() {
-        return result.options().keepGoing() && !result.failures().isEmpty() ? tally().nanos() / 1e9 : seconds();
+        return result.setup().budget().keepGoing() && !result.failures().isEmpty() ? tally().nanos() / 1e9
+                : result.coverage().seconds();
     }
 
     private long deliveriesPerSecond() {
         return searchSeconds() > 0 ? (long) (tally().deliveries() / searchSeconds()) : 0;
     }
 
-    private static Json rejected(ScenarioFailure failing) {
-        return failing.uncontrolled() != null
-                ? JsonParts.rejected(failing.uncontrolled())
-                : JsonParts.rejected(failing.verification());
+    private static Json rejected(FailureSummary failing) {
+        return failing.problem() instanceof Problem.Unsupported unsupported
+                ? JsonParts.rejected(unsupported)
+                : JsonParts.rejected(failing.found().schedule().verification());
     }
 
     /** Returns the summary that is printed after the failures. */
@@ -130,45 +148,44 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
             lines.add("interrupted; the results so far were saved");
         }
         if (result.failures().isEmpty()) {
-            lines.add((exit() == ExitCode.OK ? result.conclusion() : "nothing was found") + ": " + effort());
+            boolean passed = !interrupted && result.exit() == ExitCode.OK;
+            lines.add((passed ? result.conclusion() : "nothing was found") + ": " + effort());
             if (tally().executions() > 0 && tally().executions() < FEW_EXECUTIONS && timeWasLimited()) {
                 lines.add("short search: some bugs appear only once in "
                         + Quantity.of(FEW_EXECUTIONS, "execution") + "; increase --time");
             }
         } else {
             lines.add(effort());
-            result.primary().filter(failing -> failing.violation() != null)
+            result.primary().filter(failing -> failing.violation().isPresent())
                     .ifPresent(failing -> lines.add(
-                            "search profile: " + result.options().profileOf(failing.original())));
+                            "search profile: " + failing.found().profile()));
         }
         lines.addAll(result.reach());
-        result.failures().stream().filter(failing -> failing.minimized() != null)
+        result.failures().stream().filter(failing -> failing.minimized().isPresent())
                 .forEach(failing -> lines.addAll(minimizedLines(failing)));
         lines.addAll(signatures());
-        if (result.report() != null) {
-            lines.add("report: " + text(result.report()));
-        }
+        result.report().ifPresent(page -> lines.add("report: " + page));
         return lines;
     }
 
-    /** Returns the files that the {@linkplain #lines() summary} may name. Some may be null. */
+    /** Returns the files that the {@linkplain #lines() summary} may name. */
     public Stream<Path> paths() {
-        return Stream.concat(Stream.of(result.report()), result.failures().stream()
-                .filter(failing -> failing.minimized() != null)
-                .flatMap(failing -> new MinimizeReport(failing.minimized()).paths()));
+        Stream<Path> pages = Stream.of(result.report(), result.coverage().page()).flatMap(Optional::stream);
+        return Stream.concat(pages, result.failures().stream().flatMap(failing -> failing.minimized().stream())
+                .flatMap(MinimizerSummary::files));
     }
 
     /** Returns the line that is printed for a failure with {@code --quiet}. */
-    public static String outcome(ScenarioFailure failing) {
-        return failing.rejection() != null ? "unsupported: " + failing.rejection() : failing.violation().headline();
+    public static String outcome(FailureSummary failing) {
+        return failing.unsupportedAction().map("unsupported: "::concat).orElse(failing.problem().headline());
     }
 
     /** Returns a table of all failure signatures, if the search continued after a failure. */
     private List<String> signatures() {
         SortedMap<String, Long> counts = tally().statistics().signatures();
-        if (!result.options().keepGoing() && !result.failures().isEmpty()) {
-            return result.failures().stream().map(failing -> failing.original().signature())
-                    .filter(signature -> !signature.isEmpty() && !result.plan().listed().isEmpty())
+        if (!result.setup().budget().keepGoing() && !result.failures().isEmpty()) {
+            return result.failures().stream().map(failing -> failing.found().signature())
+                    .filter(signature -> !signature.isEmpty() && !result.setup().accepted().listed().isEmpty())
                     .map(signature -> "its signature is not in the list of accepted failures: " + signature).toList();
         }
         List<String> lines = new ArrayList<>(
@@ -190,31 +207,32 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
      * string.
      */
     private String fate(String signature) {
-        return result.plan().accepts(signature) ? "  (accepted)" : result.failures().stream()
-                .filter(failing -> failing.original().signature().equals(signature) && failing.shortest() != null)
-                .map(failing -> "  (" + failing.shortest().getFileName() + ")").findFirst().orElse("");
+        return result.setup().accepted().accepts(signature) ? "  (accepted)" : result.failures().stream()
+                .filter(failing -> failing.found().signature().equals(signature))
+                .flatMap(failing -> failing.shortest().stream())
+                .map(file -> "  (" + file.getFileName() + ")").findFirst().orElse("");
     }
 
     /** Returns the errors in the scenario or the settings. An interrupted search may not have checked anything yet. */
     public List<String> errors() {
         return interrupted && result.failures().isEmpty()
                 ? List.of()
-                : result.mistakes().stream().map(UsageException::getMessage).toList();
+                : result.mistakes().stream().map(Problem::headline).toList();
     }
 
     /** Describes a failure before minimization. */
-    public static List<String> lines(ScenarioFailure failing) {
+    public static List<String> lines(FailureSummary failing) {
         List<String> lines = new ArrayList<>();
-        if (failing.uncontrolled() != null) {
-            lines.add("unsupported: " + failing.uncontrolled().what());
-            lines.addAll(failing.uncontrolled().details());
+        if (failing.problem() instanceof Problem.Unsupported unsupported) {
+            lines.add(unsupported.headline());
+            lines.addAll(unsupported.details());
             lines.add(location(failing));
             return lines;
         }
-        lines.add(failing.violation().headline());
+        lines.add(failing.problem().headline());
         lines.add(location(failing));
-        failing.violation().advice().lines().forEach(advice -> lines.add("  " + advice));
-        switch (failing.verification().status()) {
+        failing.violation().orElseThrow().advice().lines().forEach(advice -> lines.add("  " + advice));
+        switch (failing.found().schedule().verification().status()) {
             case DIVERGED -> lines.add("  DOES NOT REPRODUCE: a strict replay in a fresh JVM diverged, so the target"
                     + " is not deterministic:");
             case UNSUPPORTED ->
@@ -222,30 +240,30 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
                         + " operation that cannot be controlled:");
             default -> {}
         }
-        failing.verification().output().lines().forEach(line -> lines.add("    " + line));
+        failing.found().schedule().verification().output().lines().forEach(line -> lines.add("    " + line));
         return lines;
     }
 
     /** Describes a minimized failure. Names its file unless it is the primary failure. */
-    private List<String> minimizedLines(ScenarioFailure failing) {
-        List<String> lines = new ArrayList<>(new MinimizeReport(failing.minimized()).lines());
+    private List<String> minimizedLines(FailureSummary failing) {
+        List<String> lines = new ArrayList<>(new MinimizeReport(failing.minimized().orElseThrow()).lines());
         if (failing != result.primary().orElse(null)) {
-            lines.set(0, failing.schedule().getFileName() + " " + lines.get(0));
+            failing.found().schedule().file().ifPresent(file -> lines.set(0, file.getFileName() + " " + lines.get(0)));
         }
         return lines;
     }
 
-    private static String location(ScenarioFailure failing) {
-        boolean confirmed = Boolean.TRUE.equals(failing.verification().confirmed());
+    private static String location(FailureSummary failing) {
+        boolean confirmed = Boolean.TRUE.equals(failing.found().schedule().verification().confirmed());
         return String.format(Locale.ROOT, "  execution %,d, %s%s%s",
-                failing.original().execution(), failing.original().schedule().length(),
-                failing.schedule() == null ? "" : ", saved in " + text(failing.schedule().getParent()),
+                failing.found().execution(), failing.found().schedule().size().length(),
+                failing.found().schedule().file().map(file -> ", saved in " + file.resolveSibling("")).orElse(""),
                 confirmed ? ", reproduced in a fresh JVM" : "");
     }
 
     private boolean timeWasLimited() {
-        return !interrupted && result.options().timeNanos() != Long.MAX_VALUE
-                && tally().executions() < result.options().executions();
+        return !interrupted && result.setup().budget().timeNanos() != Long.MAX_VALUE
+                && tally().executions() < result.setup().budget().executions();
     }
 
     private String effort() {
@@ -255,30 +273,25 @@ public record FuzzReport(FuzzResult result, boolean interrupted, double secondsB
 
     private List<Json> violations() {
         return result.failures().stream()
-                .filter(failing -> failing.violation() != null)
-                .map(failing -> found(failing, JsonParts.violation(failing.violation()))
+                .filter(failing -> failing.violation().isPresent())
+                .map(failing -> found(failing, JsonParts.violation(failing.violation().orElseThrow()))
                         .put("minimized", minimized(failing))
-                        .put("explanation", failing.explanation().lines()))
+                        .put("explanation", failing.explanation()))
                 .toList();
     }
 
-    private static Json minimized(ScenarioFailure failing) {
-        return failing.minimized() == null ? null : new MinimizeReport(failing.minimized()).json();
+    private static Optional<Json> minimized(FailureSummary failing) {
+        return failing.minimized().map(summary -> new MinimizeReport(summary).json());
     }
 
-    private Json found(ScenarioFailure failing, Json object) {
+    private Json found(FailureSummary failing, Json object) {
         return object
-                .put("execution", failing.original().execution())
-                .put("deliveries", failing.original().schedule().deliveries())
-                .put("externals", failing.original().schedule().externals())
-                .put("profile", result.options().profileOf(failing.original()))
-                .put("length", failing.original().schedule().length())
-                .put("schedule", failing.schedule())
-                .put("verified", failing.verification().confirmed());
-    }
-
-    /** Returns a path with forward slashes. */
-    public static String text(Path path) {
-        return path.toString().replace('\\', '/');
+                .put("execution", failing.found().execution())
+                .put("deliveries", failing.found().schedule().size().deliveries())
+                .put("externals", failing.found().schedule().size().externals())
+                .put("profile", failing.found().profile())
+                .put("length", failing.found().schedule().size().length())
+                .put("schedule", failing.found().schedule().file())
+                .put("verified", failing.found().schedule().verification().confirmed());
     }
 }

@@ -1,12 +1,16 @@
 package dev.heddle.cli.report;
 
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.result.CaseResult;
+import dev.heddle.runner.result.Problem;
+import dev.heddle.runner.result.SavedSchedule;
+import dev.heddle.runner.result.TestCase;
 import java.util.List;
+import java.util.Locale;
 
 /** The parts that the JSON results of several commands share. */
 public final class JsonParts {
@@ -24,19 +28,25 @@ public final class JsonParts {
 
     /** Returns the {@code violation} member, or null if the argument is null. */
     public static Json violation(Violation violation) {
-        return violation == null
-                ? null
-                : new Json()
-                        .put("invariant", violation.invariant())
-                        .put("nodes", violation.nodes())
-                        .put("detail", violation.detail())
-                        .put("headline", violation.headline())
-                        .put("advice", violation.advice().isEmpty() ? null : violation.advice());
+        return violation == null ? null : violation(Problem.Violated.of(violation));
+    }
+
+    static Json violation(Problem.Violated violation) {
+        return new Json()
+                .put("invariant", violation.invariant())
+                .put("nodes", violation.nodes())
+                .put("detail", violation.detail())
+                .put("headline", violation.headline())
+                .put("advice", violation.advice().isEmpty() ? null : violation.advice());
     }
 
     /** Returns the {@code rejected} member, or null if the argument is null. */
     public static Json rejected(UncontrolledBehavior behavior) {
-        return behavior == null ? null : rejected(behavior.what(), behavior.remedy(), behavior.stack());
+        return behavior == null ? null : rejected(Problem.Unsupported.of(behavior));
+    }
+
+    static Json rejected(Problem.Unsupported action) {
+        return rejected(action.what(), action.remedy(), action.stack()).put("exceedsLimit", action.exceedsLimit());
     }
 
     /**
@@ -52,11 +62,22 @@ public final class JsonParts {
     }
 
     /** Returns the members that describe the size of a schedule. */
-    public static Json size(Schedule schedule) {
+    public static Json size(SavedSchedule.Counts schedule) {
         return new Json()
                 .put("deliveries", schedule.deliveries())
                 .put("externals", schedule.externals())
                 .put("length", schedule.length())
-                .put("nodes", schedule.header().nodes());
+                .put("nodes", schedule.nodes());
+    }
+
+    /** Returns the result of a schedule that was replayed as a test. */
+    public static Json replay(TestCase replayed) {
+        CaseResult result = replayed.result();
+        return new Json()
+                .put("schedule", replayed.schedule())
+                .put("outcome", result.kind().name().toLowerCase(Locale.ROOT))
+                .put("message", result.message())
+                .put("violation", result.violation().map(JsonParts::violation))
+                .put("details", result.details());
     }
 }

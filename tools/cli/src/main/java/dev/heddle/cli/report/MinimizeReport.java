@@ -1,26 +1,27 @@
 package dev.heddle.cli.report;
 
-import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.minimizer.Minimized;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.minimize.MinimizedFailure;
-import dev.heddle.runner.minimize.MinimizedFailure.Other;
+import dev.heddle.runner.Verification;
+import dev.heddle.runner.result.MinimizerSummary;
+import dev.heddle.runner.result.MinimizerSummary.Abandoned;
+import dev.heddle.runner.result.MinimizerSummary.Reduced;
+import dev.heddle.runner.result.SavedSchedule;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /** The minimization result as JSON and as text. */
-public record MinimizeReport(MinimizedFailure result) {
+public record MinimizeReport(MinimizerSummary result) {
+
     /** Returns the error message, or null. */
     public String message() {
-        if (result.refusal() != null) {
-            return result.refusal().message();
+        if (result instanceof Abandoned abandoned) {
+            return abandoned.reason();
         }
-        return switch (result.verification().status()) {
+        return switch (verification().status()) {
             case NONE, CONFIRMED -> null;
             case DIVERGED -> "a strict replay of the minimized schedule in a fresh JVM did not reproduce the violation";
             case UNSUPPORTED ->
@@ -29,31 +30,34 @@ public record MinimizeReport(MinimizedFailure result) {
         };
     }
 
+    private Verification verification() {
+        return result instanceof Reduced small ? small.shortest().schedule().verification() : Verification.NONE;
+    }
+
     /** Returns the JSON member {@code rejected}, or null. */
     public Json rejection() {
-        return result.refusal() != null
-                ? JsonParts.rejected(result.refusal().uncontrolled())
-                : JsonParts.rejected(result.verification());
+        return result instanceof Abandoned abandoned ? abandoned.cause().map(JsonParts::rejected).orElse(null)
+                : JsonParts.rejected(verification());
     }
 
     /** Returns the JSON member {@code minimized}, or null if the schedule could not be minimized. */
     public Json json() {
-        Minimized minimized = result.minimized();
-        if (minimized == null) {
+        if (!(result instanceof Reduced small)) {
             return null;
         }
-        return JsonParts.size(minimized.execution().schedule())
-                .put("replays", minimized.replays())
-                .put("seconds", Json.rounded(minimized.nanos() / 1e9))
-                .put("oneMinimal", minimized.oneMinimal())
-                .put("schedule", result.schedule())
-                .put("verified", result.verification().confirmed())
-                .put("ending", ending())
-                .put("others", result.others().stream().map(Other::file).filter(Objects::nonNull).toList());
+        SavedSchedule schedule = small.shortest().schedule();
+        return JsonParts.size(schedule.size())
+                .put("replays", small.effort().replays())
+                .put("seconds", Json.rounded(small.effort().nanos() / 1e9))
+                .put("oneMinimal", small.effort().oneMinimal())
+                .put("schedule", schedule.file())
+                .put("verified", verification().confirmed())
+                .put("ending", ending(small.effort().ending()))
+                .put("others", small.others().stream().flatMap(other -> other.schedule().file().stream()).toList());
     }
 
-    private String ending() {
-        return switch (result.minimized().ending()) {
+    private static String ending(Minimized.Ending ending) {
+        return switch (ending) {
             case DONE -> "done";
             case TIME -> "time";
             case STEPS -> "steps";
@@ -62,47 +66,40 @@ public record MinimizeReport(MinimizedFailure result) {
     }
 
     public List<String> lines() {
+        return result instanceof Reduced small ? lines(small) : lines((Abandoned) result);
+    }
+
+    private static List<String> lines(Abandoned abandoned) {
         List<String> lines = new ArrayList<>();
-        if (result.minimized() == null) {
-            lines.add("not minimized: " + message()
-                    + (result.schedule() == null ? "" : "; shortest so far: " + FuzzReport.text(result.schedule())));
-            if (result.refusal().uncontrolled() != null) {
-                result.refusal().uncontrolled().stack().forEach(line -> lines.add("  " + line));
-            }
-            return lines;
-        }
-        lines.add(headline());
-        if (result.verification().failed()) {
+        lines.add("not minimized: " + abandoned.reason()
+                + abandoned.best().map(file -> "; shortest so far: " + file).orElse(""));
+        abandoned.cause().ifPresent(cause -> cause.stack().forEach(line -> lines.add("  " + line)));
+        return lines;
+    }
+
+    private List<String> lines(Reduced small) {
+        List<String> lines = new ArrayList<>(List.of(headline(small)));
+        if (verification().failed()) {
             lines.add("  DOES NOT REPRODUCE: " + message() + ":");
-            result.verification().output().lines().forEach(line -> lines.add("    " + line));
+            verification().output().lines().forEach(line -> lines.add("    " + line));
         }
-        for (Other other : result.others()) {
-            lines.add("  another violation occurred while minimizing (" + other.execution().violation().signature()
-                    + "): "
-                    + (other.file() == null ? "printed above" : FuzzReport.text(other.file())));
+        for (MinimizerSummary.Variant other : small.others()) {
+            lines.add("  another violation occurred while minimizing (" + other.violation().signature() + "): "
+                    + other.schedule().file().map(Path::toString).orElse("printed above"));
         }
         return lines;
     }
 
-    /** Returns the files that the {@link #lines} may name. Some may be null. */
-    public Stream<Path> paths() {
-        return Stream.concat(Stream.of(result.schedule()), result.others().stream().map(Other::file));
-    }
-
-    private String headline() {
-        Minimized minimized = result.minimized();
-        Schedule start = minimized.start().schedule();
-        Schedule small = minimized.execution().schedule();
-        String nodes = small.header().nodes() == start.header().nodes()
-                ? ""
-                : ", " + small.header().nodes() + " of " + Quantity.of(start.header().nodes(), "node");
-        return String.format(Locale.ROOT,
-                "minimized to %s (from %,d)%s, %s in %.1f s%s%s%s",
-                small.length(), start.events().size(), nodes,
-                Quantity.of(minimized.replays(), "replay"), minimized.nanos() / 1e9, result.earlyEnd(),
-                minimized.oneMinimal() ? ", 1-minimal" : "",
-                Boolean.TRUE.equals(result.verification().confirmed())
-                        ? ", reproduced in a fresh JVM"
-                        : "");
+    private String headline(Reduced small) {
+        SavedSchedule.Counts start = small.start();
+        SavedSchedule.Counts end = small.shortest().schedule().size();
+        MinimizerSummary.Effort effort = small.effort();
+        String nodes =
+                end.nodes() == start.nodes() ? "" : ", " + end.nodes() + " of " + Quantity.of(start.nodes(), "node");
+        return String.format(Locale.ROOT, "minimized to %s (from %,d)%s, %s in %.1f s%s%s%s",
+                end.length(), start.events(), nodes,
+                Quantity.of(effort.replays(), "replay"), effort.nanos() / 1e9, effort.earlyEnd(),
+                effort.oneMinimal() ? ", 1-minimal" : "",
+                Boolean.TRUE.equals(verification().confirmed()) ? ", reproduced in a fresh JVM" : "");
     }
 }

@@ -98,6 +98,7 @@ public record ReplayVerdict(
                 .put("expected", expected.isEmpty() ? null : expected)
                 .put("violation", violation())
                 .put("explanation", explanation.lines())
+                .put("details", result == null ? List.of(message) : with(Explanation.NONE).lines())
                 .put("divergence", outcome instanceof Outcome.Diverged d
                         ? new DivergenceReport(source, d.divergence()).json()
                         : null)

@@ -1,0 +1,58 @@
+package dev.heddle.runner.embedded;
+
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.run.TargetFactory;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.runner.Replay;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.ScenarioSource;
+import dev.heddle.runner.Verification;
+import dev.heddle.runner.Verification.Status;
+import dev.heddle.runner.Verifier;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+
+/** Verifies schedules with newly loaded classes. */
+final class FreshLoaderVerifier implements Verifier {
+    private final List<Path> classPath;
+    private final Function<Path, String> replayCommand;
+    /** The factory with freshly loaded classes, or null until the first failure. */
+    private TargetFactory factory;
+
+    FreshLoaderVerifier(List<Path> classPath, Function<Path, String> replayCommand) {
+        this.classPath = classPath;
+        this.replayCommand = replayCommand;
+    }
+
+    @Override
+    public Verification verify(Path file, Schedule schedule) {
+        try {
+            if (factory == null) {
+                String scenario = schedule.header().target();
+                factory = EmbeddedHost.guarded(() -> new ScenarioSource(scenario, classPath)).factory();
+            }
+            ResolvedTarget target = EmbeddedHost.open(() -> factory, schedule.header());
+            Outcome outcome = new Replay(schedule, false, 1, false)
+                    .run(target.target(), target.invariants()).outcome();
+            if (outcome instanceof Outcome.Violated violated
+                    && violated.violation().sameSignature(schedule.header().violation())) {
+                return Verification.CONFIRMED;
+            } else if (outcome instanceof Outcome.Unsupported rejected && rejected.uncontrolled().exceedsLimit()) {
+                // The limit depends on the machine, so reaching it does not disprove the violation.
+                return Verification.NONE;
+            }
+            return outcome instanceof Outcome.Unsupported rejected
+                    ? new Verification(Status.UNSUPPORTED, rejected.uncontrolled().what())
+                    : new Verification(Status.DIVERGED, "");
+        } catch (Exception | HookError e) {
+            return new Verification(Status.DIVERGED, e.toString());
+        }
+    }
+
+    @Override
+    public String command(Path file) {
+        return replayCommand.apply(file);
+    }
+}

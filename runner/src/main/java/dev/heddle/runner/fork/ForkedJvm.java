@@ -1,0 +1,193 @@
+package dev.heddle.runner.fork;
+
+import dev.heddle.jvm.agent.AgentJar;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.process.Interrupts;
+import dev.heddle.runner.process.JvmFlags;
+import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.process.ParentProcess;
+import dev.heddle.runner.process.TemporaryDirectories;
+import dev.heddle.runner.request.RunRequest;
+import dev.heddle.runner.request.RunTask;
+import dev.heddle.runner.result.ResultFile;
+import dev.heddle.runner.result.RunResult;
+import dev.heddle.runner.settings.Setting;
+import dev.heddle.runner.settings.SettingValues;
+import dev.heddle.runner.settings.Settings;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A JVM of Heddle's own, started from another JVM. The request and the result travel in files; the child's output is
+ * only for the log.
+ *
+ * @param heddle the jars of Heddle itself
+ * @param options the user's JVM options
+ */
+public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
+    private static final String COMMAND_MAIN = "dev.heddle.cli.Main";
+    private static final String REQUEST_MAIN = "dev.heddle.cli.RequestMain";
+    /** The time that the child has to report its failures after Ctrl-C. */
+    private static final int REPORTING_SECONDS = 5;
+
+    /**
+     * The environment that the JVM runs in.
+     *
+     * @param directory the working directory, to which the request's paths are relative
+     */
+    public record Host(Path javaHome, Path directory, Map<String, String> environment) {
+
+        /** Returns the JDK and the variables of this JVM. */
+        public static Host in(Path directory) {
+            return new Host(Path.of(System.getProperty("java.home")), directory, System.getenv());
+        }
+    }
+
+    /**
+     * Returns a JVM whose reports show a build tool's replay command.
+     *
+     * @param command the command, with {@code %s} for the schedule
+     * @param base the directory against which the command resolves a relative path
+     */
+    public ForkedJvm replayingWith(String command, Path base) {
+        return withOptions(Launch.replayOptions(command, base));
+    }
+
+    /** Returns a JVM with those of the settings that apply to a whole JVM. */
+    public ForkedJvm withSettings(SettingValues settings) {
+        return withOptions(Settings.about(Setting.Topic.JVM).stream().filter(settings::has)
+                .map(setting -> "-D" + setting.property() + "=" + settings.text(setting)).toList());
+    }
+
+    private ForkedJvm withOptions(List<String> more) {
+        return new ForkedJvm(host, heddle, Stream.concat(options.stream(), more.stream()).toList());
+    }
+
+    /**
+     * Runs a request. Bad input and a JVM that ends early give an {@linkplain RunResult#isError error result}.
+     *
+     * @param log receives each line of progress, and the application's output
+     * @throws IOException if the JVM cannot be started, or this thread is interrupted
+     */
+    public RunResult run(RunRequest request, Consumer<String> log) throws IOException {
+        try (TemporaryDirectories temporary = new TemporaryDirectories()) {
+            Path directory = temporary.create("heddle-fork-").toAbsolutePath();
+            Path requestFile = Files.writeString(directory.resolve("request.json"), request.json());
+            Path resultFile = directory.resolve("result.json");
+            List<String> program = List.of(REQUEST_MAIN, requestFile.toString(), resultFile.toString());
+            int exit = await(withSettings(request.settings()).builder(flags(request), program, directory), log);
+            if (Files.exists(resultFile)) {
+                return ResultFile.read(resultFile);
+            }
+            // A JVM without a result has not passed, whatever its exit code.
+            return RunResult.ofError(exit == ExitCode.INTERRUPTED ? exit : ExitCode.INTERNAL,
+                    "Heddle's JVM exited with code " + exit + " before it had a result; see the log above");
+        }
+    }
+
+    /** Runs a command line that the user has typed, and returns its exit code. */
+    public int runCommand(List<String> arguments, Consumer<String> log) throws IOException {
+        try (TemporaryDirectories temporary = new TemporaryDirectories()) {
+            return await(commandBuilder(arguments, temporary), log);
+        }
+    }
+
+    /** Like {@link #runCommand}, in the terminal of this JVM. */
+    public int runInTerminal(List<String> arguments) throws IOException {
+        try (TemporaryDirectories temporary = new TemporaryDirectories()) {
+            return exitCode(commandBuilder(arguments, temporary).inheritIO().start());
+        }
+    }
+
+    /** Returns a command line with a project's classpath, unless the command takes none. */
+    public static List<String> withClassPath(List<String> arguments, List<Path> classPath) {
+        if (arguments.isEmpty() || arguments.get(0).equals("merge")) {
+            return arguments;
+        }
+        return Stream.concat(arguments.stream(), classPath.stream().map(entry -> "--classpath=" + entry)).toList();
+    }
+
+    private static JvmFlags flags(RunRequest request) {
+        SettingValues settings = request.settings();
+        if (request.task() instanceof RunTask.Schedules || settings.has(Settings.SCHEDULE)) {
+            return JvmFlags.SHORT_RUN;
+        }
+        long nanos = settings.limit(Settings.TIME);
+        long executions = settings.limit(Settings.EXECUTIONS);
+        return request.task() instanceof RunTask.Fuzz ? JvmFlags.ofSearch(nanos, executions, request.classPath())
+                : JvmFlags.ofTests(nanos, executions);
+    }
+
+    private ProcessBuilder commandBuilder(List<String> arguments, TemporaryDirectories temporary) throws IOException {
+        List<String> program = Stream.concat(Stream.of(COMMAND_MAIN), arguments.stream()).toList();
+        return builder(JvmFlags.ofCommand(arguments), program, temporary.create("heddle-fork-").toAbsolutePath());
+    }
+
+    private ProcessBuilder builder(JvmFlags flags, List<String> program, Path temporary) throws IOException {
+        List<String> words = new ArrayList<>(flags.before(options, host.environment));
+        for (String stream : List.of("stdout", "stderr", "sun.stdout", "sun.stderr")) {
+            words.add("-D" + stream + ".encoding=UTF-8");
+        }
+        words.add(AgentJar.flag(temporary.resolve("agent.jar")));
+        words.addAll(options);
+        words.add("-cp");
+        words.add(heddle.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        words.addAll(program);
+        // A file can hold a classpath of any length, and keeps properties with passwords out of the process list.
+        Path file = Files.write(temporary.resolve("arguments"), words.stream().map(ForkedJvm::quoted).toList(),
+                Charset.defaultCharset());
+        ProcessBuilder builder = new ProcessBuilder(host.javaHome.resolve("bin/java").toString(), "@" + file);
+        builder.environment().clear();
+        builder.environment().putAll(host.environment);
+        ParentProcess.bindToThisJvm(builder);
+        return builder.directory(host.directory.toAbsolutePath().toFile());
+    }
+
+    private static String quoted(String word) {
+        return '"' + word.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\r", "\\r") + '"';
+    }
+
+    /** Starts the JVM, logs its output, and returns its exit code. */
+    private static int await(ProcessBuilder builder, Consumer<String> log) throws IOException {
+        // Two streams would have two readers, which reorder the lines.
+        Process process = builder.redirectErrorStream(true).start();
+        process.getOutputStream().close();
+        // Reading cannot be interrupted, and sbt cancels a task by interrupting its thread.
+        CompletableFuture<Void> logged = CompletableFuture.runAsync(
+                () -> process.inputReader(StandardCharsets.UTF_8).lines().forEach(log),
+                reader -> new Thread(reader, "heddle-log").start());
+        Runnable awaitLastWords = () -> logged.completeOnTimeout(null, REPORTING_SECONDS, TimeUnit.SECONDS).join();
+        // Ctrl-C reaches both JVMs. Without this hook, the build would exit before Heddle reports its failures.
+        Thread hook = new Thread(awaitLastWords);
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            return exitCode(process);
+        } finally {
+            awaitLastWords.run();
+            Interrupts.removeHook(hook);
+        }
+    }
+
+    private static int exitCode(Process process) throws IOException {
+        try {
+            return process.waitFor();
+        } catch (InterruptedException e) {
+            // Unlike Process.destroy, this leaves the output open for the child's last words.
+            process.toHandle().destroy();
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while waiting for Heddle's JVM", e);
+        }
+    }
+}

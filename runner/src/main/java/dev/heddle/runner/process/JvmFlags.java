@@ -1,0 +1,141 @@
+package dev.heddle.runner.process;
+
+import dev.heddle.harness.support.text.Durations;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * The flags of every JVM that runs Heddle. The launcher script asks {@link #main} for them, so this class must load
+ * quickly.
+ */
+public enum JvmFlags {
+    /** For a run that ends before the optimizing compiler pays off. */
+    SHORT_RUN("-XX:TieredStopAtLevel=1"),
+    /** For any other run. With less inlining, the optimizing compiler takes less time away from the workers. */
+    LONG_RUN("-XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5");
+
+    /** The length of a search that a person starts without a limit. */
+    public static final String INTERACTIVE_TIME = "60s";
+
+    private static final List<String> COMMON = List.of(
+            // Newer JDKs warn about Unsafe and about agents, and older ones do not know the flags that allow them.
+            "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
+            "-XX:+EnableDynamicAgentLoading",
+            // Failure signatures need stack traces.
+            "-XX:-OmitStackTraceInFastThrow",
+            // The JVM's log would go to standard output.
+            "-Xlog:disable",
+            "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=256m", "-XX:ReservedCodeCacheSize=240m",
+            // A service loads tens of thousands of classes, and the symbol table grows only when lookups are slow.
+            "-XX:+UnlockExperimentalVMOptions", "-XX:SymbolTableSize=524288",
+            // The quick compiler takes a quarter of the startup time. With less inlining, it needs 40% less.
+            "-XX:C1MaxInlineSize=20");
+
+    /** Matches a choice of garbage collector, and a file of options, which may contain one. */
+    private static final Pattern COLLECTOR =
+            Pattern.compile("-XX:\\+Use\\w+GC\\b|-XX:(Flags|VMOptionsFile)=|(^|\\s)@");
+    /** The libraries of services and clusters, whose executions are long, and spread over much code. */
+    private static final Pattern SERVICE_LIBRARY =
+            Pattern.compile("((akka|pekko)-(http|remote)|play-server|kafka-clients)[-_]");
+
+    private static final long UNLIMITED = Long.MAX_VALUE;
+    private static final long SHORT_NANOS = TimeUnit.SECONDS.toNanos(20);
+    private static final long SHORT_SERVICE_NANOS = TimeUnit.MINUTES.toNanos(5);
+    private static final long SHORT_EXECUTIONS = 1_000;
+
+    private final String compiler;
+
+    JvmFlags(String compiler) {
+        this.compiler = compiler;
+    }
+
+    /** Returns the flags for a scenario's search. A limit is {@link Long#MAX_VALUE} if there is none. */
+    public static JvmFlags ofSearch(long nanos, long executions, List<Path> classPath) {
+        return ofSearch(nanos, executions, SERVICE_LIBRARY.matcher(classPath.toString()).find());
+    }
+
+    private static JvmFlags ofSearch(long nanos, long executions, boolean isService) {
+        if (isService) {
+            return nanos <= SHORT_SERVICE_NANOS || executions == 1 ? SHORT_RUN : LONG_RUN;
+        }
+        return nanos < SHORT_NANOS || executions <= SHORT_EXECUTIONS ? SHORT_RUN : LONG_RUN;
+    }
+
+    /** Returns the flags for existing tests. A limit is {@link Long#MAX_VALUE} if there is none. */
+    public static JvmFlags ofTests(long nanos, long executions) {
+        return nanos < SHORT_NANOS || executions <= 1 ? SHORT_RUN : LONG_RUN;
+    }
+
+    /** Returns the flags for a command line. It ignores invalid arguments, which the command itself reports. */
+    public static JvmFlags ofCommand(List<String> arguments) {
+        String count = value(arguments, "--executions");
+        long executions = count.matches("[0-9]{1,18}") ? Long.parseLong(count) : UNLIMITED;
+        String time = value(arguments, "--time");
+        long nanos = Durations.nanos(time.isEmpty() && count.isEmpty() ? INTERACTIVE_TIME : time).orElse(UNLIMITED);
+        return switch (arguments.isEmpty() ? "" : arguments.get(0)) {
+            case "fuzz" -> ofSearch(nanos, executions, namesService(arguments));
+            case "test" -> ofTests(nanos, value(arguments, "--schedule").isEmpty() ? executions : 0);
+            case "minimize", "audit" -> LONG_RUN;
+            default -> SHORT_RUN;
+        };
+    }
+
+    /** Returns the value of an option, or an empty string. Repeated values are joined as in a classpath. */
+    private static String value(List<String> arguments, String option) {
+        List<String> values = new ArrayList<>();
+        for (int i = 0; i < arguments.size(); i++) {
+            String[] parts = arguments.get(i).split("=", 2);
+            if (parts[0].equals(option) && parts.length == 2) {
+                values.add(parts[1]);
+            } else if (parts[0].equals(option) && i + 1 < arguments.size()) {
+                values.add(arguments.get(i + 1));
+            }
+        }
+        return String.join(File.pathSeparator, values);
+    }
+
+    private static boolean namesService(List<String> arguments) {
+        List<String> names = new ArrayList<>();
+        for (String entry : value(arguments, "--classpath").split(File.pathSeparator)) {
+            names.add(entry.endsWith("/*") ? Arrays.toString(new File(entry).getParentFile().list()) : entry);
+        }
+        boolean fromInit = arguments.toString().contains("src/heddle/");
+        return fromInit || arguments.contains("cluster") || SERVICE_LIBRARY.matcher(names.toString()).find();
+    }
+
+    /** Returns only the flags that choose the compiler, for a child of a JVM that has the others. */
+    public List<String> compiler() {
+        return List.of(compiler.split(" "));
+    }
+
+    /**
+     * Returns all flags. The user's options must follow them, so that those take precedence.
+     *
+     * @param environment the variables of the new JVM, which may hold more options
+     */
+    public List<String> before(List<String> userOptions, Map<String, ?> environment) {
+        List<String> given = new ArrayList<>(userOptions);
+        for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
+            given.add(String.valueOf(environment.get(variable)));
+        }
+        List<String> flags = new ArrayList<>(COMMON);
+        flags.addAll(compiler());
+        // A JVM with two collectors does not start.
+        if (!COLLECTOR.matcher(String.join(" ", given)).find()) {
+            flags.add("-XX:+UseParallelGC");
+        }
+        return flags;
+    }
+
+    /** Prints the flags for a command line. The launcher puts all the user's options in HEDDLE_JAVA_OPTIONS. */
+    public static void main(String[] arguments) {
+        List<String> userOptions = List.of(System.getenv().getOrDefault("HEDDLE_JAVA_OPTIONS", ""));
+        System.out.println(String.join(" ", ofCommand(List.of(arguments)).before(userOptions, Map.of())));
+    }
+}

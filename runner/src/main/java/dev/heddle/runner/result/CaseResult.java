@@ -1,0 +1,132 @@
+package dev.heddle.runner.result;
+
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.report.junit.TestReport;
+import dev.heddle.report.text.TextLayout;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The result of a {@link TestCase}.
+ *
+ * @param message one line, or empty if the case passed
+ * @param details the explanation and the next steps; if the case passed, the limits of what it checked
+ */
+public record CaseResult(Kind kind, String message, List<String> details, Optional<Problem> problem) {
+    private static final int MAX_LINES = 200;
+    /** The number of lines shown from the start and from the end of long output. */
+    private static final int HEAD = 60;
+    private static final int TAIL = 20;
+
+    /** The outcomes of a case, each with its exit code and its status in a build. */
+    public enum Kind {
+        PASSED(ExitCode.OK, TestReport.Status.PASSED),
+        SKIPPED(ExitCode.OK, TestReport.Status.SKIPPED),
+        VIOLATED(ExitCode.VIOLATION, TestReport.Status.FAILED),
+        DIVERGED(ExitCode.DIVERGED, TestReport.Status.FAILED),
+        UNSUPPORTED(ExitCode.UNSUPPORTED, TestReport.Status.FAILED),
+        /** A replay violated nothing, but checked too little to pass. */
+        UNCHECKED(ExitCode.USAGE, TestReport.Status.FAILED),
+        INVALID(ExitCode.USAGE, TestReport.Status.ERROR),
+        INTERRUPTED(ExitCode.INTERRUPTED, TestReport.Status.ERROR);
+
+        private final int exit;
+        private final TestReport.Status status;
+
+        Kind(int exit, TestReport.Status status) {
+            this.exit = exit;
+            this.status = status;
+        }
+
+        public TestReport.Status status() {
+            return status;
+        }
+    }
+
+    public static CaseResult passed(List<String> notes) {
+        return new CaseResult(Kind.PASSED, "", notes, Optional.empty());
+    }
+
+    public static CaseResult skipped(String reason, List<String> details) {
+        return new CaseResult(Kind.SKIPPED, reason, details, Optional.empty());
+    }
+
+    public static CaseResult invalid(Problem.Mistake mistake) {
+        return new CaseResult(Kind.INVALID, mistake.headline(), List.of(), Optional.of(mistake));
+    }
+
+    /** Returns the verdict of a run that has only this case. */
+    public Verdict verdict() {
+        return kind.exit == ExitCode.OK ? Verdict.PASS : new Verdict(kind.exit, message);
+    }
+
+    public Optional<Problem.Violated> violation() {
+        return problem.filter(Problem.Violated.class::isInstance).map(Problem.Violated.class::cast);
+    }
+
+    public CaseResult causedBy(Problem cause) {
+        return new CaseResult(kind, message, details, Optional.of(cause));
+    }
+
+    /** Returns a failure in three parts: the problem, the explanation, and what to do. */
+    public static CaseResult failed(Kind kind, List<String> what, List<String> how, List<String> next) {
+        List<String> details = new ArrayList<>(what.subList(1, what.size()));
+        details.add("");
+        details.addAll(folded(how));
+        details.add("");
+        details.addAll(next);
+        return new CaseResult(kind, what.get(0), details, Optional.empty());
+    }
+
+    /**
+     * Returns the failure for a target with uncontrolled behavior.
+     *
+     * @param replay the command that replays the execution
+     */
+    public static CaseResult unsupported(Problem.Unsupported uncontrolled, String where, String replay) {
+        List<String> next = new ArrayList<>();
+        if (uncontrolled.hangs()) {
+            next.add("a thread that hangs inside the JDK or a language runtime keeps running until the JVM exits");
+        }
+        next.addAll(replaying(replay));
+        return failed(Kind.UNSUPPORTED, List.of(uncontrolled.headline(), "  " + where), uncontrolled.details(), next)
+                .causedBy(uncontrolled);
+    }
+
+    /** Returns the lines that show a replay command. */
+    public static List<String> replaying(String command) {
+        return List.of("to replay only this schedule:", "  " + command);
+    }
+
+    /** Shortens a long stack trace to its first and last lines. */
+    private static List<String> folded(List<String> lines) {
+        List<String> shown = new ArrayList<>(lines);
+        if (lines.size() > MAX_LINES) {
+            shown.subList(HEAD, lines.size() - TAIL).clear();
+            shown.add(HEAD, "\u2026 " + Quantity.of(lines.size() - HEAD - TAIL, "line") + " omitted");
+        }
+        return shown;
+    }
+
+    /** Returns this result with the given lines appended. */
+    public CaseResult with(List<String> lines) {
+        return new CaseResult(kind, message, Stream.concat(details.stream(), lines.stream()).toList(), problem);
+    }
+
+    /** Returns this failure with the given lines appended to its explanation. */
+    public CaseResult noting(List<String> lines) {
+        List<String> all = new ArrayList<>(details);
+        all.addAll(details.lastIndexOf(""), lines);
+        return new CaseResult(kind, message, all, problem);
+    }
+
+    /** Returns the message and the details, wrapped for a build's log. */
+    public String text(String prefix) {
+        return String.join(System.lineSeparator(),
+                TextLayout.wrapResult(Stream.concat(Stream.of(prefix + message), details.stream()).toList()));
+    }
+}

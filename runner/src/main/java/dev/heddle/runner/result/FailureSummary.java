@@ -1,0 +1,105 @@
+package dev.heddle.runner.result;
+
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.verdict.TestVerdict;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A failing execution of a scenario, with what the stages after the search have made of it.
+ *
+ * @param minimized empty if minimization was not attempted
+ */
+public record FailureSummary(Problem problem, Found found, Optional<MinimizerSummary> minimized, Explained explained) {
+    /** Puts the failure that decides a run first. Exceeding a limit depends on the machine's speed, so it is last. */
+    public static final Comparator<FailureSummary> PRECEDENCE = Comparator.comparing(FailureSummary::exceedsLimit)
+            .thenComparingInt(failure -> ExitCode.rank(failure.exit()));
+
+    /**
+     * The execution as the search found it.
+     *
+     * @param execution its number in the search, from 0
+     * @param signature the failure signature; empty unless the failure is a violation
+     * @param kind a string that is the same for failures of which a search keeps only one
+     * @param profile the search profile or the sweep trial, in one line
+     */
+    public record Found(long execution, String signature, String kind, String profile, SavedSchedule schedule) {}
+
+    /**
+     * The explanation of the shortest schedule.
+     *
+     * @param steps the lines below the violation's headline
+     * @param replay the command that replays the schedule; empty if it was not saved
+     */
+    public record Explained(List<String> steps, Optional<Path> page, String replay) {}
+
+    public Optional<Problem.Violated> violation() {
+        return problem instanceof Problem.Violated violated ? Optional.of(violated) : Optional.empty();
+    }
+
+    /** Returns the run's exit code if this is the primary failure. */
+    public int exit() {
+        if (problem instanceof Problem.Mistake) {
+            return ExitCode.USAGE;
+        }
+        return problem instanceof Problem.Unsupported ? ExitCode.UNSUPPORTED : found.schedule.verification().exit();
+    }
+
+    private boolean exceedsLimit() {
+        return problem instanceof Problem.Unsupported unsupported && unsupported.exceedsLimit();
+    }
+
+    /** Describes the unsupported action in the search or in the verifying replay, if there was one. */
+    public Optional<String> unsupportedAction() {
+        return problem instanceof Problem.Unsupported unsupported ? Optional.of(unsupported.what())
+                : Optional.ofNullable(found.schedule.verification().rejection());
+    }
+
+    /** Returns true if a violation's schedule was saved and did not fail verification. */
+    public boolean replayable() {
+        return problem instanceof Problem.Violated && found.schedule.replayable();
+    }
+
+    /** Returns the result of minimizing, if it gave a schedule that can be replayed. */
+    public Optional<MinimizerSummary.Reduced> shortened() {
+        return minimized.filter(MinimizerSummary.Reduced.class::isInstance)
+                .map(MinimizerSummary.Reduced.class::cast).filter(small -> small.shortest().schedule().replayable());
+    }
+
+    /** Returns the minimized schedule if it is usable, and otherwise the original. */
+    public Optional<Path> shortest() {
+        return shortened().map(small -> small.shortest().schedule()).orElse(found.schedule).file();
+    }
+
+    /** Returns the violation in the {@link #shortest} schedule. The failure must be a violation. */
+    public Problem.Violated shortestViolation() {
+        return shortened().map(small -> small.shortest().violation()).or(this::violation).orElseThrow();
+    }
+
+    /** Returns the headline and the indented steps of the explanation, or no lines if there is none. */
+    public List<String> explanation() {
+        if (explained.steps.isEmpty()) {
+            return List.of();
+        }
+        return Stream.concat(Stream.of(shortestViolation().headline()), explained.steps.stream().map("  "::concat))
+                .toList();
+    }
+
+    /** Returns the verdict on the violated property, or on the whole scenario if the failure is not a violation. */
+    TestVerdict verdict(String scenario) {
+        String message = violation().isPresent() ? shortestViolation().detail()
+                : unsupportedAction().orElse(problem.headline());
+        List<String> details = new ArrayList<>(List.of("execution " + Quantity.of(found.execution)));
+        details.addAll(explained.steps);
+        Optional<TestVerdict.Saved> files =
+                shortest().map(file -> new TestVerdict.Saved(file, explained.page.orElse(null), explained.replay));
+        return new TestVerdict(scenario, violation().map(Problem.Violated::signature).orElse(""),
+                exit() == ExitCode.UNSUPPORTED ? TestVerdict.Kind.UNSUPPORTED : TestVerdict.Kind.FAILED,
+                new TestVerdict.Executions(1, 1, found.execution, 0, false), message, details, files.orElse(null));
+    }
+}

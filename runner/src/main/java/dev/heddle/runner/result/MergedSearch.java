@@ -1,0 +1,111 @@
+package dev.heddle.runner.result;
+
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.search.Tally;
+import dev.heddle.runner.Shard;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.verdict.SearchEvidence;
+import dev.heddle.runner.verdict.Verdict;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The sum of the shards of one scenario's search. Each shard has minimized and explained its own failures. */
+public final class MergedSearch {
+    private final Shard firstShard;
+    private final SearchSummary first;
+    private final Map<Shard, SearchSummary> shards = new LinkedHashMap<>();
+
+    private MergedSearch(Shard firstShard, SearchSummary first) {
+        this.firstShard = firstShard;
+        this.first = first;
+    }
+
+    /**
+     * Returns a sum for each scenario that has searches among the results, sorted by name.
+     *
+     * @throws UsageException if a scenario's shards do not belong to one search
+     */
+    public static List<MergedSearch> byScenario(List<RunResult> results) {
+        SortedMap<String, MergedSearch> sums = new TreeMap<>();
+        for (RunResult result : results.stream().sorted(Comparator.comparing(one -> one.shard().number())).toList()) {
+            result.search().ifPresent(search -> {
+                String target = search.setup().subject().target();
+                sums.putIfAbsent(target, new MergedSearch(result.shard(), search));
+                sums.get(target).add(result.shard(), search);
+            });
+        }
+        return List.copyOf(sums.values());
+    }
+
+    private void add(Shard shard, SearchSummary search) {
+        if (shards.containsKey(shard) || shard.of() != firstShard.of()) {
+            throw new UsageException(
+                    "shard " + shard + " overlaps another shard; merge only results from a single run");
+        }
+        new SearchPlan(first.setup().shared()).compare("in shard " + firstShard, "in shard " + shard,
+                (name, value) -> search.setup().shared().getOrDefault(name, ""));
+        shards.put(shard, search);
+    }
+
+    /** Judges the sum, and writes its page into a new directory below {@code out}. */
+    public RunResult conclude(Path out, Consumer<String> notes) {
+        List<FailureSummary> failures = failures();
+        Optional<String> missing =
+                Shard.missing(firstShard.siblings().stream().filter(shard -> !isComplete(shard)).toList());
+        if (!failures.isEmpty()) {
+            missing.ifPresent(clause -> notes.accept(clause + "; those shards may contain an earlier failure"));
+        }
+        Optional<String> lost = missing.map(
+                clause -> clause + ", and the other shards found no failures; run 'fuzz' with --shard for each");
+        Tally total = shards.values().stream().map(SearchSummary::tally).reduce(Tally.NONE, Tally::plus);
+        SearchEvidence evidence =
+                new SearchEvidence(first.evidence().scenario(), total, new SearchEvidence.Completeness(false, lost));
+        SearchSummary sum = new SearchSummary(first.setup(), evidence, failures, coverage());
+
+        SearchSetup.Subject subject = first.setup().subject();
+        Header header = Header.of(subject.target(), subject.nodes(), subject.seed()).withBugs(subject.bugs());
+        RunFiles files = RunFiles.below(out.toString(), header, notes);
+        SearchSummary saved = new SearchPage(sum, ReachedCode.NONE).saveIn(files);
+        String reason = sum.mistakes().stream().map(Problem::headline).findFirst().orElse("");
+        return new RunResult(
+                new Verdict(sum.exit(), reason), Shard.WHOLE, List.of(), Optional.of(saved), Optional.empty());
+    }
+
+    /** Returns the earliest failure of each kind, as a single search would keep it. */
+    private List<FailureSummary> failures() {
+        Map<String, FailureSummary> byKind = new LinkedHashMap<>();
+        shards.values().stream().flatMap(shard -> shard.failures().stream())
+                .sorted(Comparator.comparingLong(failure -> failure.found().execution()))
+                .forEach(failure -> byKind.putIfAbsent(failure.found().kind(), failure));
+        return List.copyOf(byKind.values());
+    }
+
+    /** Returns true if a shard found a failure or used up its budget. With a time limit, one execution is enough. */
+    private boolean isComplete(Shard shard) {
+        SearchSummary search = shards.get(shard);
+        if (search == null) {
+            return false;
+        }
+        SearchSetup.Budget budget = search.setup().budget();
+        long assigned = Math.floorDiv(budget.executions() - shard.number(), shard.of()) + 1;
+        long needed = budget.timeNanos() == Long.MAX_VALUE ? assigned : Math.min(1, assigned);
+        return !search.failures().isEmpty() || search.tally().executions() >= needed;
+    }
+
+    /** Leaves out line coverage, which JaCoCo can add up only with the classes. */
+    private SearchSummary.Coverage coverage() {
+        List<SearchSummary.Coverage> all = shards.values().stream().map(SearchSummary::coverage).toList();
+        double seconds = all.stream().mapToDouble(SearchSummary.Coverage::seconds).max().orElseThrow();
+        List<Remark> remarks = all.stream().flatMap(one -> one.remarks().stream()).distinct().toList();
+        return new SearchSummary.Coverage(seconds, "", remarks, Optional.empty());
+    }
+}

@@ -1,0 +1,68 @@
+package dev.heddle.runner.result;
+
+import dev.heddle.harness.invariant.coverage.Caveats;
+import dev.heddle.runner.Shard;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.runner.verdict.Verdict;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The sum of the results of existing tests, from several shards or modules. */
+public record MergedTests(List<RunResult> results) {
+
+    /** Ignores the results of scenarios. */
+    public MergedTests {
+        results = results.stream().filter(result -> result.suite().isPresent()).toList();
+    }
+
+    /** Returns these results, or throws a {@link UsageException} if a shard of some module is missing. */
+    public MergedTests requireAllShards() {
+        Map<Integer, Set<Shard>> byModule = new LinkedHashMap<>();
+        for (RunResult result : results) {
+            int module = result.suite().orElseThrow().module();
+            byModule.computeIfAbsent(module, first -> new LinkedHashSet<>()).add(result.shard());
+        }
+        Set<Shard> missing = new LinkedHashSet<>();
+        for (Set<Shard> present : byModule.values()) {
+            present.stream().flatMap(shard -> shard.siblings().stream()).filter(shard -> !present.contains(shard))
+                    .forEach(missing::add);
+        }
+        Shard.missing(missing).ifPresent(clause -> {
+            throw new UsageException(clause + "; run those shards with the same tests, and pass their directories too");
+        });
+        return this;
+    }
+
+    /** Returns the verdicts of all shards, sorted by class. */
+    public List<TestVerdict> verdicts() {
+        // Verdicts are duplicated if a directory was reused for several shards and copied after each one.
+        Map<List<Object>, TestVerdict> distinct = new LinkedHashMap<>();
+        suites().flatMap(suite -> suite.verdicts().stream())
+                .forEach(one -> distinct.putIfAbsent(List.of(one.name(), one.outcome(), one.executions()), one));
+        return distinct.values().stream().sorted(Comparator.comparing(TestVerdict::className)).toList();
+    }
+
+    /** Judges the sum, and writes its pages. */
+    public RunResult conclude(TestPolicy policy, Path out, Consumer<String> notes) {
+        List<TestVerdict> verdicts = verdicts().stream().map(policy::apply).toList();
+        Caveats caveats =
+                new Caveats(suites().flatMap(suite -> suite.caveats().remarks().stream()).collect(Collectors.toSet()));
+        Verdict verdict = policy.judge(verdicts);
+        SuiteSummary sum = new SuiteSummary(0, verdicts, caveats, Optional.empty());
+        return RunResult.ofSuite(verdict, policy.shard(), sum.savePages(out, verdict, notes));
+    }
+
+    private Stream<SuiteSummary> suites() {
+        return results.stream().map(result -> result.suite().orElseThrow());
+    }
+}

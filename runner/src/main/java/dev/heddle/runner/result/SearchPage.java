@@ -1,0 +1,106 @@
+package dev.heddle.runner.result;
+
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.coverage.SourceFile;
+import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.report.page.Section;
+import dev.heddle.report.page.SourceListing;
+import dev.heddle.report.page.SummaryPage;
+import dev.heddle.report.page.SweepTable;
+import dev.heddle.report.page.UnreachedCode;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.verdict.ScenarioFacts;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The summary page of a scenario's search: its failures, and what it covered. */
+public record SearchPage(SearchSummary result, ReachedCode code) {
+    /** Saves the page, and the file for JaCoCo's tools. Returns the result with its page. */
+    public SearchSummary saveIn(RunFiles files) {
+        if (!code.sources().isEmpty()) {
+            files.save("jacoco.exec", code.executionData());
+        }
+        return result.withPage(Optional.ofNullable(files.saveRelative(RunSummary.SUMMARY, directory -> {
+            RunSummary summary = new RunSummary(result.verdicts(), directory);
+            return summary.page(heading(), sections(summary));
+        })));
+    }
+
+    private SummaryPage.Heading heading() {
+        Tally tally = result.tally();
+        SearchSetup.Subject header = result.setup().subject();
+        String subject = header.title()
+                + " \u00b7 " + Quantity.of(header.nodes(), "node") + " \u00b7 "
+                + header.network().id()
+                + " \u00b7 seed " + header.seed()
+                + " \u00b7 " + Quantity.of(tally.executions(), "execution")
+                + String.format(Locale.ROOT, " in %.1f s", tally.nanos() / 1e9);
+        boolean passed = result.exit() == ExitCode.OK;
+        String headline = !result.failures().isEmpty() ? Quantity.of(result.failures().size(), "kind") + " of failure"
+                : passed ? "No violation" : "Insufficient coverage";
+        return new SummaryPage.Heading(subject, headline, passed);
+    }
+
+    private List<Section> sections(RunSummary page) {
+        Tally tally = result.tally();
+        List<SourceFile> sources = code.sources();
+        List<Section> sections = new ArrayList<>();
+        result.failures().forEach(failure -> sections.add(schedules(failure, page)));
+        result.sweep().map(SweepTable::new).ifPresent(sections::add);
+        if (!sources.isEmpty()) {
+            sections.add(new UnreachedCode(code.summary(), sources));
+        }
+        Stream.of(new Section.Notes("Not covered", result.notCovered()),
+                new Section.Notes("Data races that may be intended", result.caveats().races()))
+                .filter(notes -> !notes.lines().isEmpty()).forEach(sections::add);
+        sections.add(new Section.Table("Properties", List.of("property", "executions that tested it"),
+                counts(Remark.Topic.CHECKED,
+                        result.evidence().scenario().selected().stream().map(ScenarioFacts.Check::id).toList())));
+        List<String> faults = result.setup().faults().enabled();
+        sections.add(faults.isEmpty()
+                ? new Section.Notes("Faults", List.of("No faults were enabled."))
+                : new Section.Table("Faults", List.of("fault", "executions affected"),
+                        counts(Remark.Topic.FAULT, faults)));
+        if (!sources.isEmpty() && tally.executions() > 0) {
+            sections.add(new Section.Notes("Search length", List.of(code.growing()
+                    ? "Coverage may still be growing; run a longer search."
+                    : "The second half of the executions reached no new code.")));
+        }
+        sources.forEach(file -> sections.add(new SourceListing(file)));
+        return sections;
+    }
+
+    private List<List<String>> counts(Remark.Topic topic, Collection<String> names) {
+        Map<Remark, Long> counts = result.tally().statistics().remarks();
+        return names.stream().sorted().map(name -> List.of(name,
+                Optional.ofNullable(counts.get(new Remark(topic, name))).map(Quantity::of).orElse(""))).toList();
+    }
+
+    /** Returns a failure's original and minimized schedules, and the schedules of other violations. */
+    private static Section schedules(FailureSummary failure, RunSummary page) {
+        Map<SavedSchedule, String> names = new LinkedHashMap<>();
+        names.put(failure.found().schedule(), "found");
+        if (failure.minimized().orElse(null) instanceof MinimizerSummary.Reduced small) {
+            names.put(small.shortest().schedule(), "minimized");
+            for (MinimizerSummary.Variant other : small.others()) {
+                names.put(other.schedule(), "other violation, " + other.violation().signature());
+            }
+        }
+        Map<String, String> links = new LinkedHashMap<>();
+        names.forEach((schedule, name) -> {
+            String warning = schedule.verification().failed() ? ", does not reproduce" : "";
+            String description = name + ": " + schedule.size().length() + warning;
+            schedule.file().ifPresent(file -> links.put(page.link(file), description));
+        });
+        return new Section.Links("Schedules for execution " + Quantity.of(failure.found().execution()), links);
+    }
+}

@@ -1,0 +1,49 @@
+package dev.heddle.runner.result;
+
+import dev.heddle.runner.UsageException;
+import java.nio.charset.StandardCharsets;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BinaryOperator;
+
+/**
+ * The settings that all processes in a search have in common.
+ *
+ * @param values the options and class checksums, by name; empty for an option that was not given
+ */
+public record SearchPlan(SortedMap<String, String> values) {
+    public SearchPlan {
+        values = new TreeMap<>(values);
+    }
+
+    /** Returns a hash of the settings. */
+    public String id() {
+        return UUID.nameUUIDFromBytes(values.toString().getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /**
+     * Compares the settings with those of another process.
+     *
+     * @param other returns the other process's value, given the name and the local value
+     * @throws UsageException if a value differs
+     */
+    public void compare(BinaryOperator<String> other) {
+        compare("here", "in another process", other);
+    }
+
+    void compare(String ownPlace, String otherPlace, BinaryOperator<String> other) {
+        values.forEach((name, value) -> {
+            String there = other.apply(name, value);
+            if (!there.equals(value)) {
+                throw new UsageException("all processes in a search must use the same settings, but " + name + " is "
+                        + shown(value) + " " + ownPlace + " and " + shown(there) + " " + otherPlace
+                        + "; use the same command and jars everywhere");
+            }
+        });
+    }
+
+    private static String shown(String value) {
+        return value.isEmpty() ? "not set" : "'" + value + "'";
+    }
+}

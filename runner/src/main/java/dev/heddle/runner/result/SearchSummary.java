@@ -1,0 +1,170 @@
+package dev.heddle.runner.result;
+
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.coverage.Caveats;
+import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.verdict.SearchEvidence;
+import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.runner.verdict.Verdict;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/**
+ * The result of a scenario's search, or the sum of its shards.
+ *
+ * @param evidence the facts that determine the verdict if there is no failure
+ * @param failures the failures in execution order
+ */
+public record SearchSummary(
+        SearchSetup setup, SearchEvidence evidence, List<FailureSummary> failures, Coverage coverage) {
+    /**
+     * The extent of the search.
+     *
+     * @param seconds the time from the start of the process to the first failure, or to the end of the search
+     * @param lines a sentence on line coverage; empty if that was not measured
+     * @param remarks the remarks on the code under test
+     * @param page the summary page; empty if it could not be written
+     */
+    public record Coverage(double seconds, String lines, List<Remark> remarks, Optional<Path> page) {}
+
+    public SearchSummary {
+        Stream.of(setup, evidence, coverage).forEach(Objects::requireNonNull);
+        failures = List.copyOf(failures);
+    }
+
+    /** Returns this result as that of a shard, with the settings that the other shards must share. */
+    public SearchSummary sharing(SortedMap<String, String> settings) {
+        return new SearchSummary(setup.sharing(settings), evidence, failures, coverage);
+    }
+
+    SearchSummary withPage(Optional<Path> page) {
+        return new SearchSummary(
+                setup, evidence, failures, new Coverage(coverage.seconds, coverage.lines, coverage.remarks, page));
+    }
+
+    public Tally tally() {
+        return evidence.tally();
+    }
+
+    /** Returns the line that points the user to the summary page. */
+    public Optional<String> pointer() {
+        return coverage.page.map(page -> (coverage.lines.isEmpty() ? "coverage" : coverage.lines) + ": see " + page);
+    }
+
+    /** Returns the report page for the primary failure. */
+    public Optional<Path> report() {
+        return primary().flatMap(failure -> failure.explained().page());
+    }
+
+    /** Returns the failure that determines the result of the run, if there is one. */
+    public Optional<FailureSummary> primary() {
+        return failures.stream().min(FailureSummary.PRECEDENCE);
+    }
+
+    /** Returns a verdict for each failure, and one for all accepted failures if there are any. */
+    public List<TestVerdict> verdicts() {
+        String target = setup.subject().target();
+        List<TestVerdict> verdicts = new ArrayList<>(failures.stream().map(one -> one.verdict(target)).toList());
+        List<String> accepted =
+                tally().statistics().signatures().keySet().stream().filter(setup.accepted()::accepts).toList();
+        if (!accepted.isEmpty()) {
+            verdicts.add(new TestVerdict(target, "", TestVerdict.Kind.KNOWN,
+                    new TestVerdict.Executions(0, 0, null, 0, false, Set.copyOf(accepted)),
+                    "has " + Quantity.of(accepted.size(), "accepted failure"), accepted, null));
+        }
+        return verdicts;
+    }
+
+    /** Returns the exit code of the run. */
+    public int exit() {
+        return primary().map(FailureSummary::exit).orElseGet(() -> Verdict.ofSearch(evidence).exit());
+    }
+
+    /** Returns a short summary of a search that found no failures, or only accepted ones. */
+    public String conclusion() {
+        return tally().statistics().signatures().isEmpty() ? "no violation" : "no other violation";
+    }
+
+    /** Returns the mistakes in the scenario or the settings, for which the exit code is {@link ExitCode#USAGE}. */
+    public List<Problem.Mistake> mistakes() {
+        if (failures.isEmpty()) {
+            Verdict verdict = Verdict.ofSearch(evidence);
+            return verdict.passed() ? List.of() : List.of(new Problem.Mistake(verdict.reason()));
+        }
+        return failures.stream().map(FailureSummary::problem).filter(Problem.Mistake.class::isInstance)
+                .map(Problem.Mistake.class::cast).toList();
+    }
+
+    /**
+     * Returns lines describing what the search covered: its simulated time, and what it left unchecked or undecided.
+     */
+    public List<String> reach() {
+        List<String> lines = new ArrayList<>();
+        if (exit() != ExitCode.VIOLATION || setup.budget().keepGoing()) {
+            lines.add(tally().statistics().line());
+        }
+        if (exit() == ExitCode.OK && (setup.budget().timedExecutions() || !idleFaults().isEmpty())) {
+            lines.add(exercised());
+        }
+        sweep().filter(matrix -> failures.isEmpty() || setup.budget().keepGoing())
+                .ifPresent(matrix -> lines.add("sweep: " + matrix.summary()));
+        if (exit() == ExitCode.OK && !evidence.gaps().isEmpty()) {
+            lines.add("not checked: " + String.join("; ", evidence.gaps()));
+        }
+        if (failures.isEmpty()) {
+            lines.addAll(caveats().lines());
+        } else {
+            tally().statistics().texts(Remark.Topic.BLOCKED_CALL)
+                    .forEach(refusal -> lines.add("blocked: the application " + refusal));
+            lines.addAll(caveats().ofFailure());
+        }
+        tally().statistics().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
+                + Quantity.of(count, "execution") + " (a limit was reached, or a handler did not return)"));
+        return lines;
+    }
+
+    /** Returns the results of the sweep, or empty if it had no trials, or the search has checked too little. */
+    public Optional<Matrix> sweep() {
+        return Optional.of(tally().statistics().sweep())
+                .filter(matrix -> !matrix.cells().isEmpty() && exit() != ExitCode.USAGE);
+    }
+
+    public Caveats caveats() {
+        Set<Remark> remarks = new HashSet<>(tally().statistics().remarks().keySet());
+        remarks.addAll(coverage.remarks);
+        return new Caveats(remarks);
+    }
+
+    /** Returns descriptions of everything that the search could not test. */
+    public List<String> notCovered() {
+        return Stream.concat(evidence.gaps().stream(), caveats().notCovered().stream()).toList();
+    }
+
+    /** Returns the names of the faults that were enabled but never affected the target. */
+    public List<String> idleFaults() {
+        return setup.faults().enabled().stream()
+                .filter(fault -> !tally().statistics().texts(Remark.Topic.FAULT).contains(fault)).toList();
+    }
+
+    private String exercised() {
+        Tally tally = tally();
+        List<String> on = setup.faults().enabled();
+        List<String> acted = on.stream().filter(tally.statistics().texts(Remark.Topic.FAULT)::contains).toList();
+        List<String> off = setup.faults().disabled();
+        return "exercised: " + Quantity.of(tally.commands(), "command") + " with "
+                + Quantity.of(tally.replies(), "reply", "replies") + "; " + (acted.isEmpty() ? "no faults"
+                        : String.join(", ", acted) + " in " + Quantity.of(tally.statistics().withFaults(), "execution"))
+                + (acted.equals(on) ? "" : "; enabled, but had no effect: " + String.join(", ", idleFaults()))
+                + (off.isEmpty() ? "" : "; not exercised: " + String.join(", ", off));
+    }
+}

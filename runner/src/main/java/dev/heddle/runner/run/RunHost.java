@@ -1,0 +1,23 @@
+package dev.heddle.runner.run;
+
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.RunContext;
+import dev.heddle.runner.suite.IdleExecutors;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The JVM in which a run takes place: one of Heddle's own, or that of a test framework. */
+public interface RunHost {
+
+    /** Returns the means to report progress, to stop, and to verify a failure. */
+    RunContext context();
+
+    /** Loads a target by name, configures it from a header, and releases it after the work. */
+    <T> T withTarget(String name, Header header, Function<ResolvedTarget, T> work);
+
+    /** Returns the test executors that earlier runs have left, if this JVM has several runs. */
+    default Optional<IdleExecutors> idleExecutors() {
+        return Optional.empty();
+    }
+}

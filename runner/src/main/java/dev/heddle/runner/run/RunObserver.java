@@ -1,0 +1,31 @@
+package dev.heddle.runner.run;
+
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.result.FailureSummary;
+import dev.heddle.runner.result.TestCase;
+import dev.heddle.runner.suite.SuiteRun;
+import java.nio.file.Path;
+
+/** A receiver of the parts of a result as soon as they are known, because a run may take minutes. */
+public interface RunObserver extends SuiteRun.Verdicts {
+
+    /** Called before a test case. {@link #caseEnded} follows, unless the run throws. */
+    default void caseStarted(String name) {}
+
+    default void caseEnded(TestCase ended) {}
+
+    /** Called once a scenario is loaded and its settings are valid. */
+    default void searchStarted(ResolvedTarget target) {}
+
+    /** Called with a search's failure before it is minimized, and again if it then fails verification. */
+    default void found(FailureSummary failure) {}
+
+    /** Called with the headline of a saved schedule's violation, before it is explained. */
+    default void reproduced(String headline) {}
+
+    /** Called with a message if a failure was to be kept as a regression schedule. Its test case repeats it. */
+    default void kept(String message) {}
+
+    /** Called with a message that names a file which the user asked for, or needs next. */
+    default void saved(Path file, String message) {}
+}

@@ -1,0 +1,125 @@
+package dev.heddle.runner.run;
+
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.Divergence;
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.report.explanation.Explanation;
+import dev.heddle.runner.Recordings;
+import dev.heddle.runner.Replay;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.RunContext;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.explain.Explainer;
+import dev.heddle.runner.result.CaseResult;
+import dev.heddle.runner.result.Problem;
+import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.verdict.Verdict;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A test case that replays a regression schedule. It fails if an invariant is violated.
+ *
+ * <p>A schedule that records a violation was kept because of a bug. Once the bug is fixed, the actors often behave
+ * differently and a strict replay diverges. Then the schedule is replayed leniently, and the case is skipped if no
+ * invariant is violated.
+ *
+ * @param page the file for the report page of a violation
+ */
+record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext context, Path page) {
+    private static final int MAX_PENDING = 5;
+
+    /**
+     * Replays the schedule and evaluates the result.
+     *
+     * @throws UsageException if the scenario or the schedule is invalid
+     */
+    CaseResult judge(RunObserver observer) {
+        Replay.Result strict = replay(false);
+        if (!(strict.outcome() instanceof Outcome.Diverged diverged)) {
+            CaseResult result = judged(strict, observer, "");
+            return result.kind() != CaseResult.Kind.PASSED || strict.otherServers().isEmpty()
+                    ? result.with(strict.otherServers())
+                    : CaseResult.skipped("shows no violation, but may not have replayed exactly",
+                            strict.otherServers());
+        }
+        Divergence divergence = diverged.divergence();
+        String where = "it diverges at event " + divergence.event();
+        String expected = "  expected: " + divergence.expected();
+        if (saved.schedule().header().violation().isEmpty()) {
+            return CaseResult.failed(CaseResult.Kind.DIVERGED, List.of("no longer replays: " + where),
+                    List.of(expected, pending(divergence)),
+                    List.of("if the new behavior is intended, record the schedule again or remove it: " + file()));
+        }
+        Replay.Result lenient = replay(true);
+        CaseResult result = judged(lenient, observer,
+                " (" + where + "; " + Quantity.of(lenient.skipped(), "event was", "events were") + " skipped)")
+                .with(lenient.otherServers());
+        return result.kind() != CaseResult.Kind.PASSED ? result : CaseResult.skipped(
+                "shows no violation, but no longer replays exactly: " + where,
+                List.of(expected, "  This is normal once the bug is fixed. If messages have changed, record the"
+                        + " schedule again by fuzzing the unfixed code, or remove the file."))
+                .with(lenient.otherServers());
+    }
+
+    private Replay.Result replay(boolean lenient) {
+        try {
+            return new Replay(saved.schedule(), lenient, 1, false).run(target.target(), target.invariants());
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage(), e);
+        }
+    }
+
+    private CaseResult judged(Replay.Result result, RunObserver observer, String how) {
+        String origin = "  when " + file() + " is replayed" + how;
+        if (result.outcome() instanceof Outcome.Violated violated) {
+            observer.reproduced(violated.violation().headline());
+            return explained(result, violated.violation(), origin);
+        } else if (result.outcome() instanceof Outcome.Unsupported unsupported) {
+            return CaseResult.unsupported(Problem.Unsupported.of(unsupported.uncontrolled()), saved.name(), command());
+        } else if (result.outcome() instanceof Outcome.Faulty faulty) {
+            throw new UsageException(faulty.error().getMessage(), faulty.error());
+        }
+        Verdict verdict = result.verdict();
+        if (verdict.passed()) {
+            return CaseResult.passed(List.of());
+        }
+        return CaseResult.failed(CaseResult.Kind.UNCHECKED, List.of(verdict.reason(), origin), List.of(),
+                CaseResult.replaying(command()));
+    }
+
+    private CaseResult explained(Replay.Result result, Violation violation, String origin) {
+        Header header = saved.schedule().header();
+        List<String> what = new ArrayList<>(List.of(violation.headline(), origin));
+        if (!header.bugs().isEmpty() || !header.targetOptions().isEmpty()) {
+            what.add("  with the seeded bugs and target options that the schedule has recorded");
+        }
+        Recordings recordings = new Recordings(target);
+        Explanation explanation = recordings.explain(result.executed(), violation, Map.of());
+        RunFiles files = RunFiles.in(page.getParent(), header, context.listener()::note);
+        String tab = file().getFileName().toString().replaceFirst("\\.schedule$", "");
+        Path report = new Explainer(context, recordings, files).savePage(page.getFileName().toString(),
+                List.of(new Explainer.Shown(tab, result.executed(), file())), explanation, null);
+        return CaseResult.failed(CaseResult.Kind.VIOLATED, what, explanation.body(), CaseResult.replaying(command()))
+                .causedBy(Problem.Violated.of(violation)).noting(result.caveats().ofFailure())
+                .with(report == null ? List.of() : List.of("report: " + report));
+    }
+
+    private Path file() {
+        return Path.of(saved.name());
+    }
+
+    private String command() {
+        return context.verifier().command(file());
+    }
+
+    private static String pending(Divergence divergence) {
+        List<String> shown = divergence.pending().stream().limit(MAX_PENDING).toList();
+        return "  pending: " + (shown.isEmpty() ? "nothing" : String.join(", ", shown));
+    }
+}

@@ -1,0 +1,147 @@
+package dev.heddle.runner.run;
+
+import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.RegressionFile;
+import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.result.CaseResult;
+import dev.heddle.runner.result.FailureSummary;
+import dev.heddle.runner.result.MinimizerSummary;
+import dev.heddle.runner.result.Problem;
+import dev.heddle.runner.result.SavedSchedule;
+import dev.heddle.runner.result.SearchSummary;
+import dev.heddle.runner.schedule.ScenarioName;
+import dev.heddle.runner.verdict.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The rules that turn a search result into a test case result.
+ *
+ * @param regressions the directory in which the user keeps schedules
+ * @param keep true to copy a failing schedule into that directory, false to show the command that copies it
+ */
+record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObserver observer) {
+    private static final List<String> NOT_DETERMINISTIC = List.of(
+            "The schedule does not reproduce this violation with freshly loaded classes: the actors are not"
+                    + " deterministic.",
+            "The usual cause is state that outlives an execution: an object that the scenario method created,"
+                    + " or a file. Run 'heddle audit' to find it.");
+
+    /** Evaluates a search that has run to its end. */
+    CaseResult judge() {
+        if (result.exit() == ExitCode.USAGE) {
+            return CaseResult.invalid(result.mistakes().get(0));
+        }
+        if (result.failures().isEmpty()) {
+            return success();
+        }
+        List<String> pages = new ArrayList<>();
+        result.report().ifPresent(page -> pages.add("report: " + page));
+        if (result.failures().size() > 1) {
+            result.coverage().page().ifPresent(page -> pages.add("all failures are in " + page));
+        }
+        FailureSummary primary = result.primary().orElseThrow();
+        return failure(primary).causedBy(primary.problem()).noting(result.caveats().ofFailure()).with(pages);
+    }
+
+    /** Reports a search that was stopped, with its failure if it had found one. */
+    CaseResult judgeInterrupted() {
+        List<String> details = new ArrayList<>();
+        if (!result.failures().isEmpty()) {
+            CaseResult soFar = judge();
+            details.add(soFar.message());
+            details.addAll(soFar.details());
+        }
+        return new CaseResult(CaseResult.Kind.INTERRUPTED, Verdict.INTERRUPTED.reason(), details, Optional.empty());
+    }
+
+    private CaseResult success() {
+        List<String> notes = new ArrayList<>(result.reach());
+        notes.add(0, result.conclusion() + " in " + Quantity.of(result.tally().executions(), "execution"));
+        result.pointer().ifPresent(notes::add);
+        return CaseResult.passed(notes);
+    }
+
+    private CaseResult failure(FailureSummary failing) {
+        String origin = String.format(Locale.ROOT, "found by %s in execution %,d of seed %d", scenario().simpleName(),
+                failing.found().execution(), result.setup().subject().seed());
+        if (failing.problem() instanceof Problem.Unsupported unsupported) {
+            return CaseResult.unsupported(unsupported, origin, failing.explained().replay());
+        }
+        Problem.Violated violation = failing.shortestViolation();
+        List<String> what = new ArrayList<>(List.of(violation.headline(), "  " + origin));
+        violation.advice().lines().forEach(advice -> what.add("  " + advice));
+        SavedSchedule found = failing.found().schedule();
+        if (found.file().isEmpty()) {
+            return CaseResult.failed(CaseResult.Kind.VIOLATED, what, failing.explained().steps(),
+                    List.of("the schedule could not be saved; it was printed to standard error instead"));
+        }
+        if (!failing.replayable()) {
+            String output = found.verification().output();
+            return CaseResult.failed(
+                    failing.exit() == ExitCode.DIVERGED ? CaseResult.Kind.DIVERGED : CaseResult.Kind.UNSUPPORTED, what,
+                    output.isEmpty() ? NOT_DETERMINISTIC : List.of("This failure could not be replayed: " + output),
+                    List.of("schedule: " + found.file().get()));
+        }
+        what.add("  " + length(failing));
+        List<String> nextSteps = new ArrayList<>(keeping(failing));
+        if (keep) {
+            nextSteps.forEach(observer::kept);
+        }
+        nextSteps.addAll(CaseResult.replaying(failing.explained().replay()));
+        return CaseResult.failed(CaseResult.Kind.VIOLATED, what, failing.explained().steps(), nextSteps);
+    }
+
+    private ScenarioName scenario() {
+        return ScenarioName.parse(result.setup().subject().target());
+    }
+
+    private static String length(FailureSummary failing) {
+        if (failing.minimized().orElse(null) instanceof MinimizerSummary.Abandoned abandoned) {
+            return "not minimized: " + abandoned.reason();
+        }
+        if (failing.shortened().isEmpty()) {
+            return "not minimized";
+        }
+        MinimizerSummary.Reduced small = failing.shortened().get();
+        return "minimized to " + small.shortest().schedule().size().length() + " from "
+                + failing.found().schedule().size().length() + (small.effort().oneMinimal() ? ", 1-minimal" : "")
+                + small.effort().earlyEnd();
+    }
+
+    /** Saves a replayable failure as a regression schedule, or explains how to. Returns the lines to show the user. */
+    private List<String> keeping(FailureSummary failing) {
+        Path shortest = failing.shortest().orElseThrow();
+        String name = RegressionFile.name(
+                scenario().type(), failing.shortestViolation().invariant(), result.setup().subject().seed());
+        try {
+            return keeping(shortest, RegressionFile.of(regressions, name, Files.readString(shortest)));
+        } catch (IOException e) {
+            return List.of("cannot use the regression directory " + regressions + ": " + FileErrors.words(e));
+        }
+    }
+
+    /**
+     * Copies a schedule into the regression schedule directory, or returns the command that does so. Neither replaces
+     * an existing file.
+     */
+    private List<String> keeping(Path file, RegressionFile target) throws IOException {
+        if (target.kept()) {
+            return List.of("it is already a regression schedule: " + target.file());
+        } else if (keep) {
+            Files.createDirectories(regressions);
+            WholeFile.write(target.file(), Files.readAllBytes(file));
+            return List.of("saved as " + target.file() + ": commit it so that every build replays it");
+        }
+        String directory = Files.isDirectory(regressions) ? "" : "mkdir -p " + regressions + " && ";
+        return List.of("to replay it in every build, save it as a regression schedule:",
+                "  " + directory + "cp -i " + file + " " + target.file());
+    }
+}

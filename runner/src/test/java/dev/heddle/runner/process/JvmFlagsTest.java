@@ -1,0 +1,30 @@
+package dev.heddle.runner.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class JvmFlagsTest {
+    @ParameterizedTest
+    @CsvSource({"replay a.schedule, SHORT_RUN", "merge shards, SHORT_RUN", "fuzz raft, LONG_RUN",
+        "fuzz raft --time=5s, SHORT_RUN", "fuzz raft --executions 200, SHORT_RUN", "fuzz raft --time, LONG_RUN",
+        "fuzz Shop --classpath a:akka-http_2.13-10.2.10.jar, SHORT_RUN", "fuzz cluster --time 1h, LONG_RUN",
+        "test, LONG_RUN", "test --executions 1, SHORT_RUN", "test --schedule a.schedule, SHORT_RUN"})
+    void onlyALongRunGetsTheOptimizingCompiler(String command, JvmFlags expected) {
+        assertEquals(expected, JvmFlags.ofCommand(List.of(command.split(" "))));
+    }
+
+    @Test
+    void theUserMayChooseTheCollector() {
+        String own = "-XX:+UseParallelGC";
+        assertTrue(JvmFlags.LONG_RUN.before(List.of("-Xmx2g"), Map.of()).contains(own));
+        assertFalse(JvmFlags.LONG_RUN.before(List.of("-XX:+UseG1GC"), Map.of()).contains(own));
+        assertFalse(JvmFlags.LONG_RUN.before(List.of(), Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseZGC")).contains(own));
+    }
+}

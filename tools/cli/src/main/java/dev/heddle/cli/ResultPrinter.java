@@ -1,0 +1,101 @@
+package dev.heddle.cli;
+
+import dev.heddle.cli.report.FuzzReport;
+import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.OutputFiles;
+import dev.heddle.report.json.Json;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.result.CaseResult;
+import dev.heddle.runner.result.FailureSummary;
+import dev.heddle.runner.result.Problem;
+import dev.heddle.runner.result.RunResult;
+import dev.heddle.runner.result.SearchSummary;
+import dev.heddle.runner.result.SuiteSummary;
+import dev.heddle.runner.result.TestCase;
+import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.verdict.TestVerdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Prints the parts of a result, whether it comes from a run in this JVM or from {@code merge}. */
+record ResultPrinter(Output output) {
+
+    void testCase(TestCase ended) {
+        if (ended.result().kind() == CaseResult.Kind.PASSED) {
+            output.detail(ended.headline());
+        } else {
+            output.line(ended.headline());
+            ended.body().forEach(output::verbatim);
+        }
+    }
+
+    void test(TestVerdict verdict) {
+        verdict.addTo(output.layout());
+        Stream.of(verdict.news(), verdict.warningLines()).filter(lines -> !lines.isEmpty()).forEach(output::paragraph);
+    }
+
+    /** Prints the conclusion of existing tests. */
+    void suite(RunResult result) {
+        output.line(result.testCounts() + String.format(Locale.ROOT, " (%.0f s)", Launch.secondsSinceStart()));
+        if (!result.isInterrupted() && !result.verdict().reason().isEmpty()) {
+            output.remark(result.verdict().reason());
+        }
+        SuiteSummary suite = result.suite().orElseThrow();
+        if (suite.verdicts().stream().anyMatch(test -> test.isFailure() || !test.warnings().isEmpty())) {
+            suite.pages().ifPresent(pages -> {
+                output.layout().addPath(pages.html());
+                output.detail("all results: " + pages.html());
+            });
+        }
+    }
+
+    /** Prints a failure as the search found it, and returns its first line. A mistake is left to {@link #search}. */
+    Optional<String> found(FailureSummary failure) {
+        if (failure.problem() instanceof Problem.Mistake) {
+            return Optional.empty();
+        }
+        failure.found().schedule().file().map(Path::getParent).ifPresent(output.layout()::addPath);
+        List<String> lines = output.quiet() ? List.of(FuzzReport.outcome(failure)) : FuzzReport.lines(failure);
+        output.paragraph(lines);
+        return Optional.of(lines.get(0));
+    }
+
+    /**
+     * Prints the conclusion of a search.
+     *
+     * @param replay returns the command that replays a failure
+     */
+    void search(FuzzReport report, Function<FailureSummary, String> replay) {
+        SearchSummary search = report.result();
+        report.paths().forEach(output.layout()::addPath);
+        report.lines().forEach(search.failures().isEmpty() ? output::line : output::detail);
+        if (search.failures().isEmpty()) {
+            search.pointer().ifPresent(output::detail);
+        } else if (search.setup().budget().keepGoing() || search.failures().size() > 1) {
+            search.coverage().page().ifPresent(page -> output.detail("all failures are in " + page));
+        }
+        report.errors().forEach(output::remark);
+        search.primary().filter(failure -> failure.exit() != ExitCode.USAGE && failure.shortest().isPresent())
+                .ifPresent(failure -> {
+                    output.detail("replay it with");
+                    output.verbatim(replay.apply(failure));
+                });
+    }
+
+    /** Saves the JSON of a search next to its page. */
+    void saveBesidePage(SearchSummary search, Json json) {
+        search.coverage().page().ifPresent(page -> {
+            try {
+                OutputFiles.write(page.resolveSibling(RunSummary.JSON), json + "\n");
+            } catch (IOException e) {
+                output.remark("cannot write " + RunSummary.JSON + ": " + FileErrors.words(e));
+            }
+        });
+    }
+}

@@ -1,0 +1,40 @@
+package dev.heddle.cli;
+
+import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.runner.request.RunRequest;
+import dev.heddle.runner.result.TestCase;
+import dev.heddle.runner.run.RunObserver;
+import dev.heddle.runner.verdict.TestVerdict;
+import java.nio.file.Path;
+
+/** Prints the verdicts of tests and of saved schedules as soon as they are known. */
+class TerminalObserver implements RunObserver {
+    private final Output output;
+    private final long seed;
+
+    TerminalObserver(Output output, RunRequest request) {
+        this.output = output;
+        seed = request.settings().seed();
+    }
+
+    @Override
+    public void caseEnded(TestCase ended) {
+        if (ended.schedule().isPresent()) {
+            new ResultPrinter(output).testCase(ended);
+        }
+    }
+
+    @Override
+    public void known(TestVerdict verdict) {
+        new ResultPrinter(output).test(verdict);
+        Long first = verdict.executions().firstFailed();
+        if (verdict.isFailure() && first != null && first > 0) {
+            output.line("  search profile: " + new NumberedExecution(seed, first).profile(0).forTest());
+        }
+    }
+
+    @Override
+    public void saved(Path file, String message) {
+        output.remark(message);
+    }
+}

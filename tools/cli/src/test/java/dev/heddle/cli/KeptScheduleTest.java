@@ -1,0 +1,83 @@
+package dev.heddle.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.runner.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code heddle fuzz} replays the regression schedules first. The searches here are without the seeded bug. */
+class KeptScheduleTest {
+    @TempDir
+    private Path out;
+    @TempDir
+    private Path regressions;
+    private Path kept;
+
+    @BeforeEach
+    void keepAFailure() {
+        CliRun.fuzzToy(out, "--bug", ToyTargets.GREEDY, "--seed", "7", "--keep", "--regressions=" + regressions);
+        kept = regressions.resolve("toy-fair-share-7.schedule");
+    }
+
+    private CliRun fuzz(String... options) {
+        Stream<String> usual = Stream.of("--seed=7", "--executions=10", "--regressions=" + regressions);
+        return CliRun.fuzzToy(out, Stream.concat(usual, Stream.of(options)).toArray(String[]::new));
+    }
+
+    @Test
+    void aScheduleThatStillFailsEndsTheRun() {
+        CliRun run = fuzz("--json");
+
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertEquals("fair-share", ((Map<?, ?>) run.json().get("violation")).get("invariant"));
+        assertEquals(0L, run.json().get("executions"));
+        assertTrue(Files.exists(out.resolve(kept.getFileName() + ".html")));
+    }
+
+    @Test
+    void aSearchWithoutAViolationDoesNotHideIt() {
+        CliRun run = fuzz("--keep-going");
+
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.out().contains("10 executions"), run.out());
+        assertTrue(run.out().endsWith("1 regression schedule did not pass; see above\n"), run.out());
+    }
+
+    @Test
+    void mergeDoesNotHideIt() {
+        fuzz("--shard=1/2", "--keep-going");
+        fuzz("--shard=2/2", "--keep-going");
+
+        CliRun merged = CliRun.toy("merge", out.toString(), "--out=" + out);
+
+        assertEquals(ExitCode.VIOLATION, merged.exit(), merged.toString());
+        assertEquals(1, merged.out().lines().filter(line -> line.startsWith(kept.getFileName() + ": ")).count());
+    }
+
+    @Test
+    void theSearchFollowsOnceTheBugIsFixed() throws IOException {
+        Files.writeString(kept, Files.readString(kept).replaceFirst("(?m)^bugs?:.*\n", ""));
+
+        CliRun run = fuzz("--json");
+
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
+        assertEquals(1, ((List<?>) run.json().get("regressions")).size());
+        assertEquals(10L, run.json().get("executions"));
+    }
+
+    @Test
+    void aDamagedScheduleIsNoPass() throws IOException {
+        Files.writeString(kept, "nonsense");
+
+        assertEquals(ExitCode.USAGE, fuzz().exit());
+    }
+}
