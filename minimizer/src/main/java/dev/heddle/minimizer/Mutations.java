@@ -2,8 +2,8 @@ package dev.heddle.minimizer;
 
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.fault.Reset;
-import dev.heddle.harness.inject.lifecycle.Boot;
-import dev.heddle.harness.inject.lifecycle.NextRound;
+import dev.heddle.harness.inject.phase.Boot;
+import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;

@@ -5,7 +5,7 @@ import dev.heddle.harness.inject.fault.HandoverFault;
 import dev.heddle.harness.inject.fault.Hold;
 import dev.heddle.harness.inject.fault.NetworkFault;
 import dev.heddle.harness.inject.fault.ServiceFault;
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.trace.ExecutionRecord;
 import dev.heddle.harness.schedule.Event;

@@ -2,9 +2,9 @@ package dev.heddle.minimizer;
 
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.fault.PartitionFault;
-import dev.heddle.harness.inject.lifecycle.Boot;
-import dev.heddle.harness.inject.lifecycle.End;
-import dev.heddle.harness.inject.lifecycle.NextRound;
+import dev.heddle.harness.inject.phase.Boot;
+import dev.heddle.harness.inject.phase.End;
+import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.run.replay.ScheduleReplay;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;

@@ -1,6 +1,6 @@
 package dev.heddle.minimizer;
 
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.schedule.Event;
 import java.util.Comparator;
 import java.util.stream.Collectors;

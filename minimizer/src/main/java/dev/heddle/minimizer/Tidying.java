@@ -1,6 +1,6 @@
 package dev.heddle.minimizer;
 
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.At;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.heddle.debugger;
 
-import dev.heddle.harness.inject.lifecycle.BeginRecovery;
-import dev.heddle.harness.inject.lifecycle.Boot;
-import dev.heddle.harness.inject.lifecycle.End;
+import dev.heddle.harness.inject.phase.BeginRecovery;
+import dev.heddle.harness.inject.phase.Boot;
+import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;

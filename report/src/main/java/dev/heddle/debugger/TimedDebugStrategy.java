@@ -1,6 +1,6 @@
 package dev.heddle.debugger;
 
-import dev.heddle.harness.inject.lifecycle.End;
+import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.run.replay.ScheduleReplay;
 import dev.heddle.harness.run.trace.StepRecord;

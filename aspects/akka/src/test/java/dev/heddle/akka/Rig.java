@@ -1,7 +1,7 @@
 package dev.heddle.akka;
 
 import dev.heddle.harness.inject.command.Command;
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;

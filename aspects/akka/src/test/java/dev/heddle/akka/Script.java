@@ -5,7 +5,7 @@ import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.fault.Crash;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.inject.fault.Recover;
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;

@@ -1,6 +1,6 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.inject.lifecycle.End;
+import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.world.delivery.History;

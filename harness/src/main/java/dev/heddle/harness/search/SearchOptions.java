@@ -1,6 +1,6 @@
 package dev.heddle.harness.search;
 
-import dev.heddle.harness.inject.lifecycle.NextRound;
+import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;

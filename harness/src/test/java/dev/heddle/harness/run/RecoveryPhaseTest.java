@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.fault.Faults;
-import dev.heddle.harness.inject.lifecycle.BeginRecovery;
+import dev.heddle.harness.inject.phase.BeginRecovery;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.replay.Replayer;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.fault.Crash;
 import dev.heddle.harness.inject.fault.Faults;
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.schedule.event.Deliver;
 import dev.heddle.harness.schedule.event.Run;
 import dev.heddle.harness.support.random.Rng;

@@ -7,7 +7,7 @@ import dev.heddle.harness.inject.fault.Duplicate;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.inject.fault.PartitionFault;
 import dev.heddle.harness.inject.fault.Recover;
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;

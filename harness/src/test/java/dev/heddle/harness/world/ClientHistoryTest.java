@@ -3,7 +3,7 @@ package dev.heddle.harness.world;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.harness.inject.command.Command;
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.ClientEvent.Invoked;
 import dev.heddle.harness.invariant.ClientEvent.Replied;

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.fault.Crash;
 import dev.heddle.harness.inject.fault.Recover;
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Reply;

@@ -2,7 +2,7 @@ package dev.heddle.minimizer.engine;
 
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Workload;
-import dev.heddle.harness.inject.lifecycle.BeginRecovery;
+import dev.heddle.harness.inject.phase.BeginRecovery;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;

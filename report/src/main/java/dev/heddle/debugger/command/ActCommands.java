@@ -4,7 +4,7 @@ import dev.heddle.debugger.DebugSession;
 import dev.heddle.debugger.DebuggerException;
 import dev.heddle.debugger.EventParser;
 import dev.heddle.debugger.Stop;
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;

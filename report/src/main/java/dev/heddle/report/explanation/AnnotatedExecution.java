@@ -1,9 +1,9 @@
 package dev.heddle.report.explanation;
 
 import dev.heddle.harness.inject.command.Command;
-import dev.heddle.harness.inject.lifecycle.BeginRecovery;
-import dev.heddle.harness.inject.lifecycle.Boot;
-import dev.heddle.harness.inject.lifecycle.NextRound;
+import dev.heddle.harness.inject.phase.BeginRecovery;
+import dev.heddle.harness.inject.phase.Boot;
+import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;

@@ -1,6 +1,6 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.run.trace.NodeChange;
 import dev.heddle.harness.run.trace.StepRecord;
 import dev.heddle.harness.schedule.event.Deliver;

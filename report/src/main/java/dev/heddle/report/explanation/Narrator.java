@@ -1,6 +1,6 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.inject.lifecycle.BeginRecovery;
+import dev.heddle.harness.inject.phase.BeginRecovery;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;

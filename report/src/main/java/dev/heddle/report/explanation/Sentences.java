@@ -8,7 +8,7 @@ import static dev.heddle.report.explanation.ShortForms.plain;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.fault.CrashPoint;
 import dev.heddle.harness.inject.fault.HandoverFault;
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.trace.ExecutionRecord;
 import dev.heddle.harness.schedule.Event;

@@ -1,6 +1,6 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.inject.lifecycle.End;
+import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;

@@ -1,6 +1,6 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.inject.lifecycle.End;
+import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;

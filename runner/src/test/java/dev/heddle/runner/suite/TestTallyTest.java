@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.harness.inject.lifecycle.End;
+import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.system.suite.TestFailure;
 import dev.heddle.system.suite.TestProgress;

@@ -2,7 +2,7 @@ package dev.heddle.harness.search.strategy;
 
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.command.CommandMove;
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.search.interleaving.Scheduler;

@@ -2,8 +2,8 @@ package dev.heddle.harness.search.strategy;
 
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.Sever;
-import dev.heddle.harness.inject.lifecycle.BeginRecovery;
-import dev.heddle.harness.inject.lifecycle.NextRound;
+import dev.heddle.harness.inject.phase.BeginRecovery;
+import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.run.Limits;
 import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.schedule.event.Action;

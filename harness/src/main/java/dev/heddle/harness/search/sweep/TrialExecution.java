@@ -1,8 +1,8 @@
 package dev.heddle.harness.search.sweep;
 
-import dev.heddle.harness.inject.lifecycle.BeginRecovery;
-import dev.heddle.harness.inject.lifecycle.Boot;
-import dev.heddle.harness.inject.lifecycle.NextRound;
+import dev.heddle.harness.inject.phase.BeginRecovery;
+import dev.heddle.harness.inject.phase.Boot;
+import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.run.Outcome;

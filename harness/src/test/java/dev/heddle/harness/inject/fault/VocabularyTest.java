@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.command.Command;
-import dev.heddle.harness.inject.lifecycle.BeginRecovery;
-import dev.heddle.harness.inject.lifecycle.Boot;
-import dev.heddle.harness.inject.lifecycle.End;
-import dev.heddle.harness.inject.lifecycle.NextRound;
+import dev.heddle.harness.inject.phase.BeginRecovery;
+import dev.heddle.harness.inject.phase.Boot;
+import dev.heddle.harness.inject.phase.End;
+import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.event.Arrive;

@@ -15,7 +15,7 @@ import dev.heddle.harness.inject.fault.Outage;
 import dev.heddle.harness.inject.fault.PartitionFault;
 import dev.heddle.harness.inject.fault.Recover;
 import dev.heddle.harness.inject.fault.Reset;
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;

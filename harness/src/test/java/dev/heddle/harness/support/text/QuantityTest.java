@@ -3,7 +3,7 @@ package dev.heddle.harness.support.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.harness.inject.fault.Crash;
-import dev.heddle.harness.inject.lifecycle.Boot;
+import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import java.util.List;

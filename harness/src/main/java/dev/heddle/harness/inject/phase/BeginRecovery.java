@@ -1,4 +1,4 @@
-package dev.heddle.harness.inject.lifecycle;
+package dev.heddle.harness.inject.phase;
 
 import dev.heddle.harness.inject.LastEvent;
 import dev.heddle.harness.schedule.Form;
