@@ -329,7 +329,7 @@ public final class SimulatedProcess {
      * @param owner the actor on whose behalf the code runs; null only in the background process
      */
     public void run(Endpoint owner, Runnable code) {
-        restartDraws();
+        reseed();
         workers.run(owner, code);
     }
 
@@ -343,7 +343,7 @@ public final class SimulatedProcess {
 
     /** Runs code like {@link #run}, but returns its result and propagates its exceptions. */
     public <T> T call(Endpoint owner, Supplier<T> code) {
-        restartDraws();
+        reseed();
         return workers.call(owner, code);
     }
 
@@ -351,7 +351,7 @@ public final class SimulatedProcess {
      * Resets the background process's random generator. The results of background work outlive the execution, so
      * they must not depend on the work that ran before.
      */
-    private void restartDraws() {
+    private void reseed() {
         if (node == null) {
             draws = 0;
         }

@@ -66,11 +66,11 @@ class ApplicationsTest {
             hook | 2s crash n1; 3s recover n1 | started; started; started
             hook | 0s shutdown n1 | started; started
             date | | 2031-05-04
-            program | | refused: n1 started the program hostname; rejected: n1 started the program hostname
+            program | | blocked: n1 started the program hostname; unsupported: n1 started the program hostname
             thread | | daemon false
             unreachable | | ConnectException
-            database | | ConnectException; refused: n1 connected to localhost:5432
-            host | | UnknownHostException; refused: n1 looked up the host db.example.com
+            database | | ConnectException; blocked: n1 connected to localhost:5432
+            host | | UnknownHostException; blocked: n1 looked up the host db.example.com
             """)
     void applicationWithoutModules(String caseName, String events, String expected) throws ScheduleException {
         assertEquals(expected, run(ACTORS_ONLY, "Applications", Map.of("case", caseName), events));
@@ -83,7 +83,7 @@ class ApplicationsTest {
             late | 4s cut n2 -> n1; 18s heal all | ''
             late | 4s cut n2 -> n1; 6s reset n2 -> n1; 8s heal all | ''
             large | | threw akka.remote.OversizedPayloadException
-            nowhere | | refused: n2 sent a message to akka://app@127.0.0.1:7009
+            nowhere | | blocked: n2 sent a message to akka://app@127.0.0.1:7009
             http | 3s command c1 -> n1 GET / [User: ann] | HttpReply[status=200, body="hello ann"]
             service | | /eur 5
             service | 1s fail-call n1 #2 | failed
@@ -112,7 +112,7 @@ class ApplicationsTest {
 
     @Test
     void queriesReadTheSimulatedJournal() throws ScheduleException {
-        assertEquals("id [a2]; ids [Cart|a, Cart|b]; rejected: n1 sent the simulated read journal an unsupported"
+        assertEquals("id [a2]; ids [Cart|a, Cart|b]; unsupported: n1 sent the simulated read journal an unsupported"
                 + " request: events by tag from a TimestampOffset; slices [b1, a2]; tag [b1, a2]",
                 run(MODULES, "Networked", Map.of("case", "queries"), null));
     }
@@ -138,11 +138,11 @@ class ApplicationsTest {
     private static String observe(Replayer replayer, Schedule schedule) {
         List<String> seen = new ArrayList<>();
         ExecutionRecorder recorder = new ExecutionRecorder();
-        if (replayer.strict(schedule, recorder).outcome() instanceof Outcome.Unsupported rejected) {
-            seen.add("rejected: " + rejected.uncontrolled().what().split(", | \\(at ")[0]);
+        if (replayer.strict(schedule, recorder).outcome() instanceof Outcome.Unsupported unsupported) {
+            seen.add("unsupported: " + unsupported.uncontrolled().what().split(", | \\(at ")[0]);
         }
         replayer.coordinator().world().port().refusals()
-                .forEach(refusal -> seen.add("refused: " + refusal.what().split(", | \\(at ")[0]));
+                .forEach(refusal -> seen.add("blocked: " + refusal.what().split(", | \\(at ")[0]));
         for (StepRecord step : recorder.record().steps()) {
             step.output().log().stream().filter(line -> line.level().equals("OUT")).map(LogLine::text)
                     .forEach(seen::add);

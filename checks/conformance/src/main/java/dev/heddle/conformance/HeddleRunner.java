@@ -151,7 +151,7 @@ final class HeddleRunner implements AutoCloseable {
                 boolean reported = violated.violation().invariant().equals(ReportedOutcome.NONE_YET);
                 counts.add(reported ? violated.violation().detail() : violated.violation().headline(), 1);
             } else {
-                counts.add((failing.outcome() instanceof Outcome.Unsupported ? "rejected: " : "error: ")
+                counts.add((failing.outcome() instanceof Outcome.Unsupported ? "unsupported: " : "error: ")
                         + failing.signature(),
                         1);
             }

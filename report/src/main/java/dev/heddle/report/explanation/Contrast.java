@@ -50,14 +50,14 @@ final class Contrast {
         novelty = novelty(failing, passing);
         double[] ofPassing = novelty(passing, failing);
         Set<String> known = facts(failing).collect(Collectors.toSet());
-        Set<String> shapes = new HashSet<>();
+        Set<String> templates = new HashSet<>();
         Relevance relevance = new Relevance(passing, ofPassing.length - 1);
         relevance.addContrast(ofPassing);
         relevance.addEvidence(violation);
         missing = relevance.choose(2 * MAX_MISSING, step -> ofPassing[step] > OVERTIME * VARIANT
                 && passing.of(step).weight() == Sentences.OWN && !passing.execution().isIntervention(step)
                 && !facts(passing, step).allMatch(known::contains)
-                && shapes.addAll(facts(passing, step).map(ShortForms::shape).toList()))
+                && templates.addAll(facts(passing, step).map(ShortForms::template).toList()))
                 .stream().limit(MAX_MISSING).collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -119,10 +119,10 @@ final class Contrast {
     /** Returns a number for each step: 1 if it has a fact unlike any in the other execution, 0 if all occur there. */
     private double[] novelty(Sentences one, Sentences other) {
         Map<String, Integer> unmatched = new HashMap<>();
-        Map<String, Integer> shapes = new HashMap<>();
+        Map<String, Integer> templates = new HashMap<>();
         facts(other).forEach(fact -> {
             unmatched.merge(fact, 1, Integer::sum);
-            shapes.merge(ShortForms.shape(fact), 1, Integer::sum);
+            templates.merge(ShortForms.template(fact), 1, Integer::sum);
         });
         Set<String> lines = other.reachedLines();
         long endNanos = other.execution().step(other.execution().size() - 1).nanos();
@@ -130,7 +130,7 @@ final class Contrast {
         one.steps().forEach(step -> {
             novelty[step] = lines.addAll(one.locations(step).toList()) ? 1 : 0;
             facts(one, step).filter(fact -> unmatched.merge(fact, -1, Integer::sum) < 0).forEach(fact -> {
-                int alike = shapes.merge(ShortForms.shape(fact), 1, Integer::sum);
+                int alike = templates.merge(ShortForms.template(fact), 1, Integer::sum);
                 novelty[step] = Math.max(novelty[step], alike == 1 ? 1 : alike < Relevance.ROUTINE ? VARIANT : 0);
             });
             // In a shared step, only the outcome of an expectation can differ.

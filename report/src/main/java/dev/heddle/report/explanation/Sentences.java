@@ -100,14 +100,14 @@ final class Sentences {
                 .map(sent -> ((Deliver) sent).message().text()), violation.evidence());
         IntStream.range(0, execution.size()).forEach(step -> all.add(describe(step)));
         int end = execution.end(violation);
-        steps().filter(step -> step <= end).boxed().collect(Collectors.groupingBy(this::shape))
+        steps().filter(step -> step <= end).boxed().collect(Collectors.groupingBy(this::template))
                 .values().forEach(group -> group.forEach(step -> alike.put(step, group)));
     }
 
     /** Returns a key that is equal for similar steps. The numbers in the names of nodes count. */
-    private List<Object> shape(int step) {
+    private List<Object> template(int step) {
         String text = texts.getOrDefault(step, "");
-        return List.of(isAbsence(step), ShortForms.shape(text), execution.record().nodes().stream()
+        return List.of(isAbsence(step), ShortForms.template(text), execution.record().nodes().stream()
                 .filter(text::contains).sorted(Comparator.comparing(text::indexOf)).toList());
     }
 

@@ -62,7 +62,7 @@ public final class ShortForms {
     }
 
     /** Returns a text without its numbers and generated ids. HTTP statuses stay. */
-    static String shape(String text) {
+    static String template(String text) {
         return NUMBER.matcher(text).replaceAll("");
     }
 

@@ -63,8 +63,8 @@ final class DrawnCommands implements Commands {
         texts = new CommandText(List.copyOf(types), loader, addresses);
         for (Sample sample : samples) {
             String text = write(sample.message(), classes::allow);
-            for (String shape : List.of(shape(text), kind(text))) {
-                sources.computeIfAbsent(shape, s -> new HashSet<>()).add(sample.source());
+            for (String template : List.of(template(text), kind(text))) {
+                sources.computeIfAbsent(template, s -> new HashSet<>()).add(sample.source());
             }
         }
         commands.forEach(command -> classes.sample(draws -> command.message().apply(draws, nobody), texts));
@@ -76,7 +76,7 @@ final class DrawnCommands implements Commands {
     }
 
     /** Returns a command's text without its numbers, which differ from draw to draw. */
-    private static String shape(String text) {
+    private static String template(String text) {
         return NUMBER.matcher(text).replaceAll("#");
     }
 
@@ -185,7 +185,7 @@ final class DrawnCommands implements Commands {
 
     /** Returns the sources that create commands like this one. */
     private Set<CommandSource> sourcesOf(String command) {
-        return sources.getOrDefault(shape(command), sources.getOrDefault(kind(command), Set.of()));
+        return sources.getOrDefault(template(command), sources.getOrDefault(kind(command), Set.of()));
     }
 
     @Override
