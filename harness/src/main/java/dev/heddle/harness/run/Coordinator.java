@@ -2,13 +2,14 @@ package dev.heddle.harness.run;
 
 import dev.heddle.harness.inject.command.WorkloadSample;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitors;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
-import dev.heddle.harness.world.WorldView;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
@@ -30,6 +31,7 @@ public final class Coordinator implements AutoCloseable {
     private final RunOptions options;
     private final World world;
     private final Monitors monitors;
+    private final PhaseDriver driver;
     private final AtomicLong heartbeat = new AtomicLong();
     private TargetSystem system;
     private long totalSteps;
@@ -45,7 +47,8 @@ public final class Coordinator implements AutoCloseable {
                 target.preferences().maxClockSkew(), target.serverFaults()));
         world.operator().secrets().sampleBy(() -> WorkloadSample.of(target.workload()));
         world.census().enable(invariants.stream().map(Invariant::id).anyMatch(Census.INVARIANT::equals));
-        monitors = new Monitors(invariants, () -> new WorldView(world), world::uncontrolled);
+        monitors = new Monitors(invariants, new MonitoredWorld(world));
+        driver = new PhaseDriver(target, options, world, monitors);
         open();
     }
 
@@ -67,8 +70,8 @@ public final class Coordinator implements AutoCloseable {
             prepare(seed);
             world.log().record(listener.recordsLog());
             listener.begins(world);
-            PhaseDriver.Plan plan = new PhaseDriver.Plan(target, strategy, options);
-            return new Execution(new PhaseDriver(plan, world, system, monitors), listener).run();
+            driver.begin(system, strategy);
+            return new Execution(listener).run();
         } finally {
             world.log().notes().begin(false, "");
             heartbeat.setOpaque(0L);
@@ -77,13 +80,11 @@ public final class Coordinator implements AutoCloseable {
 
     /** The loop of one execution. */
     private final class Execution {
-        private final PhaseDriver driver;
         private final StepListener listener;
         private Outcome outcome = new Outcome.Passed();
         private long reportedSteps;
 
-        Execution(PhaseDriver driver, StepListener listener) {
-            this.driver = driver;
+        Execution(StepListener listener) {
             this.listener = listener;
         }
 
@@ -125,7 +126,7 @@ public final class Coordinator implements AutoCloseable {
         private Action choose() {
             Action action = driver.choose();
             while (action == null) {
-                outcome = driver.checkRound();
+                conclude(driver.checkRound());
                 if (!isPassing() || !driver.continuesAfterRound()) {
                     return null;
                 }
@@ -149,7 +150,17 @@ public final class Coordinator implements AutoCloseable {
             }
             driver.stepEnded();
             reportStep();
-            outcome = monitors.checkStep(world.acted(), system.isPreempted());
+            Violation violation = monitors.checkStep(world.acted(), system.isPreempted());
+            conclude(violation == null ? null : new Outcome.Violated(violation));
+        }
+
+        /** Records the result of a check, which is null if it passed. Uncontrolled behavior overrides any result. */
+        private void conclude(Outcome.Violated violated) {
+            if (world.uncontrolled() != null) {
+                outcome = new Outcome.Unsupported(world.uncontrolled());
+            } else if (violated != null) {
+                outcome = violated;
+            }
         }
 
         private boolean isPassing() {

@@ -1,6 +1,7 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.invariant.Goal;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Form;
 import java.util.ArrayList;

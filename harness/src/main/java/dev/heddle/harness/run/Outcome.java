@@ -19,6 +19,11 @@ public sealed interface Outcome {
         public Violated(Violation violation) {
             this(violation, false);
         }
+
+        /** Returns the outcome for a violation that a recovery phase revealed. */
+        static Violated ofLiveness(Violation violation) {
+            return new Violated(violation, true);
+        }
     }
 
     /** A strict replay could not follow its schedule. */

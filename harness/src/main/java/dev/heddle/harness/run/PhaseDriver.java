@@ -1,7 +1,9 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Monitors;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -11,38 +13,39 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The rules that lead one execution through its {@link Phases}: when the startup is over, which strategy chooses the
- * next step, and how a round ends.
+ * The rules for each {@link Phase} of an execution: when the startup is over, which strategy chooses the next step, and
+ * how a round ends.
  */
 final class PhaseDriver {
+    private final Target target;
+    private final RunOptions options;
     private final World world;
     private final Phases phases;
-    private final TargetSystem system;
     private final Monitors monitors;
-    private final Plan plan;
-    /** The target's condition for being ready, or null if it has none. */
-    private final Predicate<Cluster> readiness;
 
+    private TargetSystem system;
+    private Strategy strategy;
     private RecoveryPhaseStrategy recovery;
-    private Phase phaseOfLastChoice;
+    /** The target's condition for being ready, or null if it has none. */
+    private Predicate<Cluster> readiness;
     /** True if nothing is left to do, although a handler is still waiting. */
     private boolean stuck;
 
-    /**
-     * The subject and the length of an execution.
-     *
-     * @param strategy chooses all steps except those of recovery phases
-     */
-    record Plan(Target target, Strategy strategy, RunOptions options) {}
-
-    PhaseDriver(Plan plan, World world, TargetSystem system, Monitors monitors) {
-        this.plan = plan;
+    PhaseDriver(Target target, RunOptions options, World world, Monitors monitors) {
+        this.target = target;
+        this.options = options;
         this.world = world;
-        this.system = system;
         this.monitors = monitors;
         phases = world.phases();
-        recovery = new RecoveryPhaseStrategy(plan.target().workload(), monitors.goals());
-        readiness = plan.target().newReadiness();
+    }
+
+    /** Begins an execution. The strategy chooses all steps except those of recovery phases. */
+    void begin(TargetSystem newSystem, Strategy newStrategy) {
+        system = newSystem;
+        strategy = newStrategy;
+        recovery = new RecoveryPhaseStrategy(target.workload(), monitors.goals());
+        readiness = target.newReadiness();
+        stuck = false;
         if (readiness == null && system.hasStarted()) {
             // There is nothing to wait for, so the boots are part of the first round.
             phases.becomeReady();
@@ -61,8 +64,7 @@ final class PhaseDriver {
         if (phases.current() == Phase.FAULTS && isRoundUsedUp()) {
             return null;
         }
-        phaseOfLastChoice = phases.current();
-        Action action = phases.isRecovering() ? recovery.choose(world) : plan.strategy().choose(world);
+        Action action = phases.isRecovering() ? recovery.choose(world) : strategy.choose(world);
         if (action == null) {
             detectStuckHandler();
         }
@@ -77,7 +79,6 @@ final class PhaseDriver {
     }
 
     private boolean isRoundUsedUp() {
-        RunOptions options = plan.options();
         return options.limits().deliveriesUsedUp(phases) || phases.stepsInRound() >= options.maxSteps();
     }
 
@@ -94,26 +95,36 @@ final class PhaseDriver {
 
     /** Notifies the monitors if the step that has just ended began another round. */
     void stepEnded() {
-        if (phaseOfLastChoice == Phase.BETWEEN_ROUNDS && phases.current() == Phase.FAULTS) {
+        if (phases.lastStepBeganNextRound()) {
             monitors.nextRound();
         }
     }
 
-    /** Runs the final checks of a round that is over. */
-    Outcome checkRound() {
+    /** Runs the final checks of a round that is over. Returns null if they pass. */
+    Outcome.Violated checkRound() {
         if (!phases.isRecovering()) {
-            return monitors.checkEnd(false);
+            return checkSafety();
         }
         if (!recovery.completed()) {
             monitors.cutOff();
-            return monitors.checkEnd(false);
+            return checkSafety();
         }
         if (recovery.missed() != null) {
-            return monitors.outcomeOf(recovery.missed(), true);
+            return Outcome.Violated.ofLiveness(recovery.missed());
         }
         // If the target does not declare a recovery time, the recovery phase between two rounds is only a quiet period.
-        boolean onlyQuietPeriod = plan.target().recoveryMillis() == 0 && phases.continuesAfterRecovery();
-        return monitors.checkEnd(!onlyQuietPeriod);
+        boolean onlyQuietPeriod = target.recoveryMillis() == 0 && phases.continuesAfterRecovery();
+        return onlyQuietPeriod ? checkSafety() : checkSafetyAndLiveness();
+    }
+
+    private Outcome.Violated checkSafety() {
+        Violation violation = monitors.checkEnd(Monitors.RoundEnd.UNRECOVERED);
+        return violation == null ? null : new Outcome.Violated(violation);
+    }
+
+    private Outcome.Violated checkSafetyAndLiveness() {
+        Violation violation = monitors.checkEnd(Monitors.RoundEnd.RECOVERED);
+        return violation == null ? null : Outcome.Violated.ofLiveness(violation);
     }
 
     /** Returns true if the execution goes on after a round that has passed its final checks. */
@@ -145,6 +156,6 @@ final class PhaseDriver {
         if (isRoundUsedUp()) {
             return ExecutionEnd.DELIVERY_LIMIT;
         }
-        return plan.options().limits().timeUsedUp(phases) ? ExecutionEnd.TIME_LIMIT : ExecutionEnd.IDLE;
+        return options.limits().timeUsedUp(phases) ? ExecutionEnd.TIME_LIMIT : ExecutionEnd.IDLE;
     }
 }

@@ -6,6 +6,7 @@ import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.Crash;
 import dev.heddle.harness.inject.fault.Recover;
 import dev.heddle.harness.inject.phase.Boot;
+import dev.heddle.harness.invariant.Goal;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;

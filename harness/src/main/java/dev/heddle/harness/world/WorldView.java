@@ -2,12 +2,12 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.invariant.ChangedMessage;
 import dev.heddle.harness.invariant.ClientEvent;
-import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Leftover;
 import dev.heddle.harness.invariant.LostMessage;
+import dev.heddle.harness.invariant.MonitoredSystem;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.delivery.Node;
@@ -17,7 +17,7 @@ import java.util.List;
  * The read-only view of a {@link World} that invariants check. Each monitor has its own view, which records whether the
  * monitor received any data to check.
  */
-public final class WorldView implements Cluster {
+public final class WorldView implements MonitoredSystem.MonitorView {
     private final World world;
     private boolean looked;
     private boolean shown;
@@ -26,7 +26,7 @@ public final class WorldView implements Cluster {
         this.world = world;
     }
 
-    /** Returns true if the monitor asked for states or commands and never received any. */
+    @Override
     public boolean blank() {
         return looked && !shown;
     }

@@ -27,6 +27,7 @@ public final class Phases {
     private long recoveryBeginNanos;
     private long recoveryDeadlineNanos;
     private boolean continuesAfterRecovery;
+    private boolean lastStepBeganNextRound;
 
     /**
      * @param nowNanos returns the simulated time
@@ -40,6 +41,7 @@ public final class Phases {
     /** Begins a new execution. */
     public void reset() {
         current = Phase.STARTUP;
+        lastStepBeganNextRound = false;
         continuesAfterRecovery = false;
     }
 
@@ -78,6 +80,7 @@ public final class Phases {
             throw illegal("begin the next round");
         }
         current = Phase.FAULTS;
+        lastStepBeganNextRound = true;
         continuesAfterRecovery = false;
         measureRoundFromNow();
     }
@@ -126,6 +129,12 @@ public final class Phases {
     /** Counts a step that is about to run. */
     public void countStep() {
         stepsInRound++;
+        lastStepBeganNextRound = false;
+    }
+
+    /** Returns true if the last step began a round other than the first. */
+    public boolean lastStepBeganNextRound() {
+        return lastStepBeganNextRound;
     }
 
     /** Returns the number of steps in the current round, or 0 until the system is ready. */

@@ -1,33 +1,22 @@
-package dev.heddle.harness.run;
+package dev.heddle.harness.invariant;
 
-import dev.heddle.harness.invariant.Cluster;
-import dev.heddle.harness.invariant.EventMonitor;
-import dev.heddle.harness.invariant.Invariant;
-import dev.heddle.harness.invariant.Monitor;
-import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.world.WorldView;
-import dev.heddle.harness.world.error.HookError;
-import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.invariant.MonitoredSystem.MonitorView;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The monitors of the current execution. Also tracks which invariants have been decided. */
-final class Monitors {
-    private static final Outcome PASSED = new Outcome.Passed();
-
+/** The checker of invariants: it calls the monitors of an execution, and tracks which have been decided. */
+public final class Monitors {
     private final List<Invariant> invariants;
-    private final Supplier<WorldView> newView;
-    private final Supplier<UncontrolledBehavior> uncontrolled;
+    private final MonitoredSystem system;
     private final Cluster cluster;
     private final List<Goal> goals;
     private final boolean[] judged;
     private final boolean[] undecided;
     private Monitor[] monitors = {};
     /** The view of the cluster that each monitor reads. */
-    private final WorldView[] shown;
+    private final MonitorView[] shown;
     private final boolean[] needsEveryStep;
 
     /** The end index (exclusive) of the monitors that must run after every step. */
@@ -36,21 +25,27 @@ final class Monitors {
     /** True if a state check was skipped because a thread was preempted. */
     private boolean statesUnchecked;
 
-    /** @param uncontrolled returns the target's first uncontrolled behavior, or null */
-    Monitors(List<Invariant> invariants, Supplier<WorldView> newView, Supplier<UncontrolledBehavior> uncontrolled) {
+    /** The way in which a round ended. */
+    public enum RoundEnd {
+        /** The system had its full time to recover, so liveness is checked too. */
+        RECOVERED,
+        /** The round had no complete recovery phase, so only safety is checked. */
+        UNRECOVERED
+    }
+
+    public Monitors(List<Invariant> invariants, MonitoredSystem system) {
         this.invariants = List.copyOf(invariants);
-        this.newView = newView;
-        this.uncontrolled = uncontrolled;
-        cluster = newView.get();
+        this.system = system;
+        cluster = system.newView();
         judged = new boolean[invariants.size()];
         undecided = new boolean[invariants.size()];
-        shown = new WorldView[invariants.size()];
+        shown = new MonitorView[invariants.size()];
         needsEveryStep = new boolean[invariants.size()];
         goals = IntStream.range(0, invariants.size()).mapToObj(this::goal).toList();
     }
 
     /** Replaces all monitors with new ones for the next execution. */
-    void begin() {
+    public void begin() {
         monitors = new Monitor[invariants.size()];
         endOfEveryStep = 0;
         statesUnchecked = false;
@@ -58,39 +53,31 @@ final class Monitors {
         Arrays.fill(undecided, false);
         for (int i = 0; i < monitors.length; i++) {
             monitors[i] = ask(i, null, invariants.get(i)::newMonitor);
-            shown[i] = newView.get();
+            shown[i] = system.newView();
             needsEveryStep[i] = !(monitors[i] instanceof EventMonitor);
             endOfEveryStep = needsEveryStep[i] ? i + 1 : endOfEveryStep;
         }
-        // Call every monitor after the first step, so that its WorldView records which data it reads.
+        // Call every monitor after the first step, so that its MonitorView records which data it reads.
         seenClientEvents = -1;
     }
 
     /**
-     * Checks the invariants after a step.
+     * Checks the invariants after a step, and returns the first violation or null.
      *
      * @param acted the index of the node that ran, or -1
      * @param preempted true if some code is preempted, so that its state may be half updated
      */
-    Outcome checkStep(int acted, boolean preempted) {
-        if (uncontrolled.get() != null) {
-            return new Outcome.Unsupported(uncontrolled.get());
+    public Violation checkStep(int acted, boolean preempted) {
+        if (system.isUncontrolled()) {
+            return null;
         }
         if (preempted) {
             statesUnchecked = true;
-            return outcomeOf(afterEvents(acted), false);
+            return afterEvents(acted);
         }
         Violation violation = statesUnchecked ? afterStepsOfAllNodes() : afterStep(acted);
         statesUnchecked = false;
-        return outcomeOf(violation, false);
-    }
-
-    /** Returns the outcome for a violation, which may be null. Uncontrolled behavior makes any check meaningless. */
-    Outcome outcomeOf(Violation violation, boolean liveness) {
-        if (uncontrolled.get() != null) {
-            return new Outcome.Unsupported(uncontrolled.get());
-        }
-        return violation == null ? PASSED : new Outcome.Violated(violation, liveness);
+        return violation;
     }
 
     private Violation afterStepsOfAllNodes() {
@@ -151,18 +138,18 @@ final class Monitors {
             }
             return eventful ? monitors[monitor].afterStep(shown[monitor], acted) : null;
         } catch (Throwable thrown) {
-            blame(monitor, thrown);
+            system.invariantThrew(invariants.get(monitor).id(), thrown);
             return null;
         }
     }
 
     /** Returns the goals of a recovery phase, which call the monitors of the current execution. */
-    List<Goal> goals() {
+    public List<Goal> goals() {
         return goals;
     }
 
     private Goal goal(int monitor) {
-        return new Goal(invariants.get(monitor).within(), () -> awaits(monitor), () -> atEnd(monitor, true),
+        return new Goal(invariants.get(monitor).within(), () -> awaits(monitor), () -> atEnd(monitor, RoundEnd.RECOVERED),
                 () -> ask(monitor, List.of(), () -> monitors[monitor].queries(shown[monitor])));
     }
 
@@ -171,44 +158,44 @@ final class Monitors {
     }
 
     /** Records that a recovery phase reached its delivery limit, which leaves the waiting monitors undecided. */
-    void cutOff() {
+    public void cutOff() {
         for (int i = 0; i < monitors.length; i++) {
             undecided[i] |= awaits(i);
         }
     }
 
     /** Returns the ids of the invariants that a limit has left undecided. */
-    List<String> undecided() {
+    public List<String> undecided() {
         return IntStream.range(0, undecided.length).filter(i -> undecided[i]).mapToObj(i -> invariants.get(i).id())
                 .toList();
     }
 
-    /** Checks the invariants at the end of a round. Liveness is checked only after a recovery phase. */
-    Outcome checkEnd(boolean afterRecovery) {
+    /** Checks the invariants at the end of a round, and returns the first violation or null. */
+    public Violation checkEnd(RoundEnd end) {
         Violation violation = null;
-        for (int i = 0; i < monitors.length && violation == null && uncontrolled.get() == null; i++) {
-            violation = atEnd(i, afterRecovery);
+        for (int i = 0; i < monitors.length && violation == null && !system.isUncontrolled(); i++) {
+            violation = atEnd(i, end);
         }
-        return outcomeOf(violation, afterRecovery);
+        return violation;
     }
 
-    private Violation atEnd(int monitor, boolean afterRecovery) {
-        return ask(monitor, null, () -> monitors[monitor].atEnd(shown[monitor], afterRecovery));
+    private Violation atEnd(int monitor, RoundEnd end) {
+        return ask(monitor, null, () -> monitors[monitor].atEnd(shown[monitor], end == RoundEnd.RECOVERED));
     }
 
     /** Notifies the monitors that another round is starting. */
-    void nextRound() {
+    public void nextRound() {
         for (int i = 0; i < monitors.length; i++) {
             try {
                 monitors[i].nextRound(shown[i]);
             } catch (Throwable thrown) {
-                blame(i, thrown);
+                system.invariantThrew(invariants.get(i).id(), thrown);
             }
         }
     }
 
     /** Records which monitors had something to check in the round that just ended. */
-    void endRound() {
+    public void endRound() {
         for (int i = 0; i < monitors.length; i++) {
             if (monitors[i] != null) {
                 judged[i] |= !shown[i].blank() && ask(i, true, monitors[i]::judged);
@@ -218,7 +205,7 @@ final class Monitors {
     }
 
     /** Ends the last round, and adds a remark for each invariant that had something to check. */
-    void end() {
+    public void end() {
         endRound();
         for (int i = 0; i < monitors.length; i++) {
             if (undecided[i] || judged[i]) {
@@ -232,17 +219,8 @@ final class Monitors {
         try {
             return question.get();
         } catch (Throwable thrown) {
-            blame(monitor, thrown);
+            system.invariantThrew(invariants.get(monitor).id(), thrown);
             return otherwise;
-        }
-    }
-
-    /** Reports an exception as an error in the invariant, unless uncontrolled behavior caused it. */
-    private void blame(int monitor, Throwable thrown) {
-        if (thrown instanceof HookError known) {
-            throw known;
-        } else if (uncontrolled.get() == null) {
-            throw HookError.threw("the invariant " + invariants.get(monitor).id(), thrown);
         }
     }
 }

@@ -1,7 +1,5 @@
-package dev.heddle.harness.run;
+package dev.heddle.harness.invariant;
 
-import dev.heddle.harness.invariant.Query;
-import dev.heddle.harness.invariant.Violation;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -15,5 +13,5 @@ import java.util.function.Supplier;
  * @param violation returns the violation if the recovery phase were over now, or null
  * @param queries returns the queries whose replies the invariant awaits
  */
-record Goal(
+public record Goal(
         Duration within, BooleanSupplier awaited, Supplier<Violation> violation, Supplier<List<Query>> queries) {}

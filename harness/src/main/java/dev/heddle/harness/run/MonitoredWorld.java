@@ -1,0 +1,29 @@
+package dev.heddle.harness.run;
+
+import dev.heddle.harness.invariant.MonitoredSystem;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.WorldView;
+import dev.heddle.harness.world.error.HookError;
+
+/** The adapter through which the monitors read a world. */
+record MonitoredWorld(World world) implements MonitoredSystem {
+    @Override
+    public MonitorView newView() {
+        return new WorldView(world);
+    }
+
+    @Override
+    public boolean isUncontrolled() {
+        return world.uncontrolled() != null;
+    }
+
+    @Override
+    public void invariantThrew(String id, Throwable thrown) {
+        if (thrown instanceof HookError known) {
+            throw known;
+        }
+        if (!isUncontrolled()) {
+            throw HookError.threw("the invariant " + id, thrown);
+        }
+    }
+}
