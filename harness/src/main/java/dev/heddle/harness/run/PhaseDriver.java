@@ -129,7 +129,7 @@ final class PhaseDriver {
 
     /** Returns true if the execution goes on after a round that has passed its final checks. */
     boolean continuesAfterRound() {
-        return recovery.completed() && phases.continuesAfterRecovery() && !stuck;
+        return phases.current() == Phase.RECOVERY && recovery.completed() && phases.continuesAfterRecovery() && !stuck;
     }
 
     /** Returns control to the strategy, which may begin another round. */

@@ -54,6 +54,16 @@ public record BeginRecovery(int millis) implements LastEvent {
     }
 
     @Override
+    public boolean possible(World world) {
+        return world.phases().isBeforeRecovery();
+    }
+
+    @Override
+    public String blockedReason(World world) {
+        return "this round already has a recovery phase; put a 'next round' event before this one";
+    }
+
+    @Override
     public void applyTo(World world) {
         world.operator().beginRecovery(TimeUnit.MILLISECONDS.toNanos(millis));
     }

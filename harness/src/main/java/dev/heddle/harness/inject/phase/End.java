@@ -35,5 +35,10 @@ public record End() implements LastEvent {
     }
 
     @Override
+    public boolean possible(World world) {
+        return true;
+    }
+
+    @Override
     public void applyTo(World world) {}
 }
