@@ -7,6 +7,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.Census;
+import dev.heddle.harness.world.SearchPosition;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
@@ -58,6 +59,11 @@ public final class Coordinator implements AutoCloseable {
      * @param seed the seed of the target's own random numbers
      */
     public Outcome run(long seed, Strategy strategy, StepListener listener) {
+        return run(seed, strategy, listener, SearchPosition.OTHER);
+    }
+
+    /** Runs one execution at the given position in a search. */
+    public Outcome run(long seed, Strategy strategy, StepListener listener, SearchPosition position) {
         // Stopping the nodes of the previous execution can hang as well, so it counts as a step.
         heartbeat.setOpaque(++totalSteps);
         end = ExecutionEnd.FAILURE;
@@ -67,7 +73,7 @@ public final class Coordinator implements AutoCloseable {
             if (world.uncontrolled() != beforeStopping) {
                 return new Outcome.Unsupported(world.uncontrolled());
             }
-            prepare(seed);
+            prepare(seed, position);
             world.log().record(listener.recordsLog());
             listener.begins(world);
             driver.begin(system, strategy);
@@ -270,14 +276,14 @@ public final class Coordinator implements AutoCloseable {
         }
     }
 
-    private void prepare(long seed) {
+    private void prepare(long seed, SearchPosition position) {
         if (used && options.freshSystems()) {
             system.close();
             open();
         }
         used = true;
         steps = 0;
-        world.reset(seed);
+        world.reset(seed, position);
         monitors.begin();
     }
 

@@ -1,6 +1,6 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.world.phase.Phases;
+import dev.heddle.harness.world.phase.PhaseView;
 import java.time.Duration;
 
 /**
@@ -58,11 +58,11 @@ public record Limits(long deliveries, long nanos, int rounds, boolean singleRoun
         return nanos != Long.MAX_VALUE;
     }
 
-    public boolean deliveriesUsedUp(Phases phases) {
+    public boolean deliveriesUsedUp(PhaseView phases) {
         return phases.deliveriesInRound() >= deliveries;
     }
 
-    public boolean timeUsedUp(Phases phases) {
+    public boolean timeUsedUp(PhaseView phases) {
         return phases.roundElapsedNanos() >= nanos;
     }
 }

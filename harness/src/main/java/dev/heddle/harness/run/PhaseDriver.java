@@ -8,7 +8,7 @@ import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.phase.Phase;
-import dev.heddle.harness.world.phase.Phases;
+import dev.heddle.harness.world.phase.PhaseView;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -20,7 +20,7 @@ final class PhaseDriver {
     private final Target target;
     private final RunOptions options;
     private final World world;
-    private final Phases phases;
+    private final PhaseView phases;
     private final Monitors monitors;
 
     private TargetSystem system;
@@ -48,14 +48,14 @@ final class PhaseDriver {
         stuck = false;
         if (readiness == null && system.hasStarted()) {
             // There is nothing to wait for, so the boots are part of the first round.
-            phases.becomeReady();
+            world.operator().becomeReady();
         }
     }
 
     /** Returns the next action, or null if the round is over. */
     Action choose() {
         if (!phases.isReady() && isStartupOver()) {
-            phases.becomeReady();
+            world.operator().becomeReady();
         }
         if (system.isFinished()) {
             return null;
@@ -135,7 +135,7 @@ final class PhaseDriver {
     /** Returns control to the strategy, which may begin another round. */
     void passRound() {
         monitors.endRound();
-        phases.passRound();
+        world.operator().passRound();
         recovery = recovery.forNextRound();
     }
 

@@ -7,7 +7,7 @@ import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.disk.DiskPoint;
 import java.util.function.Consumer;
 
-/** The changes that come from outside the system under test: starts, crashes, commands, and faults within a step. */
+/** The changes that come from outside the system under test: starts, crashes, commands, faults and phases. */
 public final class Operator {
 
     /** The number of nodes that were started before any client sent a command, or were added by a scale-out. */
@@ -82,6 +82,11 @@ public final class Operator {
         node.handle(null);
     }
 
+    /** Ends the startup. */
+    public void becomeReady() {
+        world.phases.becomeReady();
+    }
+
     /** Begins the recovery phase. Clears all faults and pending disk errors, but does not restore severed links. */
     public void beginRecovery(long lengthNanos) {
         world.network().healAll();
@@ -90,12 +95,22 @@ public final class Operator {
             node.disk().clearErrors();
         }
         world.model().stopFaults(world.nodes());
-        world.phases().beginRecovery(lengthNanos);
+        world.phases.beginRecovery(lengthNanos);
+    }
+
+    /** Requests that control return to the strategy if this round passes. */
+    public void continueAfterRecovery() {
+        world.phases.continueAfterRecovery();
+    }
+
+    /** Ends the recovery phase of a round that has passed its final checks. */
+    public void passRound() {
+        world.phases.passRound();
     }
 
     /** Begins another round, in which faults can happen again. */
     public void beginNextRound() {
-        world.phases().beginNextRound();
+        world.phases.beginNextRound();
         world.census().probesEnd();
         world.time().beginRound(world.nodes());
     }

@@ -8,7 +8,6 @@ import dev.heddle.harness.world.delivery.History;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.Resumption;
-import dev.heddle.harness.world.delivery.SimulatedTime;
 import dev.heddle.harness.world.delivery.StepContext;
 import dev.heddle.harness.world.delivery.TimeModel;
 import dev.heddle.harness.world.thread.Site;
@@ -209,7 +208,7 @@ public final class Preemptions {
             resumption.choicePoint().forgetTarget();
             resume.run();
         });
-        if (beginning != null && time instanceof SimulatedTime) {
+        if (beginning != null && time.isSimulated()) {
             suspended.add(new Suspended(beginning, resumption));
         }
         beginning = null;
@@ -230,7 +229,7 @@ public final class Preemptions {
         for (Suspended code : local) {
             if (++code.steps > 0 && (code.steps == code.event.steps() || code.resumption == chosen)) {
                 history.amend(code.event, code.event.withSteps(code.steps));
-                ((SimulatedTime) time).advance(code.resumption);
+                time.advance(code.resumption);
                 suspended.remove(code);
             }
         }

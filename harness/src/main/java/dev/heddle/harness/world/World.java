@@ -32,6 +32,7 @@ import dev.heddle.harness.world.delivery.Timers;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.log.ApplicationLog;
 import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.phase.PhaseView;
 import dev.heddle.harness.world.phase.Phases;
 import dev.heddle.harness.world.thread.ExecutionThreads;
 import java.util.List;
@@ -62,13 +63,13 @@ public final class World {
     private final Timers timers = new Timers();
     private final Preemptions preemptions;
     private final Census census;
-    private final Phases phases;
+    final Phases phases;
     private final Port port;
     private final WorldView cluster = new WorldView(this);
     private final Operator operator = new Operator(this);
     TargetSystem system;
     private long seed;
-    private boolean firstExecution;
+    private SearchPosition position;
 
     /** The most recently read node and its view, cached because all invariants read the same node after a step. */
     private Node viewed;
@@ -105,6 +106,12 @@ public final class World {
 
     /** Begins an execution: no node is up, nothing is pending, and the clock is at {@link #EPOCH_NANOS}. */
     public void reset(long newSeed) {
+        reset(newSeed, SearchPosition.OTHER);
+    }
+
+    /** Begins an execution at the given position in a search. */
+    public void reset(long newSeed, SearchPosition newPosition) {
+        position = newPosition;
         seed = newSeed;
         endpoints.clear();
         pendingEvents.clear(seed);
@@ -292,7 +299,7 @@ public final class World {
 
     /** Returns true if messages and timers follow simulated time. */
     public boolean simulated() {
-        return model() instanceof SimulatedTime;
+        return model().isSimulated();
     }
 
     public TimeModel model() {
@@ -304,7 +311,7 @@ public final class World {
         return (SimulatedTime) model();
     }
 
-    public Phases phases() {
+    public PhaseView phases() {
         return phases;
     }
 
@@ -315,11 +322,7 @@ public final class World {
 
     /** Returns true in the first execution of a search, when there is no evidence yet that the system can start. */
     public boolean isFirstExecution() {
-        return firstExecution;
-    }
-
-    public void firstExecution(boolean first) {
-        firstExecution = first;
+        return position == SearchPosition.FIRST;
     }
 
     /** Returns true if a node is up but its top-level actor has stopped. */

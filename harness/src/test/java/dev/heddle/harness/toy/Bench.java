@@ -45,7 +45,7 @@ public final class Bench {
         world = new World(new WorldOptions(names, network, timing, Duration.ofMillis(500)));
         threads = new ToyThreads(world);
         world.connect(new Idle());
-        world.phases().becomeReady();
+        world.operator().becomeReady();
     }
 
     /** Returns a bench with all nodes booted. */
@@ -60,11 +60,11 @@ public final class Bench {
         log.clear();
     }
 
-    /** Boots all nodes during the startup, so that the boots do not count towards the first round. */
+    /** Resets the world and boots all nodes during the startup, so that they do not count towards the first round. */
     public void bootBeforeFirstRound() {
-        world.phases().reset();
+        world.reset(world.seed());
         boot();
-        world.phases().becomeReady();
+        world.operator().becomeReady();
     }
 
     public Node node(String name) {

@@ -71,7 +71,7 @@ public final class ScheduleReplay implements Strategy {
             action = find(event, world);
             if (action != null && world.simulated() && event.last() && next < events.size()
                     && events.get(next).ends(event)) {
-                world.phases().continueAfterRecovery();
+                world.operator().continueAfterRecovery();
             }
         }
         return action;

@@ -9,6 +9,7 @@ import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.random.NodeRandom;
 import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.SearchPosition;
 import java.time.Duration;
 
 /**
@@ -52,11 +53,7 @@ public record NumberedExecution(long seed, long number) {
     /** Runs the execution. */
     public Outcome run(Coordinator coordinator, FuzzSettings settings, StepListener listener) {
         Strategy strategy = strategy(settings, coordinator, coordinator.options().limits());
-        coordinator.world().firstExecution(number == 0);
-        try {
-            return coordinator.run(NodeRandom.seedOfExecution(seed, number), strategy, listener);
-        } finally {
-            coordinator.world().firstExecution(false);
-        }
+        SearchPosition position = number == 0 ? SearchPosition.FIRST : SearchPosition.OTHER;
+        return coordinator.run(NodeRandom.seedOfExecution(seed, number), strategy, listener, position);
     }
 }

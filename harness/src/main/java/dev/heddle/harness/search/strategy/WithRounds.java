@@ -71,7 +71,7 @@ final class WithRounds implements Strategy {
         }
         Action action = current.choose(world);
         if (!isLast() && action instanceof Intervention timed && timed.action() instanceof BeginRecovery) {
-            world.phases().continueAfterRecovery();
+            world.operator().continueAfterRecovery();
             recoveredNanos = timed.nanos() + recoveryNanos;
         }
         return action;

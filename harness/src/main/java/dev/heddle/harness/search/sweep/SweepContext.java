@@ -6,7 +6,7 @@ import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Limits;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.world.World;
-import dev.heddle.harness.world.phase.Phases;
+import dev.heddle.harness.world.phase.PhaseView;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -74,7 +74,7 @@ public record SweepContext(Coordinator coordinator, FuzzSettings settings, long 
 
     /** Returns the point at which a fraction of the current round is over. It leaves room for a recovery phase. */
     Deadline partOfRound(double fraction) {
-        Phases phases = world().phases();
+        PhaseView phases = world().phases();
         long deliveries = limits().deliveries() - limits().deliveries() / ROUND_SECONDS * Span.CALM.seconds - 1;
         return new Deadline(world().nowNanos() - phases.roundElapsedNanos() + (long) (fraction * roundNanos()),
                 world().deliveries() - phases.deliveriesInRound() + (long) (fraction * deliveries));

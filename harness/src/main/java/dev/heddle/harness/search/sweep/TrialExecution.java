@@ -14,6 +14,7 @@ import dev.heddle.harness.search.strategy.Round;
 import dev.heddle.harness.search.sweep.Matrix.CellStatus;
 import dev.heddle.harness.search.sweep.SweepContext.Span;
 import dev.heddle.harness.support.random.NodeRandom;
+import dev.heddle.harness.world.SearchPosition;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.SimulatedTime;
@@ -88,9 +89,10 @@ final class TrialExecution implements Strategy {
     /** Runs the execution. All executions of a sweep have the same seed, and so begin alike. */
     Outcome run() {
         Coordinator coordinator = context.coordinator();
-        context.world().firstExecution(attempt.trial.faults().isEmpty());
+        long seed = NodeRandom.seedOfExecution(context.seed(), 0);
+        SearchPosition position = attempt.trial.faults().isEmpty() ? SearchPosition.FIRST : SearchPosition.OTHER;
         try {
-            Outcome outcome = coordinator.run(NodeRandom.seedOfExecution(context.seed(), 0), this, StepListener.NONE);
+            Outcome outcome = coordinator.run(seed, this, StepListener.NONE, position);
             if (outcome instanceof Outcome.Passed) {
                 attempt.status = attempt.status == null ? attempt.faults.status() : attempt.status;
                 boolean cutOff = coordinator.end() == ExecutionEnd.DELIVERY_LIMIT || !coordinator.undecided().isEmpty();
@@ -103,7 +105,6 @@ final class TrialExecution implements Strategy {
             attempt.status = CellStatus.FAILED;
             return new Outcome.Faulty(error);
         } finally {
-            context.world().firstExecution(false);
             context.world().port().calls().clear();
         }
     }
@@ -156,7 +157,7 @@ final class TrialExecution implements Strategy {
         }
         int recoveryMillis = context.coordinator().target().recoveryMillis();
         if (context.allowsRounds()) {
-            world.phases().continueAfterRecovery();
+            world.operator().continueAfterRecovery();
             long quietMillis = 1 + TimeUnit.NANOSECONDS.toMillis(context.nanos(Span.CALM) - 1);
             return new Intervention(nanos - World.EPOCH_NANOS,
                     new BeginRecovery(recoveryMillis > 0 ? recoveryMillis : (int) quietMillis));

@@ -149,7 +149,16 @@ public final class SimulatedTime extends TimeModel {
         known = false;
     }
 
-    /** Ends a ready step's wait for a thread, unless its actor is held. */
+    @Override
+    public boolean isSimulated() {
+        return true;
+    }
+
+    public long nowNanos() {
+        return context.nowNanos();
+    }
+
+    @Override
     public void advance(Pending step) {
         long earliestNanos = Math.max(context.nowNanos() + NANOS_PER_MICRO, step.receiver().heldUntilNanos);
         step.dueNanos = Math.min(step.dueNanos, earliestNanos);

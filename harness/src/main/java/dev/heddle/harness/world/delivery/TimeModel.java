@@ -44,6 +44,14 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
      */
     public abstract Action between(long from, long end, Action action);
 
+    /** Returns true if messages and timers follow simulated time. */
+    public boolean isSimulated() {
+        return false;
+    }
+
+    /** Ends a ready step's wait for a thread, unless its actor is held. */
+    public void advance(Pending step) {}
+
     /** Begins an execution. */
     void reset(long seed) {}
 

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * <p>The events of a schedule begin a recovery phase or a round; the other transitions follow from the state of the
  * system. An execution can end in any phase. A transition that is not shown throws an {@link IllegalStateException}.
  */
-public final class Phases {
+public final class Phases implements PhaseView {
     private final LongSupplier nowNanos;
     private final LongSupplier deliveries;
     private Phase current = Phase.STARTUP;
@@ -95,24 +95,27 @@ public final class Phases {
         return new IllegalStateException("cannot " + transition + " in the phase " + current);
     }
 
+    @Override
     public Phase current() {
         return current;
     }
 
-    /** Returns true once the startup is over. */
+    @Override
     public boolean isReady() {
         return current != Phase.STARTUP && current != Phase.EARLY_RECOVERY;
     }
 
-    /** Returns true until the recovery phase of the current round begins. */
+    @Override
     public boolean isBeforeRecovery() {
         return current == Phase.STARTUP || current == Phase.FAULTS;
     }
 
+    @Override
     public boolean isRecovering() {
         return current == Phase.RECOVERY || current == Phase.EARLY_RECOVERY;
     }
 
+    @Override
     public boolean isBetweenRounds() {
         return current == Phase.BETWEEN_ROUNDS;
     }
@@ -122,6 +125,7 @@ public final class Phases {
         continuesAfterRecovery = true;
     }
 
+    @Override
     public boolean continuesAfterRecovery() {
         return continuesAfterRecovery;
     }
@@ -132,32 +136,32 @@ public final class Phases {
         lastStepBeganNextRound = false;
     }
 
-    /** Returns true if the last step began a round other than the first. */
+    @Override
     public boolean lastStepBeganNextRound() {
         return lastStepBeganNextRound;
     }
 
-    /** Returns the number of steps in the current round, or 0 until the system is ready. */
+    @Override
     public long stepsInRound() {
         return isReady() ? stepsInRound : 0;
     }
 
-    /** Returns the number of deliveries in the current round, or 0 until the system is ready. */
+    @Override
     public long deliveriesInRound() {
         return isReady() ? deliveries.getAsLong() - deliveriesBeforeRound : 0;
     }
 
-    /** Returns the simulated time since the current round began, or 0 until the system is ready. */
+    @Override
     public long roundElapsedNanos() {
         return isReady() ? nowNanos.getAsLong() - roundBeginNanos : 0;
     }
 
-    /** Returns the simulated time at which this round's recovery phase began, or 0 before it begins. */
+    @Override
     public long recoveryBeginNanos() {
         return isBeforeRecovery() ? 0 : recoveryBeginNanos;
     }
 
-    /** Returns the simulated time by which the current recovery phase is over. */
+    @Override
     public long recoveryDeadlineNanos() {
         assert isRecovering() : "there is no deadline in the phase " + current;
         return recoveryDeadlineNanos;
