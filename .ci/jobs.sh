@@ -58,6 +58,7 @@ job_quick() {
 
 job_long() {
     build
+    step "the native libraries for PostgreSQL"
     services/postgres/build-libraries "$work" "$(uname -m)"
     # The profile "checks" selects the tags. The jobs saved-schedules and pekko run the rest of these two suites.
     run_suites 'product pekko'
@@ -152,9 +153,10 @@ job_maven_plugin() {
 }
 
 job_ways_in() {
-    local part remaining=()
+    local part parts remaining=()
     build
-    for part in $(checks/ways-in/run --list); do
+    parts=$(checks/ways-in/run --list)
+    for part in $parts; do
         if [[ " ${LANDING_BUILDS[*]} " != *" $part "* ]]; then
             remaining+=("$part")
         fi

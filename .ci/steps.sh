@@ -5,17 +5,26 @@ minutes() { printf '%d:%02d' $(($1 / 60)) $(($1 % 60)); }
 step() { printf '\n==== %s %s: %s\n' "$(minutes $SECONDS)" "$job" "$*"; }
 maven() { mvn -B -ntp -Dstyle.color=never "$@"; }
 
-# Covers the names and modification times, because the launchers also decide by these times whether to rebuild.
-checksum_of_sources() {
+# Prints the names and modification times, because the launchers also decide by these times whether to rebuild.
+list_sources() {
     # A Java package may be called "target", so only the directories beside a POM are left out.
     find . -type d -name target -exec test -e '{}/../pom.xml' ';' -prune \
         -o '(' -name .git -o -name .heddle -o -name node_modules ')' -prune \
-        -o -type f '(' -path '*/src/*' -o -path './.mvn/*' -o -name pom.xml ')' -printf '%p %T@\n' | sort | cksum
+        -o -type f '(' -path '*/src/*' -o -path './.mvn/*' -o -name pom.xml ')' -printf '%p %T@\n' | sort
+}
+
+# Prints the stamp of a build. It covers the test classes, as the tests of a cleaned module would otherwise be left out.
+checksum_of_sources() {
+    {
+        list_sources
+        # There are no test classes before the first build.
+        test_classes 2> /dev/null || true
+    } | sort | cksum
 }
 
 # Compiles all modules and their tests with warnings as errors, unless these sources have been built so already.
 build() {
-    local checksum stamp=target/ci-sources.cksum
+    local checksum sources stamp=target/ci-sources.cksum
     if [ -e "$work/build-unfinished" ]; then
         echo "the build failed in an earlier job" >&2
         return 1
@@ -25,10 +34,14 @@ build() {
     if ! grep -qsx "$checksum" $stamp; then
         step "the build, with static analysis"
         touch "$work/build-unfinished"
+        sources=$(list_sources)
         maven -q -Plint,checks -DskipTests clean verify
         rm "$work/build-unfinished"
         mkdir -p target
-        echo "$checksum" > $stamp
+        # A source that was edited during the build may not have been compiled.
+        if [ "$sources" = "$(list_sources)" ]; then
+            checksum_of_sources > $stamp
+        fi
     fi
     # Tells the launchers that their jars are up to date, so that nothing is rebuilt beside running commands.
     mkdir -p .heddle
@@ -72,6 +85,10 @@ run_suites() { # the suites, separated by spaces; options for Maven
 
 # Runs commands that use one core each, two at a time, and prints the output of each when it ends.
 in_parallel() { # commands
+    if [ $# = 0 ]; then
+        echo "no commands to run" >&2
+        return 1
+    fi
     # Unlike "&", xargs does not make the commands ignore Ctrl-C, which some of them test.
     # shellcheck disable=SC2016
     printf '%s\0' "$@" | xargs -0 -n 1 -P 2 bash -c '

@@ -17,3 +17,11 @@ jobs:
     uses: ./.github/workflows/jobs.yml
     with:
       group: landing
+
+  # The one check that branch protection requires. It always runs, because GitHub counts a skipped job as passed.
+  status:
+    needs: landing
+    if: always()
+    runs-on: ubuntu-24.04
+    steps:
+      - run: test '${{ needs.landing.result }}' = success
