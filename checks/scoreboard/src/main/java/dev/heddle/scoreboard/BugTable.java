@@ -13,8 +13,9 @@ import java.util.stream.Stream;
  *
  * @param quick the names of the rows whose counts for the first seed must repeat exactly
  * @param knownMisses the names of the bugs that most seeds are known to miss
+ * @param requiredSeeds the seed that must still find a known miss, by the name of its row
  */
-record BugTable(List<BugRow> rows, List<String> quick, List<String> knownMisses) {
+record BugTable(List<BugRow> rows, List<String> quick, List<String> knownMisses, Map<String, Integer> requiredSeeds) {
     static final String QUICK = "quick";
     private static final Pattern SHARD = Pattern.compile("([1-9][0-9]*)/([1-9][0-9]*)");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]*)}");
@@ -28,6 +29,7 @@ record BugTable(List<BugRow> rows, List<String> quick, List<String> knownMisses)
         List<BugRow> rows = new ArrayList<>();
         List<String> quick = new ArrayList<>();
         List<String> knownMisses = new ArrayList<>();
+        Map<String, Integer> requiredSeeds = new HashMap<>();
         String directory = ".";
         for (String line : text.replace("\\\n", "").lines().filter(one -> !one.matches(" *(#.*)?")).toList()) {
             List<String> words = Stream.of(line.split(" +")).map(word -> expand(word, variables)).toList();
@@ -39,11 +41,14 @@ record BugTable(List<BugRow> rows, List<String> quick, List<String> knownMisses)
                 quick.addAll(words.subList(1, words.size()));
             } else if (words.size() == 2 && words.get(0).equals("known-miss")) {
                 knownMisses.add(words.get(1));
+            } else if (words.size() == 3 && words.get(0).equals("known-miss")) {
+                knownMisses.add(words.get(1));
+                requiredSeeds.put(words.get(1), Integer.parseInt(words.get(2)));
             } else {
                 rows.add(row(words, directory));
             }
         }
-        return new BugTable(List.copyOf(rows), List.copyOf(quick), List.copyOf(knownMisses));
+        return new BugTable(List.copyOf(rows), List.copyOf(quick), List.copyOf(knownMisses), Map.copyOf(requiredSeeds));
     }
 
     private static String expand(String word, Map<String, String> variables) {

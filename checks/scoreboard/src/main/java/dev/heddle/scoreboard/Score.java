@@ -18,7 +18,12 @@ record Score(String name, int seed, Counts counts, double cpuSeconds) {
         /** The search passed on a correct program. */
         PASSED,
         /** The search reported a different violation or an error, which is never acceptable. */
-        WRONG
+        WRONG;
+
+        /** Returns true if quick.txt may record this result as the expected one. */
+        boolean mayBeExpected() {
+            return this == FOUND || this == PASSED;
+        }
     }
 
     /**

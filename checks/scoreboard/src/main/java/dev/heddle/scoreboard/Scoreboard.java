@@ -22,6 +22,8 @@ public final class Scoreboard {
               --compare            search with all seeds, and compare with baseline.txt
               --against CHECKOUT   run each search here and in another checkout, and compare
               --baseline CHECKOUT  search with a checkout of bca47b84 for the rows that baseline.txt lacks""";
+    private static final String NEVER_EXPECTED =
+            ", which is never expected; fix the search, or choose another quick row in bugs.txt";
 
     private final Path root;
     private final Path directory;
@@ -95,6 +97,9 @@ public final class Scoreboard {
         for (BugRow row : rows) {
             RowVerdict verdict = searchUntilDecided(row, knownMisses.contains(row.name()));
             namesByVerdict.computeIfAbsent(verdict, unused -> new ArrayList<>()).add(row.name());
+            if (verdict == RowVerdict.KNOWN_MISS) {
+                checkRequiredSeed(row);
+            }
         }
         namesByVerdict.forEach((verdict, rowNames) -> {
             String line = verdict.heading + ": " + String.join(", ", rowNames);
@@ -104,6 +109,18 @@ public final class Scoreboard {
                 System.out.println(line);
             }
         });
+    }
+
+    private void checkRequiredSeed(BugRow row) throws IOException, InterruptedException {
+        Integer seed = table(root).requiredSeeds().get(row.name());
+        if (seed == null) {
+            return;
+        }
+        Attempt attempt = new Attempt(row, seed);
+        Score score = measure(root, attempt);
+        if (!score.isFound()) {
+            problems.add(label(attempt) + "no longer found; fix the search, or name a seed that finds it in bugs.txt");
+        }
     }
 
     private RowVerdict searchUntilDecided(BugRow row, boolean isKnownMiss) throws IOException, InterruptedException {
@@ -123,35 +140,45 @@ public final class Scoreboard {
         System.out.println(Score.HEADING);
         for (Attempt attempt : attempts) {
             Score.Counts counts = measure(root, attempt).counts();
-            Optional<Score.Counts> recorded = expected.of(attempt).map(Score::counts);
-            if (!recorded.equals(Optional.of(counts))) {
-                problems.add(label(attempt) + counts + "; expected: "
-                        + recorded.map(Object::toString).orElse("nothing"));
-            }
+            exactCountProblem(counts, expected.of(attempt).map(Score::counts))
+                    .ifPresent(problem -> problems.add(label(attempt) + problem));
         }
-        if (!problems.isEmpty()) {
-            problems.add("the search has changed; if that is intended, run checks/scoreboard/run --renew");
+    }
+
+    /** Returns the reason why the counts of a quick row fail the check, if they do. */
+    static Optional<String> exactCountProblem(Score.Counts counts, Optional<Score.Counts> recorded) {
+        if (!counts.result().mayBeExpected()) {
+            return Optional.of(counts + NEVER_EXPECTED);
         }
+        if (recorded.equals(Optional.of(counts))) {
+            return Optional.empty();
+        }
+        return Optional.of(counts + "; expected: " + recorded.map(Object::toString).orElse("nothing")
+                + "; if the search was meant to change, run checks/scoreboard/run --renew");
     }
 
     private void renew() throws IOException, InterruptedException {
         requireOnlyQuick();
-        record(root, table(root).select(List.of(BugTable.QUICK)), quickScores());
-    }
-
-    private void completeBaseline(Path checkout) throws IOException, InterruptedException {
-        Scores known = Scores.read(baseline());
-        record(checkout, table(checkout).select(names).stream().filter(one -> known.of(one).isEmpty()).toList(),
-                baseline());
+        System.out.println(Score.HEADING);
+        for (Attempt attempt : table(root).select(List.of(BugTable.QUICK))) {
+            Score score = measureWarm(root, attempt);
+            if (score.counts().result().mayBeExpected()) {
+                Scores.read(quickScores()).with(score).write(quickScores(), table(root));
+            } else {
+                problems.add(label(attempt) + score.counts() + NEVER_EXPECTED);
+            }
+        }
     }
 
     /** Saves each score immediately, so that an interrupted measurement is not lost. */
-    private void record(Path checkout, List<Attempt> attempts, Path file) throws IOException, InterruptedException {
+    private void completeBaseline(Path checkout) throws IOException, InterruptedException {
+        Scores known = Scores.read(baseline());
+        List<Attempt> attempts = table(checkout).select(names).stream().filter(one -> known.of(one).isEmpty()).toList();
         System.out.println(Score.HEADING);
         for (Attempt attempt : attempts) {
             Score score = measureWarm(checkout, attempt);
             if (score.counts().result() != Score.Result.WRONG) {
-                Scores.read(file).with(score).write(file, table(checkout));
+                Scores.read(baseline()).with(score).write(baseline(), table(checkout));
             }
         }
     }

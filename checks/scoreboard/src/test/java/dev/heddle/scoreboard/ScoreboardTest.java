@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,22 @@ class ScoreboardTest {
     void quickPartHasOnlyTheFirstSeed() {
         assertEquals(List.of(1, 2, 3, 4, 5, 1), TABLE.select(List.of()).stream().map(Attempt::seed).toList());
         assertEquals(List.of(1, 1), TABLE.select(List.of("quick")).stream().map(Attempt::seed).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FOUND, true", "PASSED, true", "MISSED, false", "WRONG, false"})
+    void missIsNeverExpectedEvenIfRecorded(Result result, boolean accepted) {
+        Counts counts = new Counts(result, 3, 40);
+        assertEquals(accepted, result.mayBeExpected());
+        assertEquals(accepted, Scoreboard.exactCountProblem(counts, Optional.of(counts)).isEmpty());
+        assertTrue(Scoreboard.exactCountProblem(counts, Optional.of(new Counts(result, 3, 41))).isPresent());
+    }
+
+    @Test
+    void knownMissMayRequireASeed() {
+        BugTable table = BugTable.parse("known-miss rare 4\nknown-miss lost", "");
+        assertEquals(List.of("rare", "lost"), table.knownMisses());
+        assertEquals(Map.of("rare", 4), table.requiredSeeds());
     }
 
     @Test
