@@ -239,7 +239,7 @@ public final class DeadlockDetector {
         @Override
         protected void perform() {
             World world = jvm.world;
-            boolean idle = world.ready().isEmpty() && world.channelCount() == 0
+            boolean idle = world.ready().isEmpty() && world.network().activeCount() == 0
                     && world.armed().stream().allMatch(StuckTimer.class::isInstance);
             if (idle || world.simulated() && world.faultFree()) {
                 reportIfStuck.run();

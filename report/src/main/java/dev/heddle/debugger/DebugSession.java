@@ -24,6 +24,7 @@ import dev.heddle.harness.search.strategy.RandomStrategy;
 import dev.heddle.harness.search.strategy.Round;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.History;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.SimulatedTime;
 import dev.heddle.harness.world.error.HookError;
@@ -163,7 +164,7 @@ public final class DebugSession {
                 : UntimedDebugStrategy.exactly(timeline.chosen(position));
         executed(upToHere, (action, world) -> {
             if (++steps[0] == position) {
-                checkSameOutput(world);
+                checkSameOutput(world.history());
                 seen.add(observer.apply(world));
             }
         });
@@ -304,8 +305,8 @@ public final class DebugSession {
     }
 
     /** Checks that the same messages, timers and tasks were created again. */
-    private void checkSameOutput(World world) {
-        List<Pending> created = world.history().created();
+    private void checkSameOutput(History history) {
+        List<Pending> created = history.created();
         int index = 0;
         for (int step = 1; step <= position; step++) {
             for (Event event : timeline.step(step).output().sent()) {

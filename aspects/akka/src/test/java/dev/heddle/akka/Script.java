@@ -113,6 +113,6 @@ final class Script implements Strategy {
         if (!world.ready().isEmpty()) {
             return world.ready().get(0);
         }
-        return world.channelCount() == 0 ? null : world.channel(0).get(0);
+        return world.network().activeCount() == 0 ? null : world.network().active(0).get(0);
     }
 }

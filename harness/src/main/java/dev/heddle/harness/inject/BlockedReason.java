@@ -10,6 +10,7 @@ import dev.heddle.harness.schedule.event.Handover;
 import dev.heddle.harness.schedule.event.Run;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Channel;
+import dev.heddle.harness.world.delivery.History;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
@@ -70,7 +71,7 @@ public final class BlockedReason {
         }
         Message waiting = waiting(channel, envelope);
         if (waiting == null) {
-            return isInMailbox(envelope, world)
+            return isInMailbox(envelope, world.history())
                     ? "it is not next in the mailbox of " + envelope.to()
                     : gone(channel, envelope);
         } else if (!channel.deliverable()) {
@@ -81,8 +82,8 @@ public final class BlockedReason {
         return "it does not cross the network";
     }
 
-    private static boolean isInMailbox(Envelope envelope, World world) {
-        return world.history().created().stream().anyMatch(pending -> pending instanceof Message message
+    private static boolean isInMailbox(Envelope envelope, History history) {
+        return history.created().stream().anyMatch(pending -> pending instanceof Message message
                 && message.isQueued() && message.envelope().equals(envelope));
     }
 

@@ -24,10 +24,11 @@ public interface LinkAction extends ExternalAction {
     }
 
     /** Returns the action on the i-th matching link, in node order. */
-    static <A> A onLink(World world, BiPredicate<Node, Node> wanted, int i, BiFunction<String, String, A> factory) {
+    static <A> A onLink(List<Node> nodes, BiPredicate<Node, Node> wanted, int i,
+            BiFunction<String, String, A> factory) {
         int left = i;
-        for (Node from : world.nodes()) {
-            for (Node to : world.nodes()) {
+        for (Node from : nodes) {
+            for (Node to : nodes) {
                 if (from != to && wanted.test(from, to) && left-- == 0) {
                     return factory.apply(from.name(), to.name());
                 }

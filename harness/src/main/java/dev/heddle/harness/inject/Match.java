@@ -58,19 +58,20 @@ public enum Match {
                     .filter(item -> item instanceof Timer && item.receiver().name().equals(fire.owner())).toList(),
                     fire.timer(), fire.occurrence());
         } else if (handover instanceof Run run) {
-            return pick(ready(world, item -> item instanceof Task && item.receiver().name().equals(run.owner())),
+            return pick(
+                    matching(world.ready(), item -> item instanceof Task && item.receiver().name().equals(run.owner())),
                     run.task(), run.occurrence());
         }
         Envelope wanted = ((Deliver) handover).message();
-        Pending queued = pick(ready(world, item -> item instanceof Message message
+        Pending queued = pick(matching(world.ready(), item -> item instanceof Message message
                 && message.to().name().equals(wanted.to()) && message.from().name().equals(wanted.from())),
                 wanted.text(), wanted.occurrence());
         Message sent = message(wanted, world);
         return queued == null || sent != null && sent.occurrence() == wanted.occurrence() ? sent : queued;
     }
 
-    private static List<Pending> ready(World world, Predicate<Pending> wanted) {
-        return world.ready().isEmpty() ? List.of() : world.ready().stream().filter(wanted).toList();
+    private static List<Pending> matching(List<Pending> ready, Predicate<Pending> wanted) {
+        return ready.isEmpty() ? List.of() : ready.stream().filter(wanted).toList();
     }
 
     /** Returns the matching message, or null if it cannot be delivered now. */

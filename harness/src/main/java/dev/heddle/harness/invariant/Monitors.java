@@ -149,7 +149,8 @@ public final class Monitors {
     }
 
     private Goal goal(int monitor) {
-        return new Goal(invariants.get(monitor).within(), () -> awaits(monitor), () -> atEnd(monitor, RoundEnd.RECOVERED),
+        return new Goal(invariants.get(monitor).within(), () -> awaits(monitor),
+                () -> atEnd(monitor, RoundEnd.RECOVERED),
                 () -> ask(monitor, List.of(), () -> monitors[monitor].queries(shown[monitor])));
     }
 

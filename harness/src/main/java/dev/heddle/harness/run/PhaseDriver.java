@@ -72,7 +72,7 @@ final class PhaseDriver {
     }
 
     private boolean isStartupOver() {
-        if (world.isBooting() || !system.hasStarted()) {
+        if (world.nodeSet().isBooting() || !system.hasStarted()) {
             return false;
         }
         return readiness == null || readiness.test(world.cluster());

@@ -127,17 +127,17 @@ final class RecoveryPhaseStrategy implements Strategy {
         long dueNanos = due == null ? Long.MAX_VALUE : due.deadlineNanos();
         if (timerFired) {
             timerFired = false;
-            planProbes(world, dueNanos);
+            planProbes(world.nowNanos(), dueNanos);
         }
         if (probe != null && probesLeft > 0) {
             probesLeft--;
             world.census().probesBegin();
             Node receiver = probed.inTurn(probes++, node -> probe.receivers().test(node.name()));
-            return new Command(Workload.PROBER, receiver.name(), probe.text()).masked(world);
+            return new Command(Workload.PROBER, receiver.name(), probe.text()).masked(world.operator());
         }
         Command query = deadlines.query(dueNanos);
         if (query != null) {
-            return query.masked(world);
+            return query.masked(world.operator());
         }
         missed = deadlines.missedBefore(dueNanos);
         if (missed != null || dueNanos > world.phases().recoveryDeadlineNanos()) {
@@ -152,12 +152,12 @@ final class RecoveryPhaseStrategy implements Strategy {
      * Sets the number of probes before the next timer. A round covers all nodes, since perhaps only one of them will
      * reply.
      */
-    private void planProbes(World world, long dueNanos) {
+    private void planProbes(long nowNanos, long dueNanos) {
         if (probes < probed.size() + EAGER_PROBES) {
             probesLeft = 1;
         } else if (dueNanos > nextRoundNanos) {
             long deadlineNanos = deadlines.nextNanos();
-            nextRoundNanos = Math.min(deadlineNanos, world.nowNanos() + (deadlineNanos - beginNanos) / PROBE_ROUNDS);
+            nextRoundNanos = Math.min(deadlineNanos, nowNanos + (deadlineNanos - beginNanos) / PROBE_ROUNDS);
             probesLeft = probed.size();
         }
     }

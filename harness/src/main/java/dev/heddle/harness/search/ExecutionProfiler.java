@@ -2,6 +2,7 @@ package dev.heddle.harness.search;
 
 import dev.heddle.harness.search.watchdog.ThreadSample;
 import dev.heddle.harness.search.watchdog.WallClock;
+import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.thread.ExecutionThreads;
@@ -48,7 +49,7 @@ public final class ExecutionProfiler {
 
     /** Runs an execution of the given world on the calling thread, and returns its result. */
     public <T> T profile(World world, Supplier<T> execution) {
-        ProfiledExecution profiled = new ProfiledExecution(world);
+        ProfiledExecution profiled = new ProfiledExecution(world.threads(), world.port());
         running.add(profiled);
         try {
             return execution.get();
@@ -66,25 +67,27 @@ public final class ExecutionProfiler {
     }
 
     private final class ProfiledExecution {
-        private final World world;
+        private final ExecutionThreads executionThreads;
+        private final Port port;
         private final Thread first = Thread.currentThread();
         private final StackSamples samples = new StackSamples();
         private final long startNanos = clock.getAsLong();
         private long lastNanos = startNanos;
         private long sampledNanos;
 
-        ProfiledExecution(World world) {
-            this.world = world;
+        ProfiledExecution(ExecutionThreads executionThreads, Port port) {
+            this.executionThreads = executionThreads;
+            this.port = port;
         }
 
         synchronized void sample() {
             long gapNanos = clock.getAsLong() - lastNanos;
             lastNanos += gapNanos;
-            if (lastNanos - startNanos < UNSAMPLED_NANOS || world.threads().isAborted()) {
+            if (lastNanos - startNanos < UNSAMPLED_NANOS || executionThreads.isAborted()) {
                 return;
             }
             // These reads race with the execution, so an occasional sample is attributed to the wrong owner.
-            Endpoint owner = world.port().running();
+            Endpoint owner = port.running();
             List<StackTraceElement> stack = List.of(ExecutionThreads.runningFor(first).getStackTrace());
             // Classes are loaded only once, so they do not slow down the rest of the search.
             if (stack.stream().noneMatch(ThreadSample::loadsClass)) {

@@ -64,8 +64,8 @@ public record SearchStatistics(
     }
 
     /** Returns the statistics for an execution that blocked on an unsimulated lock. */
-    static SearchStatistics ofAbandoned(World world) {
-        long millis = TimeUnit.NANOSECONDS.toMillis(world.nowNanos() - World.EPOCH_NANOS);
+    static SearchStatistics ofAbandoned(long nowNanos) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(nowNanos - World.EPOCH_NANOS);
         String cause = "a thread blocked on a JDK lock that Heddle does not simulate";
         Map<Remark, Long> remarks = Map.of(new Remark(Remark.Topic.SOUGHT, "executions in which " + cause), 1L,
                 new Remark(Remark.Topic.UNFINISHED, cause + "; guard the shared object with a separate lock"), 1L);

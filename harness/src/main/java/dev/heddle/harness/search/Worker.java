@@ -197,7 +197,7 @@ final class Worker {
                 && unsupported.uncontrolled().blockedThread().isPresent()
                 && hung.schedule().events().stream().map(At::plain).anyMatch(Preempt.class::isInstance);
         if (inconclusive) {
-            tally = tally.plus(new Tally(0, 0, 0, 0, SearchStatistics.ofAbandoned(coordinator.world()), 0));
+            tally = tally.plus(new Tally(0, 0, 0, 0, SearchStatistics.ofAbandoned(coordinator.world().nowNanos()), 0));
         }
         return inconclusive;
     }

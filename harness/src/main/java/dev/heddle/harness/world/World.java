@@ -162,7 +162,7 @@ public final class World {
      * so that it can be called from an {@code assert} statement.
      */
     public boolean assertConsistent() {
-        assert upCount() == nodes().stream().filter(Node::up).count() : "the count of running nodes is wrong";
+        assert nodes.upCount() == nodes().stream().filter(Node::up).count() : "the count of running nodes is wrong";
         pendingEvents.assertConsistent();
         return true;
     }
@@ -252,26 +252,6 @@ public final class World {
         return nodes;
     }
 
-    /** Returns the number of nodes that are up. */
-    public int upCount() {
-        return nodes.upCount();
-    }
-
-    /** Returns the i-th node that is up, or the i-th that is down. */
-    public Node nodeThatIs(boolean up, int i) {
-        return nodes.thatIs(up, i);
-    }
-
-    /** Returns the number of channels that can deliver now. */
-    public int channelCount() {
-        return network.activeCount();
-    }
-
-    /** Returns the i-th channel that can deliver now, in an order that is the same in every run. */
-    public Channel channel(int i) {
-        return network.active(i);
-    }
-
     /** Returns the number of armed timers. */
     public int timerCount() {
         return timers.size();
@@ -313,11 +293,6 @@ public final class World {
 
     public PhaseView phases() {
         return phases;
-    }
-
-    /** Returns true while any unreserved node has yet to start. */
-    public boolean isBooting() {
-        return nodes().stream().anyMatch(node -> node.incarnation() == 0 && !node.reserved());
     }
 
     /** Returns true in the first execution of a search, when there is no evidence yet that the system can start. */
@@ -410,8 +385,8 @@ public final class World {
      */
     public boolean mayExpire(Timer timer) {
         boolean busy = false;
-        for (int i = 0; timer.outlivesCancelling() && i < channelCount() && !busy; i++) {
-            busy = channel(i).to() == timer.owner();
+        for (int i = 0; timer.outlivesCancelling() && i < network.activeCount() && !busy; i++) {
+            busy = network.active(i).to() == timer.owner();
         }
         return busy;
     }

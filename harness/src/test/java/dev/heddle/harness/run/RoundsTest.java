@@ -1,6 +1,7 @@
 package dev.heddle.harness.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.fault.Crash;
 import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.inject.phase.BeginRecovery;
 import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.run.replay.Replayer;
@@ -22,9 +24,11 @@ import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.search.determinism.RoundTrip;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyLiveness;
 import dev.heddle.harness.toy.ToyTarget;
+import dev.heddle.harness.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +68,7 @@ class RoundsTest {
                 new NumberedExecution(1, i).run(coordinator, SETTINGS, (action, world) -> {
                     if (At.plain(action.toEvent()) instanceof NextRound) {
                         starts.add(world.nowNanos());
-                        assertEquals(3, world.upCount());
+                        assertEquals(3, world.nodeSet().upCount());
                         assertEquals(0, world.network().cuts());
                     }
                 });
@@ -77,6 +81,19 @@ class RoundsTest {
             }
         }
         assertEquals(12, most);
+    }
+
+    @Test
+    void recoveryPhaseIsPossibleOncePerRound() {
+        World world = new Bench(1, NetworkKind.FIFO, Timing.SIMULATED).world;
+        BeginRecovery recovery = new BeginRecovery(1000);
+        assertTrue(recovery.possible(world));
+        recovery.applyTo(world);
+        assertFalse(recovery.possible(world));
+        world.operator().passRound();
+        assertFalse(recovery.possible(world));
+        new NextRound().applyTo(world);
+        assertTrue(recovery.possible(world));
     }
 
     @Test

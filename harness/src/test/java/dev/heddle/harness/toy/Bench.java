@@ -181,8 +181,8 @@ public final class Bench {
     /** Returns the deliverable messages as lines, ordered by channel. */
     public List<String> deliverable() {
         List<String> lines = new ArrayList<>();
-        for (int c = 0; c < world.channelCount(); c++) {
-            Channel channel = world.channel(c);
+        for (int c = 0; c < world.network().activeCount(); c++) {
+            Channel channel = world.network().active(c);
             for (int i = 0; i < channel.choices(); i++) {
                 lines.add(channel.get(i).toString());
             }
@@ -192,8 +192,8 @@ public final class Bench {
 
     /** Delivers the first deliverable message until none is left. */
     public void deliverAll() {
-        while (world.channelCount() > 0) {
-            world.apply(world.channel(0).get(0));
+        while (world.network().activeCount() > 0) {
+            world.apply(world.network().active(0).get(0));
         }
     }
 

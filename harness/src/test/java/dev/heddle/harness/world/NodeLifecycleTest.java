@@ -41,7 +41,7 @@ class NodeLifecycleTest {
         Node node = bench.node("n1");
         assertFalse(node.up());
         assertEquals(0, node.incarnation());
-        assertEquals(0, world.upCount());
+        assertEquals(0, world.nodeSet().upCount());
         bench.send("n2", "n1", "from the dead");
         assertEquals(List.of(), world.history().created());
     }
@@ -218,7 +218,8 @@ class NodeLifecycleTest {
         world.reset(9);
         assertEquals(9, world.seed());
         assertEquals(World.EPOCH_NANOS, world.nowNanos());
-        assertEquals(0, world.upCount() + world.channelCount() + world.timerCount() + world.network().cuts());
+        assertEquals(0, world.nodeSet().upCount() + world.network().activeCount() + world.timerCount()
+                + world.network().cuts());
         assertEquals(0, world.deliveries());
         assertEquals(List.of(), world.ready());
         assertEquals(List.of(), world.history().events());

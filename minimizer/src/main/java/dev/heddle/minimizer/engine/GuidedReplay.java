@@ -56,7 +56,7 @@ final class GuidedReplay implements Strategy {
     }
 
     private Action replacement(Event event, Event.Envelope envelope, World world) {
-        Message ready = event instanceof Arrive ? null : ready(envelope, world);
+        Message ready = event instanceof Arrive ? null : findReady(envelope, world.ready());
         if (ready != null) {
             replacements = Math.max(replacements, 1);
             return matching == Matching.EQUAL ? null : apply(event, ready, world);
@@ -94,8 +94,8 @@ final class GuidedReplay implements Strategy {
     }
 
     /** Returns a message of the same kind between the same actors that is next in its mailbox, or null. */
-    private static Message ready(Event.Envelope envelope, World world) {
-        for (Pending pending : world.ready()) {
+    private static Message findReady(Event.Envelope envelope, List<Pending> ready) {
+        for (Pending pending : ready) {
             if (pending instanceof Message message && message.to().name().equals(envelope.to())
                     && message.from().name().equals(envelope.from())
                     && EventShape.kind(message.text()).equals(EventShape.kind(envelope.text()))) {

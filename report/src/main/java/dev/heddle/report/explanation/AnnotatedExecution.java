@@ -28,6 +28,7 @@ import dev.heddle.harness.schedule.event.StepId;
 import dev.heddle.harness.schedule.event.TaskKind;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.History;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.Timer;
@@ -115,7 +116,7 @@ final class AnnotatedExecution implements StepListener {
         }
         recorder.stepped(action, world);
         List<Note> own = new ArrayList<>(world.log().notes().take());
-        own.stream().filter(note -> note.kind() == Kind.CREATION).forEach(note -> addOrigin(note, world));
+        own.stream().filter(note -> note.kind() == Kind.CREATION).forEach(note -> addOrigin(note, world.history()));
         Node acting = world.acted() < 0 ? null : world.nodes().get(world.acted());
         ofServices.set(size(), acting != null && acting.isService());
         ofClients.set(size(), acting != null && acting.isClient());
@@ -137,8 +138,8 @@ final class AnnotatedExecution implements StepListener {
         notes.add(own);
     }
 
-    private void addOrigin(Note creation, World world) {
-        Pending created = world.history().created().get(Integer.parseInt(creation.about()));
+    private void addOrigin(Note creation, History history) {
+        Pending created = history.created().get(Integer.parseInt(creation.about()));
         if (created.isInternal() && (created.isServiceExchange() || created.receiver().node().isService())) {
             toServices.set(size());
         }

@@ -142,7 +142,7 @@ final class ProcessHealth {
 
     private boolean hadTimeToJoin() {
         long calmSinceNanos = Math.max(world.cluster().lastFaultNanos(), world.phases().recoveryBeginNanos());
-        return world.faultFree() || world.network().cuts() == 0 && world.upCount() == world.size()
+        return world.faultFree() || world.network().cuts() == 0 && world.nodeSet().upCount() == world.size()
                 && world.nowNanos() - calmSinceNanos > JOIN_NANOS;
     }
 

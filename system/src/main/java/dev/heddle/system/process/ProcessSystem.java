@@ -56,8 +56,8 @@ public final class ProcessSystem extends ScenarioSystem {
         hosts = new ProcessHost[world.size()];
         routers = new CommandRouter[world.size()];
         pauseNanos = new long[world.size()];
-        servers = new Servers(definition, world, jvm.tcp());
-        upgrades = new UpgradeRemarks(world, definition);
+        servers = new Servers(definition, world.nodes(), world.port(), jvm.tcp());
+        upgrades = new UpgradeRemarks(world.nodes(), world.port(), definition);
         world.log().onError(this::logged);
         this.installations = installations;
         cluster = new ClusterEnvironment(definition, world, jvm.tcp());

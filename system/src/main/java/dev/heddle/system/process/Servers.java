@@ -2,6 +2,7 @@ package dev.heddle.system.process;
 
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.harness.schedule.event.TimerKind;
+import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.error.HookError;
@@ -19,26 +20,28 @@ final class Servers {
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private final Definition scenario;
-    private final World world;
+    private final List<Node> nodes;
+    private final Port port;
     private final TcpNetwork tcp;
     /** The servers that have not yet become ready in this execution. */
     private final List<Node> starting = new ArrayList<>();
 
-    Servers(Definition scenario, World world, TcpNetwork tcp) {
+    Servers(Definition scenario, List<Node> nodes, Port port, TcpNetwork tcp) {
         this.scenario = scenario;
-        this.world = world;
+        this.nodes = nodes;
+        this.port = port;
         this.tcp = tcp;
-        world.nodes().stream().filter(node -> scenario.process(node.index()).server).forEach(Node::markAsServer);
-        world.nodes().stream().filter(node -> scenario.process(node.index()).service != null)
+        nodes.stream().filter(node -> scenario.process(node.index()).server).forEach(Node::markAsServer);
+        nodes.stream().filter(node -> scenario.process(node.index()).service != null)
                 .forEach(Node::markAsService);
-        world.nodes().stream().filter(node -> scenario.process(node.index()).client != null)
+        nodes.stream().filter(node -> scenario.process(node.index()).client != null)
                 .forEach(Node::markAsClient);
         reset();
     }
 
     void reset() {
         starting.clear();
-        world.nodes().stream().filter(node -> node.isServer() && !node.isClient()).forEach(starting::add);
+        nodes.stream().filter(node -> node.isServer() && !node.isClient()).forEach(starting::add);
     }
 
     /** Returns true once every server has become ready. */
@@ -56,9 +59,9 @@ final class Servers {
     void whenReadyFor(ProcessHost host, Runnable start) {
         if (host.process().node().isServer() || areReady()) {
             start.run();
-        } else if (world.faultFree() && world.nowNanos() - World.EPOCH_NANOS > PATIENCE_NANOS) {
+        } else if (port.faultFree() && port.nowNanos() - World.EPOCH_NANOS > PATIENCE_NANOS) {
             throw HookError.wrong("the server " + starting.get(0), "is still not accepting clients after two minutes;"
-                    + " check its arguments and files" + MainThread.recentOutput(world.port(), "; "));
+                    + " check its arguments and files" + MainThread.recentOutput(port, "; "));
         } else {
             host.later(TimerKind.MAIN.label(), POLL_NANOS, () -> whenReadyFor(host, start));
         }

@@ -1,13 +1,14 @@
 package dev.heddle.system.process;
 
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.system.definition.Definition;
+import java.util.List;
 
 /** The warnings about upgrade stages that no execution reached. */
-record UpgradeRemarks(World world, Definition scenario) {
+record UpgradeRemarks(List<Node> nodes, Port port, Definition scenario) {
     private static final String NOT_BEGUN = "no node was upgraded, so the new version never ran";
     private static final String NOT_COMPLETED =
             "no upgrade reached all nodes (an upgraded node did not rejoin, or runsFor is too short)";
@@ -35,11 +36,11 @@ record UpgradeRemarks(World world, Definition scenario) {
     }
 
     private boolean runs(AppVersion version) {
-        return world.nodes().stream().anyMatch(node -> node.version() == version);
+        return nodes.stream().anyMatch(node -> node.version() == version);
     }
 
     /** Records whether a stage was reached. The result shows the warning only if no execution reached the stage. */
     private void recordStage(boolean reached, String warning) {
-        world.port().remark(new Remark(reached ? Remark.Topic.SEEN : Remark.Topic.SOUGHT, warning));
+        port.remark(new Remark(reached ? Remark.Topic.SEEN : Remark.Topic.SOUGHT, warning));
     }
 }

@@ -1,8 +1,11 @@
 package dev.heddle.system.testing;
 
-import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.History;
+import dev.heddle.harness.world.delivery.SimulatedTime;
 import dev.heddle.harness.world.delivery.Timer;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The time after the last test in which the remaining threads may finish. Its work is limited too, because a thread may
@@ -17,34 +20,38 @@ final class GracePeriod {
     private static final int STEPS_PER_TIMER = 10;
     private static final int STEPS_PER_SPIN = 200;
 
-    private final World world;
+    private final SimulatedTime time;
+    private final History history;
+    private final Supplier<List<Timer>> armedTimers;
     private final boolean extended;
     private final long startNanos;
     private final long endNanos;
     private int stepsLeft;
 
-    GracePeriod(World world, boolean extended) {
-        this.world = world;
+    GracePeriod(SimulatedTime time, History history, Supplier<List<Timer>> armedTimers, boolean extended) {
+        this.time = time;
+        this.history = history;
+        this.armedTimers = armedTimers;
         this.extended = extended;
-        startNanos = world.nowNanos();
+        startNanos = time.nowNanos();
         endNanos = startNanos + NANOS * (extended ? EXTENSION : 1);
         stepsLeft = STEPS * (extended ? EXTENSION : 1);
     }
 
     /** Deducts the last step from the budget, and returns true if the budget allows another step. */
     boolean advance() {
-        if (world.history().current() instanceof Timer timer) {
+        if (history.current() instanceof Timer timer) {
             stepsLeft -= timer.isInternal() ? STEPS_PER_SPIN : STEPS_PER_TIMER;
         } else {
             stepsLeft--;
         }
-        return stepsLeft > 0 && world.time().nextNanos() <= endNanos;
+        return stepsLeft > 0 && time.nextNanos() <= endNanos;
     }
 
     /** Returns true if polling exhausted the extended budget long before a timer could unblock a thread. */
     boolean isInconclusive() {
-        long soonNanos = world.nowNanos() + (world.nowNanos() - startNanos);
-        return extended && stepsLeft <= 0 && world.armed().stream()
+        long soonNanos = time.nowNanos() + (time.nowNanos() - startNanos);
+        return extended && stepsLeft <= 0 && armedTimers.get().stream()
                 .anyMatch(timer -> timer.deadlineNanos() > soonNanos && timer.deadlineNanos() <= endNanos);
     }
 }

@@ -144,7 +144,8 @@ final class TestSystem implements TargetSystem {
         end(true);
         // A blocked call or an exceeded limit may have broken the threads of any test.
         if (watch != null && progress.results().values().stream().allMatch(result -> result.uncontrolled() == null)) {
-            grace = new GracePeriod(world, TestCheck.named(focus).isAboutWaiting());
+            grace = new GracePeriod(world.time(), world.history(), world::armed,
+                    TestCheck.named(focus).isAboutWaiting());
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.heddle.akka.process;
 
 import com.typesafe.config.Config;
-import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.process.Deployment;
 import dev.heddle.system.process.ProcessHost;
@@ -14,9 +14,9 @@ public final class ActorDeployment implements Deployment {
     private final List<NodeConfigs> configsByNode;
 
     /** @param overrides the settings that override the application's */
-    public ActorDeployment(Definition definition, Config overrides, World world) {
+    public ActorDeployment(Definition definition, Config overrides, List<Node> nodes) {
         this.definition = definition;
-        configsByNode = world.nodes().stream()
+        configsByNode = nodes.stream()
                 .map(node -> new NodeConfigs(node,
                         node.isService() || node.isClient() ? ScenarioSettings.ofService() : overrides))
                 .toList();

@@ -5,6 +5,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.SessionPlan;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.support.text.Escapes;
+import dev.heddle.harness.world.Operator;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
@@ -19,8 +20,8 @@ public record Command(String client, String node, String text) implements Extern
     });
 
     /** Returns this command with the scenario's secrets masked. */
-    public Command masked(World world) {
-        return new Command(client, node, world.operator().secrets().mask(text));
+    public Command masked(Operator operator) {
+        return new Command(client, node, operator.secrets().mask(text));
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.NodeSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,12 +58,12 @@ public final class CommandMove extends Move {
 
     @Override
     public int count(World world) {
-        return left == 0 ? 0 : addressees(world).upCount();
+        return left == 0 ? 0 : addressees(world.nodeSet()).upCount();
     }
 
-    private Addressees addressees(World world) {
+    private Addressees addressees(NodeSet nodeSet) {
         if (addressees == null) {
-            addressees = new Addressees(world.nodeSet(), workload);
+            addressees = new Addressees(nodeSet, workload);
         }
         return addressees;
     }
@@ -75,16 +76,17 @@ public final class CommandMove extends Move {
         }
         String client = "c" + (1 + rng.nextInt(clients));
         Node server = serving(client, world);
-        Node receiver = receiver(command, returns(server, rng) ? server : addressees(world).up(i), world, rng);
-        return receiver == null ? null : new Command(client, receiver.name(), command.text()).masked(world);
+        Node chosen = returns(server, rng) ? server : addressees(world.nodeSet()).up(i);
+        Node receiver = receiver(command, chosen, world.nodes(), rng);
+        return receiver == null ? null : new Command(client, receiver.name(), command.text()).masked(world.operator());
     }
 
     /** Returns the chosen node if it accepts the command, otherwise a random node that does, or null. */
-    private static Node receiver(Workload.Draw command, Node chosen, World world, Rng rng) {
+    private static Node receiver(Workload.Draw command, Node chosen, List<Node> nodes, Rng rng) {
         if (command.receivers().test(chosen.name())) {
             return chosen;
         }
-        List<Node> others = world.nodes().stream()
+        List<Node> others = nodes.stream()
                 .filter(node -> node.up() && command.receivers().test(node.name()))
                 .toList();
         return others.isEmpty() ? null : others.get(rng.nextInt(others.size()));
@@ -108,7 +110,7 @@ public final class CommandMove extends Move {
         }
         Integer index = serving.get(client);
         Node node = index == null ? null : world.nodes().get(index);
-        return node != null && node.up() && addressees(world).contains(node) ? node : null;
+        return node != null && node.up() && addressees(world.nodeSet()).contains(node) ? node : null;
     }
 
     private Workload.Draw draw(Rng rng) {

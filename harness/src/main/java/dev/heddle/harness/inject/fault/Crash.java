@@ -9,6 +9,7 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.WorldOptions;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
 import java.util.List;
@@ -32,12 +33,12 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
 
         @Override
         public int count(World world) {
-            return world.upCount();
+            return world.nodeSet().upCount();
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return new Crash(world.nodeThatIs(true, i).name());
+            return new Crash(world.nodeSet().thatIs(true, i).name());
         }
 
         @Override
@@ -51,14 +52,14 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
         public int count(World world) {
             int count = 0;
             for (int i = 0; i < world.size(); i++) {
-                count += canLosePower(world.nodes().get(i), world) ? 1 : 0;
+                count += canLosePower(world.nodes().get(i), world.options()) ? 1 : 0;
             }
             return count;
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            List<Node> nodes = world.nodes().stream().filter(node -> canLosePower(node, world)).toList();
+            List<Node> nodes = world.nodes().stream().filter(node -> canLosePower(node, world.options())).toList();
             return new Crash(nodes.get(i).name(), true);
         }
     };
@@ -73,8 +74,8 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
         this(node, false);
     }
 
-    static boolean canLosePower(Node node, World world) {
-        return node.up() && node.dependsOnPower() && world.options().serverFaults().allowPowerLoss(node);
+    static boolean canLosePower(Node node, WorldOptions options) {
+        return node.up() && node.dependsOnPower() && options.serverFaults().allowPowerLoss(node);
     }
 
     private static Event read(Form form, String line) {

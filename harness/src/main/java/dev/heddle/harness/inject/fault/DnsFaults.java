@@ -23,13 +23,13 @@ final class DnsFaults {
     private static final Move MOVE = new Move.WhileBusy("dns", 0.005, 0.5) {
         @Override
         public int count(World world) {
-            return world.nodes().get(0).host().isProcess() ? world.upCount() : 0;
+            return world.nodes().get(0).host().isProcess() ? world.nodeSet().upCount() : 0;
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
             Type type = TYPES.get(rng.nextInt(TYPES.size()));
-            Node node = world.nodeThatIs(true, i);
+            Node node = world.nodeSet().thatIs(true, i);
             return node.isService() ? null : type.draw(node, SHORTEST_MILLIS, rng);
         }
     };

@@ -4,6 +4,7 @@ import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.WorldOptions;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,18 +14,18 @@ public final class Outage {
     private static final Move MOVE = new Move.WhileBusy("outage", 0.0005, 0.025) {
         @Override
         public int count(World world) {
-            return world.upCount() < 2 ? 0 : world.upCount();
+            return world.nodeSet().upCount() < 2 ? 0 : world.nodeSet().upCount();
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return crashOf(world.nodeThatIs(true, i), world);
+            return crashOf(world.nodeSet().thatIs(true, i), world.options());
         }
 
         @Override
         public List<Action> atOnce(World world, Action first, Rng rng) {
             List<Action> others = new ArrayList<>();
-            world.nodes().stream().filter(Node::up).map(node -> crashOf(node, world)).forEach(others::add);
+            world.nodes().stream().filter(Node::up).map(node -> crashOf(node, world.options())).forEach(others::add);
             others.remove(first);
             for (int spared = rng.nextInt(others.size()); spared > 0; spared--) {
                 others.remove(rng.nextInt(others.size()));
@@ -37,7 +38,7 @@ public final class Outage {
 
     private Outage() {}
 
-    private static Crash crashOf(Node node, World world) {
-        return new Crash(node.name(), Crash.canLosePower(node, world));
+    private static Crash crashOf(Node node, WorldOptions options) {
+        return new Crash(node.name(), Crash.canLosePower(node, options));
     }
 }

@@ -30,7 +30,7 @@ public final class PartitionFault {
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return LinkAction.onLink(world, (from, to) -> !world.network().isCut(from, to), i, Cut::new);
+            return LinkAction.onLink(world.nodes(), (from, to) -> !world.network().isCut(from, to), i, Cut::new);
         }
     };
     private static final Move SPLIT = new Move.WhileBusy("split", 0.001, 0.05) {
@@ -54,16 +54,16 @@ public final class PartitionFault {
     private static final Move HEAL = new Move.Repair("heal", 0.005, 0.3) {
         @Override
         public int count(World world) {
-            int cuts = healable(world);
+            int cuts = healable(world.network());
             return cuts == 0 ? 0 : cuts + 1;
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            if (i == healable(world)) {
+            if (i == healable(world.network())) {
                 return new HealAll();
             }
-            return LinkAction.onLink(world, world.network()::isHealable, i, Heal::new);
+            return LinkAction.onLink(world.nodes(), world.network()::isHealable, i, Heal::new);
         }
     };
     public static final FaultKind KIND = new FaultKind(
@@ -89,8 +89,8 @@ public final class PartitionFault {
         return new Partition(groups);
     }
 
-    private static int healable(World world) {
-        return world.network().cuts() - world.network().severed();
+    private static int healable(Network network) {
+        return network.cuts() - network.severed();
     }
 
     /** Cuts the link from one node to another. */

@@ -21,12 +21,12 @@ public record Recover(String node) implements NodeAction {
 
         @Override
         public int count(World world) {
-            return world.size() - world.upCount();
+            return world.size() - world.nodeSet().upCount();
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            Node node = world.nodeThatIs(false, i);
+            Node node = world.nodeSet().thatIs(false, i);
             return node.reserved() ? null : new Recover(node.name());
         }
     };

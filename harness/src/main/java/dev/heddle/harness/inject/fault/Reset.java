@@ -30,8 +30,8 @@ public record Reset(String from, String to) implements LinkAction {
         @Override
         public int count(World world) {
             int total = 0;
-            for (int c = 0; c < world.channelCount(); c++) {
-                total += betweenNodes(world.channel(c)) ? 1 : 0;
+            for (int c = 0; c < world.network().activeCount(); c++) {
+                total += betweenNodes(world.network().active(c)) ? 1 : 0;
             }
             return world.udp() ? 0 : total;
         }
@@ -39,8 +39,8 @@ public record Reset(String from, String to) implements LinkAction {
         @Override
         public Action at(World world, int i, Rng rng) {
             int left = i;
-            for (int c = 0; c < world.channelCount(); c++) {
-                Channel channel = world.channel(c);
+            for (int c = 0; c < world.network().activeCount(); c++) {
+                Channel channel = world.network().active(c);
                 if (betweenNodes(channel) && left-- == 0) {
                     return new Reset(channel.from().node().name(), channel.to().node().name());
                 }

@@ -17,7 +17,7 @@ public final class ScaleOut {
         /** Holds back one or more of the highest-numbered application nodes, to be started later. */
         @Override
         public List<Action> beforeBoot(World world, Rng rng) {
-            List<Node> nodes = reservable(world);
+            List<Node> nodes = reservable(world.nodes());
             if (!world.simulated() || nodes.isEmpty()) {
                 return List.of();
             }
@@ -27,12 +27,12 @@ public final class ScaleOut {
 
         @Override
         public int count(World world) {
-            return world.upCount() == world.size() ? 0 : reserved(world).size();
+            return world.nodeSet().upCount() == world.size() ? 0 : reserved(world.nodes()).size();
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return new AddNode(reserved(world).get(i).name());
+            return new AddNode(reserved(world.nodes()).get(i).name());
         }
     };
 
@@ -49,12 +49,12 @@ public final class ScaleOut {
     /**
      * Returns all nodes but the servers and the application's first node, because a cluster needs its first seed node.
      */
-    private static List<Node> reservable(World world) {
-        return world.nodes().stream().filter(node -> !node.isServer()).skip(1).toList();
+    private static List<Node> reservable(List<Node> nodes) {
+        return nodes.stream().filter(node -> !node.isServer()).skip(1).toList();
     }
 
-    private static List<Node> reserved(World world) {
-        return world.nodes().stream().filter(Node::reserved).toList();
+    private static List<Node> reserved(List<Node> nodes) {
+        return nodes.stream().filter(Node::reserved).toList();
     }
 
     /** An event that keeps a node from starting with the other nodes. */
@@ -76,7 +76,7 @@ public final class ScaleOut {
 
         @Override
         public boolean possible(World world) {
-            return NodeAction.super.possible(world) && reservable(world).contains(world.node(node));
+            return NodeAction.super.possible(world) && reservable(world.nodes()).contains(world.node(node));
         }
 
         @Override

@@ -14,6 +14,7 @@ import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.TimeModel;
 import dev.heddle.harness.world.host.Impairment;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -37,12 +38,12 @@ public record ServiceFault(String node, int call) implements NodeAction {
     private static final Move NOW = new Move("service", 0.01, 1) {
         @Override
         public int count(World world) {
-            return world.ready().isEmpty() ? 0 : calls(world).size();
+            return world.ready().isEmpty() ? 0 : calls(world.ready(), world.model()).size();
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return ThrowFault.attempt(calls(world).get(i));
+            return ThrowFault.attempt(calls(world.ready(), world.model()).get(i));
         }
     };
 
@@ -54,12 +55,12 @@ public record ServiceFault(String node, int call) implements NodeAction {
 
         @Override
         public int count(World world) {
-            return world.upCount();
+            return world.nodeSet().upCount();
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            Node node = world.nodeThatIs(true, i);
+            Node node = world.nodeSet().thatIs(true, i);
             return node.failingCall() > 0 || node.isService() ? null
                     : new ServiceFault(node.name(), rng.nextBetween(1, MAX_CALL));
         }
@@ -85,26 +86,26 @@ public record ServiceFault(String node, int call) implements NodeAction {
 
         @Override
         public int count(World world) {
-            return databases(world).size();
+            return databases(world.nodes()).size();
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return FULL.draw(databases(world).get(i), SHORTEST_MILLIS, rng);
+            return FULL.draw(databases(world.nodes()).get(i), SHORTEST_MILLIS, rng);
         }
     };
 
     static final FaultKind TOO_MANY_CONNECTIONS = new FaultKind(FULL.word(), FULL.verb(), FILL).harsh();
 
-    private static List<Node> databases(World world) {
-        return world.nodes().stream().filter(node -> node.up() && node.limitsConnections()).toList();
+    private static List<Node> databases(List<Node> nodes) {
+        return nodes.stream().filter(node -> node.up() && node.limitsConnections()).toList();
     }
 
     /** Returns the calls that can complete now. In simulated time, that is at most the call that is due next. */
-    private static List<Pending> calls(World world) {
-        return world.ready().stream()
+    private static List<Pending> calls(List<Pending> ready, TimeModel model) {
+        return ready.stream()
                 .filter(Pending::isServiceExchange)
-                .filter(world.model()::allows)
+                .filter(model::allows)
                 .toList();
     }
 

@@ -26,7 +26,8 @@ public record Sever(String from, String to) implements LinkAction {
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            Sever one = LinkAction.onLink(world, (from, to) -> !world.network().isSevered(from, to), i, Sever::new);
+            Sever one =
+                    LinkAction.onLink(world.nodes(), (from, to) -> !world.network().isSevered(from, to), i, Sever::new);
             return one.leavesCore(world) ? one : null;
         }
     };

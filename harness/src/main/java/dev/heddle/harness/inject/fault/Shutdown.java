@@ -7,6 +7,7 @@ import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.NodeSet;
 import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.host.NodeProcess;
 import java.util.List;
@@ -17,12 +18,13 @@ public record Shutdown(String node) implements NodeAction {
     private static final Move MOVE = new Move.WhileBusy("shutdown", 0.0005, 0.025) {
         @Override
         public int count(World world) {
-            return world.upCount() > 0 && canShutDown(world.nodeThatIs(true, 0)) ? world.upCount() : 0;
+            NodeSet nodes = world.nodeSet();
+            return nodes.upCount() > 0 && canShutDown(nodes.thatIs(true, 0)) ? nodes.upCount() : 0;
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return new Shutdown(world.nodeThatIs(true, i).name());
+            return new Shutdown(world.nodeSet().thatIs(true, i).name());
         }
     };
     public static final FaultKind KIND =

@@ -78,12 +78,12 @@ record TimedNodeFault(Type type, String node, long millis) implements NodeAction
 
                 @Override
                 public int count(World world) {
-                    return hasEffect.test(world) ? world.upCount() : 0;
+                    return hasEffect.test(world) ? world.nodeSet().upCount() : 0;
                 }
 
                 @Override
                 public Action at(World world, int i, Rng rng) {
-                    TimedNodeFault fault = draw(world.nodeThatIs(true, i), shortestMillis, rng);
+                    TimedNodeFault fault = draw(world.nodeSet().thatIs(true, i), shortestMillis, rng);
                     return fault.possible(world) ? fault : null;
                 }
 

@@ -75,7 +75,7 @@ public final class Replayer implements AutoCloseable {
     private Result run(Schedule schedule, ScheduleReplay replay, StepListener listener) {
         checkNames(schedule, coordinator.target().nodes());
         Outcome outcome = coordinator.run(schedule.header().seed(), replay, listener);
-        return new Result(replay.finish(outcome, coordinator.world()), replay.skipped());
+        return new Result(replay.finish(outcome, coordinator.world().preemptions()), replay.skipped());
     }
 
     /** Returns the coordinator, for watchdogs and to read the executed events. */

@@ -15,6 +15,7 @@ import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.world.Effect;
+import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
@@ -154,11 +155,11 @@ public final class ScheduleReplay implements Strategy {
     }
 
     /** Returns the outcome of the replay: its divergence if there is one, otherwise the outcome of the execution. */
-    public Outcome finish(Outcome execution, World world) {
+    public Outcome finish(Outcome execution, Preemptions preemptions) {
         if (!(execution instanceof Outcome.Unsupported)) {
             confirm();
         }
-        Preempt missed = world.preemptions().unreached();
+        Preempt missed = preemptions.unreached();
         if (divergence == null && missed != null && execution instanceof Outcome.Passed) {
             int location = events.stream().map(At::plain).toList().indexOf(missed) + 1;
             if (location <= exact) {

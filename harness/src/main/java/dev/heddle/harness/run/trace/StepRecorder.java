@@ -2,6 +2,7 @@ package dev.heddle.harness.run.trace;
 
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.run.trace.NodeState.DiskUse;
@@ -17,6 +18,7 @@ import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.History;
+import dev.heddle.harness.world.delivery.Network;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +46,7 @@ final class StepRecorder {
         // In simulated time, a delivery counts as automatic even if it was the target of a fault that never took
         // effect.
         boolean byRule = !history.isCurrentChosen() || world.simulated() && !(event instanceof Event.External);
-        NodeChange node = world.acted() < 0 ? null : change(world.nodes().get(world.acted()), world);
+        NodeChange node = world.acted() < 0 ? null : change(world.nodes().get(world.acted()), world.cluster());
         List<Handover> sent = history.created().subList(sentBefore, history.created().size()).stream()
                 .map(pending -> (Handover) pending.toEvent())
                 .toList();
@@ -58,7 +60,7 @@ final class StepRecorder {
         Output output = new Output(sent, replies, world.log().lines(), uncaught(world.cluster().failure()), suspended);
         long nanos = !byRule && action instanceof Intervention intervention ? intervention.nanos()
                 : world.simulated() ? world.nowNanos() - World.EPOCH_NANOS : Event.UNTIMED;
-        return new StepRecord(event, nanos, !byRule, node, output, cuts(world));
+        return new StepRecord(event, nanos, !byRule, node, output, cuts(world.nodes(), world.network()));
     }
 
     private static Uncaught uncaught(Failure failure) {
@@ -66,12 +68,12 @@ final class StepRecorder {
                 failure.actor(), StableText.of(failure.cause()) + CauseChain.causes(failure.cause(), StableText::of));
     }
 
-    private NodeChange change(Node node, World world) {
+    private NodeChange change(Node node, Cluster cluster) {
         NodeState before = states.get(node.name());
-        NodeView view = world.cluster().view(node.index());
+        NodeView view = cluster.view(node.index());
         Map<String, String> fields = new LinkedHashMap<>();
         if (view != null) {
-            view.fields((field, value) -> fields.put(field, Secrets.mask(field, world.cluster().text(value))));
+            view.fields((field, value) -> fields.put(field, Secrets.mask(field, cluster.text(value))));
         } else if (before != null) {
             fields.putAll(before.fields());
         }
@@ -81,14 +83,14 @@ final class StepRecorder {
         return new NodeChange(node.name(), before, after);
     }
 
-    private static List<String> cuts(World world) {
-        if (world.network().cuts() == 0) {
+    private static List<String> cuts(List<Node> nodes, Network network) {
+        if (network.cuts() == 0) {
             return List.of();
         }
         List<String> cuts = new ArrayList<>();
-        for (Node from : world.nodes()) {
-            for (Node to : world.nodes()) {
-                if (from != to && world.network().isCut(from, to)) {
+        for (Node from : nodes) {
+            for (Node to : nodes) {
+                if (from != to && network.isCut(from, to)) {
                     cuts.add(from.name() + " -> " + to.name());
                 }
             }

@@ -64,7 +64,7 @@ final class AtGaps implements PerturbationSource {
             wantsTimer = rng.chance(Profile.MOSTLY);
         }
         if (wantsTimer && burst.isEmpty()) {
-            aimAtTimer(world, agenda.endNanos());
+            aimAtTimer(world.armed(), world.nowNanos(), agenda.endNanos());
         }
         if (burst.isEmpty()) {
             planAfterGap(world, agenda, dueNanos);
@@ -97,9 +97,9 @@ final class AtGaps implements PerturbationSource {
         });
     }
 
-    private void aimAtTimer(World world, long endNanos) {
-        List<Timer> timers = world.armed().stream().filter(armed -> armed.isOfApplication()
-                && SimulatedTime.dueNanos(armed) - world.nowNanos() >= Profile.MIN_TIMER_NANOS
+    private void aimAtTimer(List<Timer> armedTimers, long nowNanos, long endNanos) {
+        List<Timer> timers = armedTimers.stream().filter(armed -> armed.isOfApplication()
+                && SimulatedTime.dueNanos(armed) - nowNanos >= Profile.MIN_TIMER_NANOS
                 && SimulatedTime.dueNanos(armed) < endNanos).toList();
         if (!timers.isEmpty()) {
             wantsTimer = false;

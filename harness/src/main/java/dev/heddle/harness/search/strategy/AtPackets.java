@@ -3,6 +3,7 @@ package dev.heddle.harness.search.strategy;
 import dev.heddle.harness.inject.fault.NetworkFault;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Network;
 import dev.heddle.harness.world.delivery.Packet;
 import dev.heddle.harness.world.host.Impairment;
 import java.util.HashMap;
@@ -37,7 +38,7 @@ final class AtPackets implements PerturbationSource {
             planned = true;
             agenda.add(Agenda.later(world.nowNanos(), Profile.PERIOD_NANOS.next(rng)), () -> {
                 planned = false;
-                return inTurn(onOpenConnections(world), world);
+                return inTurn(onOpenConnections(world.network()), world);
             });
         }
         if (world.time().next() instanceof Packet packet && agenda.hasRoom()) {
@@ -65,9 +66,9 @@ final class AtPackets implements PerturbationSource {
     }
 
     /** Returns an {@linkplain Impairment#isImmediate immediate} fault on some open connections, or null. */
-    private NetworkFault onOpenConnections(World world) {
+    private NetworkFault onOpenConnections(Network network) {
         List<NetworkFault> possible = impairments.stream().filter(Impairment::isImmediate)
-                .flatMap(impairment -> world.network().impairments().flows(impairment).stream()
+                .flatMap(impairment -> network.impairments().flows(impairment).stream()
                         .map(flow -> new NetworkFault(impairment, flow.client().name(), flow.server().name(), 0, 1)))
                 .distinct().toList();
         return possible.isEmpty() ? null : rng.pick(possible);

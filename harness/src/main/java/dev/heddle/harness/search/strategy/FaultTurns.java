@@ -7,6 +7,7 @@ import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.Effect;
 import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.WorldOptions;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +37,7 @@ final class FaultTurns {
      * @param count the result of {@link Move#count}
      */
     List<Action> draw(Move move, int count, World world) {
-        boolean divided = !(move instanceof Move.Repair) && hasServer(world);
+        boolean divided = !(move instanceof Move.Repair) && hasServer(world.nodes());
         Action first = count == 0 ? null
                 : divided ? inTurn(move, count, world) : move.at(world, rng.nextInt(count), rng);
         if (first == null) {
@@ -44,7 +45,7 @@ final class FaultTurns {
         }
         List<Action> actions = new ArrayList<>(move.atOnce(world, first, rng));
         actions.removeIf(other -> hitsClient(other, world));
-        if (divided && (!hitsServers(first, world) || share(world) == 1)) {
+        if (divided && (!hitsServers(first, world) || share(world.options()) == 1)) {
             // A server outage may include the application, but not the other way round.
             actions.removeIf(other -> hitsServers(other, world) != hitsServers(first, world));
         }
@@ -53,8 +54,8 @@ final class FaultTurns {
         return actions;
     }
 
-    private static boolean hasServer(World world) {
-        for (Node node : world.nodes()) {
+    private static boolean hasServer(List<Node> nodes) {
+        for (Node node : nodes) {
             if (node.isServer()) {
                 return true;
             }
@@ -63,7 +64,7 @@ final class FaultTurns {
     }
 
     private Action inTurn(Move move, int count, World world) {
-        boolean servers = serversNext.computeIfAbsent(move, key -> rng.chance(share(world)));
+        boolean servers = serversNext.computeIfAbsent(move, key -> rng.chance(share(world.options())));
         Action other = null;
         for (int draws = Profile.DRAWS_PER_ACTION * count; draws > 0; draws--) {
             Action action = move.at(world, rng.nextInt(count), rng);
@@ -76,7 +77,7 @@ final class FaultTurns {
             other = action;
         }
         // Fall back to the application instead of waiting, because some faults never hit servers.
-        return servers && share(world) < 1 ? other : null;
+        return servers && share(world.options()) < 1 ? other : null;
     }
 
     /** Returns true for a fault on a client's own machine, which says nothing about the application. */
@@ -89,7 +90,7 @@ final class FaultTurns {
         return action instanceof Effect effect && effect.hitsServers(world);
     }
 
-    private static double share(World world) {
-        return world.options().serverFaults().share();
+    private static double share(WorldOptions options) {
+        return options.serverFaults().share();
     }
 }

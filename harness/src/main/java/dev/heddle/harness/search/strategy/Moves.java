@@ -14,12 +14,12 @@ final class Moves {
     static final Move DELIVER = new Move(MoveNames.DELIVER, 1, 1) {
         @Override
         public int count(World world) {
-            return world.udp() ? world.network().messageCount() : world.channelCount();
+            return world.udp() ? world.network().messageCount() : world.network().activeCount();
         }
 
         @Override
         public Action at(World world, int i, Rng rng) {
-            return world.udp() ? world.network().message(i) : world.channel(i).get(0);
+            return world.udp() ? world.network().message(i) : world.network().active(i).get(0);
         }
     };
     static final Move TIMER = new Move(MoveNames.TIMER, 0.02, 0.5) {

@@ -9,6 +9,7 @@ import dev.heddle.harness.search.interleaving.Scheduler;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Channel;
+import dev.heddle.harness.world.delivery.Network;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.thread.ChoicePoint;
 import java.util.ArrayDeque;
@@ -95,7 +96,7 @@ public final class RandomStrategy implements Strategy {
                 atOnce.addAll(turns.draw(move, counts[drawn], world));
                 action = atOnce.poll();
             } else if (mayWait || move instanceof CommandMove) {
-                action = move.at(world, index(move, counts[drawn], world), rng);
+                action = move.at(world, index(move, counts[drawn], world.network()), rng);
             }
             if (action != null) {
                 return action;
@@ -118,13 +119,13 @@ public final class RandomStrategy implements Strategy {
         }
     }
 
-    private int index(Move move, int count, World world) {
+    private int index(Move move, int count, Network network) {
         if (move != Moves.DELIVER || order == null) {
             return rng.nextInt(count);
         }
         deliverable.clear();
-        for (int c = 0; c < world.channelCount(); c++) {
-            Channel channel = world.channel(c);
+        for (int c = 0; c < network.activeCount(); c++) {
+            Channel channel = network.active(c);
             for (int i = 0; i < channel.choices(); i++) {
                 deliverable.add(channel.get(i).choicePoint());
             }

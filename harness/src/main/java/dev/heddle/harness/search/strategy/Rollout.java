@@ -7,6 +7,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.host.NodeProcess;
 import java.util.List;
@@ -33,14 +34,14 @@ final class Rollout implements PerturbationSource {
     }
 
     /** Returns true if upgrades are enabled, and a node has two versions. */
-    static boolean isPossible(World world, FuzzSettings settings) {
+    static boolean isPossible(List<Node> nodes, FuzzSettings settings) {
         return settings.faults().contains(Upgrade.KIND) && settings.allows(Upgrade.FORWARD.name())
-                && world.nodes().stream().anyMatch(node -> node.deployed() != AppVersion.ONLY);
+                && nodes.stream().anyMatch(node -> node.deployed() != AppVersion.ONLY);
     }
 
     @Override
     public void plan(World world, Agenda agenda) {
-        if (planned || move == null || !allServe(world)) {
+        if (planned || move == null || !allServe(world.nodes())) {
             return;
         }
         planned = true;
@@ -57,12 +58,12 @@ final class Rollout implements PerturbationSource {
                 // An earlier round already upgraded all nodes.
                 move = Upgrade.BACK;
             }
-            return allServe(world) && move.count(world) > 0 ? List.of(step(world)) : List.of();
+            return allServe(world.nodes()) && move.count(world) > 0 ? List.of(step(world)) : List.of();
         });
     }
 
-    private static boolean allServe(World world) {
-        return world.nodes().stream().filter(node -> node.up() && node.deployed() != AppVersion.ONLY).allMatch(
+    private static boolean allServe(List<Node> nodes) {
+        return nodes.stream().filter(node -> node.up() && node.deployed() != AppVersion.ONLY).allMatch(
                 node -> node.version() == node.deployed() && ((NodeProcess) node.handle()).isServing());
     }
 

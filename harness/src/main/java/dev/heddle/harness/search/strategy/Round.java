@@ -100,7 +100,7 @@ public final class Round implements Strategy {
                 moves.orderMessagesBy(profile.turn().scheduler(new Survey(), rng.fork()));
             }
         }
-        if (agenda == null && world.isBooting()) {
+        if (agenda == null && world.nodeSet().isBooting()) {
             Action start = moves.choose(world);
             return world.simulated() && !(start instanceof Boot) ? new Intervention(0, start) : start;
         } else if (!world.phases().isReady()) {
@@ -144,7 +144,7 @@ public final class Round implements Strategy {
         if (!bounds.reaction().isZero()) {
             aimAtTraffic();
         }
-        if (Rollout.isPossible(world, settings) && rng.chance(Profile.MOSTLY)) {
+        if (Rollout.isPossible(world.nodes(), settings) && rng.chance(Profile.MOSTLY)) {
             sources.add(new Rollout(settings, moves.commands(), rng.fork()));
             recoverAt(limitNanos);
         } else if (!cascades && limits.timed() && settings.workload() != Workload.NONE && rng.chance(Profile.RARELY)) {

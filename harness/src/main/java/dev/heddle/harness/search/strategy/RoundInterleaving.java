@@ -99,7 +99,7 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
         if (!admitted || floods || !isActive() || !mayDelay()) {
             return false;
         }
-        ChoicePoint own = Surveys.choicePoint(operation, world);
+        ChoicePoint own = Surveys.choicePoint(operation, world.port());
         ChoicePoint chosen = choose(own, mayRace);
         if (chosen == own || !world.preemptions().insertBeforeStep(
                 new Preempt(operation.owner().name(), operation.site().location(), occurrence), canStop)) {

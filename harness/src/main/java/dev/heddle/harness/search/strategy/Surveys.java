@@ -3,9 +3,11 @@ package dev.heddle.harness.search.strategy;
 import dev.heddle.harness.schedule.event.Depth;
 import dev.heddle.harness.search.interleaving.Survey;
 import dev.heddle.harness.search.interleaving.Surveyor;
+import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.TimeModel;
 import dev.heddle.harness.world.thread.ChoicePoint;
 import dev.heddle.harness.world.thread.TestNode;
 import java.util.ArrayList;
@@ -35,7 +37,7 @@ public final class Surveys {
             @Override
             public boolean preempts(Preemptions.Reached operation, BooleanSupplier canStop) {
                 add(operation, world, current());
-                surveyor.record(choicePoint(operation, world), runsAlone(operation, world), current());
+                surveyor.record(choicePoint(operation, world.port()), runsAlone(operation, world.model()), current());
                 return false;
             }
 
@@ -52,8 +54,8 @@ public final class Surveys {
             survey.addSharedVariable(operation.site().variable(),
                     operation.sharing() == Preemptions.Sharing.CONFLICTING);
         }
-        if (!runsAlone(operation, world)) {
-            survey.addOperation(choicePoint(operation, world));
+        if (!runsAlone(operation, world.model())) {
+            survey.addOperation(choicePoint(operation, world.port()));
         }
     }
 
@@ -74,12 +76,12 @@ public final class Surveys {
     }
 
     /** Returns true for the test's own set-up and assertions, during which nothing else can run. */
-    static boolean runsAlone(Preemptions.Reached operation, World world) {
-        return TestNode.isTestThread(operation.owner().name()) && !world.model().hasWorkSoon();
+    static boolean runsAlone(Preemptions.Reached operation, TimeModel model) {
+        return TestNode.isTestThread(operation.owner().name()) && !model.hasWorkSoon();
     }
 
-    static ChoicePoint choicePoint(Preemptions.Reached operation, World world) {
-        Pending handled = world.port().handled();
+    static ChoicePoint choicePoint(Preemptions.Reached operation, Port port) {
+        Pending handled = port.handled();
         boolean own = handled != null && handled.receiver() == operation.owner();
         return new ChoicePoint(own ? handled.sequence() : operation.owner().name(), operation.site(),
                 operation.target());

@@ -134,10 +134,11 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
     public boolean preempts(Preemptions.Reached operation, BooleanSupplier canStop) {
         String location = operation.site().location();
         int occurrence = operation.owner().count(location);
-        if (!isChoicePoint(operation) || Surveys.runsAlone(operation, world) || skipped-- > 0 || !mayDeviate()) {
+        if (!isChoicePoint(operation) || Surveys.runsAlone(operation, world.model()) || skipped-- > 0
+                || !mayDeviate()) {
             return false;
         }
-        ChoicePoint own = Surveys.choicePoint(operation, world);
+        ChoicePoint own = Surveys.choicePoint(operation, world.port());
         List<ChoicePoint> points = new ArrayList<>(List.of(own));
         enabledSteps(world.nowNanos()).forEach(step -> points.add(step.choicePoint()));
         ChoicePoint chosen = scheduler.choose(points);

@@ -67,7 +67,7 @@ final class WithRounds implements Strategy {
     @Override
     public Action choose(World world) {
         if (world.phases().isBetweenRounds()) {
-            return betweenRounds(world);
+            return betweenRounds(world.time(), world.deliveries());
         }
         Action action = current.choose(world);
         if (!isLast() && action instanceof Intervention timed && timed.action() instanceof BeginRecovery) {
@@ -77,16 +77,16 @@ final class WithRounds implements Strategy {
         return action;
     }
 
-    private Action betweenRounds(World world) {
+    private Action betweenRounds(SimulatedTime time, long deliveries) {
         if (lastDelivery == 0) {
-            long earliest = Math.max(recoveredNanos, world.nowNanos() - World.EPOCH_NANOS) + MARGIN_NANOS;
+            long earliest = Math.max(recoveredNanos, time.nowNanos() - World.EPOCH_NANOS) + MARGIN_NANOS;
             nextRoundNanos = World.EPOCH_NANOS + SimulatedTime.roundest(earliest, earliest + MARGIN_NANOS);
-            lastDelivery = world.deliveries()
+            lastDelivery = deliveries
                     + Math.max(limits.deliveries(), Limits.ofTime(Duration.ofNanos(recoveryNanos)).deliveries());
         }
-        long at = Math.max(nextRoundNanos, world.nowNanos());
-        if (world.time().nextNanos() <= at) {
-            return world.deliveries() < lastDelivery ? world.time().next() : null;
+        long at = Math.max(nextRoundNanos, time.nowNanos());
+        if (time.nextNanos() <= at) {
+            return deliveries < lastDelivery ? time.next() : null;
         }
         lastDelivery = 0;
         round++;

@@ -117,7 +117,7 @@ final class TrialExecution implements Strategy {
             beginFaults();
         }
         if (world.phases().isBetweenRounds()) {
-            return nextRound(world);
+            return nextRound(world.time());
         } else if (!phase.hasBegun()) {
             Optional<Node> unstarted = world.nodes().stream().filter(node -> node.incarnation() == 0).findFirst();
             if (unstarted.isPresent() || !world.phases().isReady()) {
@@ -169,11 +169,11 @@ final class TrialExecution implements Strategy {
                 : null;
     }
 
-    private Action nextRound(World world) {
-        long nowNanos = world.nowNanos();
-        Action begin = world.time().between(nowNanos,
-                Math.min(world.time().nextNanos(), nowNanos + SimulatedTime.STALL_NANOS), new NextRound());
-        return begin == null ? world.time().next() : beginCheck() || beginNextTrial() ? begin : null;
+    private Action nextRound(SimulatedTime time) {
+        long nowNanos = time.nowNanos();
+        Action begin = time.between(nowNanos,
+                Math.min(time.nextNanos(), nowNanos + SimulatedTime.STALL_NANOS), new NextRound());
+        return begin == null ? time.next() : beginCheck() || beginNextTrial() ? begin : null;
     }
 
     private boolean beginNextTrial() {

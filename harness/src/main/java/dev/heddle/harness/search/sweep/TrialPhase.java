@@ -46,7 +46,7 @@ final class TrialPhase {
         this.requests = requests;
         plannedRequests = trial.requests();
         world = context.world();
-        fresh = world.isBooting();
+        fresh = world.nodeSet().isBooting();
         lastOpenStep = context.coordinator().target().newReadiness() == null ? 0 : -1;
         seen = new Observations(context, baseline);
         injectors = trial.faults().stream().map(fault -> new Injector(fault, context)).toList();

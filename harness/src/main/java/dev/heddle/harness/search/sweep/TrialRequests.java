@@ -45,7 +45,7 @@ final class TrialRequests {
         }
         sent++;
         Command command = new Command("c" + (1 + number % context.settings().clients()),
-                receivers.get(number % receivers.size()), draw.text()).masked(world);
+                receivers.get(number % receivers.size()), draw.text()).masked(world.operator());
         return command.possible(world) ? command : null;
     }
 

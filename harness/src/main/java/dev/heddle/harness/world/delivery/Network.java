@@ -85,10 +85,12 @@ public final class Network {
         return Collections.unmodifiableList(channels);
     }
 
+    /** Returns the number of channels that can deliver now. */
     public int activeCount() {
         return active.size();
     }
 
+    /** Returns the i-th channel that can deliver now, in an order that is the same in every run. */
     public Channel active(int i) {
         return active.get(i);
     }

@@ -32,6 +32,11 @@ public final class NodeSet {
         return upCount;
     }
 
+    /** Returns true while any unreserved node has yet to start. */
+    public boolean isBooting() {
+        return nodes.stream().anyMatch(node -> node.incarnation() == 0 && !node.reserved());
+    }
+
     public void up(Node node, long seed) {
         node.up(seed);
         upCount++;

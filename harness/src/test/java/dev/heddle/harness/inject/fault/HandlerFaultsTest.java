@@ -66,7 +66,7 @@ class HandlerFaultsTest {
         assertEquals(line, bench.last());
         assertFalse(bench.world.faultFree());
         assertFalse(bench.node("n2").up());
-        assertEquals(1, bench.world.upCount());
+        assertEquals(1, bench.world.nodeSet().upCount());
         assertEquals(List.of("one", "two").subList(0, durable), disk.records());
         assertEquals(between ? List.of(BEFORE) : List.of(BEFORE), bench.deliverable());
         assertEquals(between ? 2 : 1, bench.world.channel("n2", "n1").size());
@@ -176,7 +176,7 @@ class HandlerFaultsTest {
         bench.send("n1", "n2", "a");
         ScheduleReplay replay = ScheduleReplay.strict(List.of(Faults.VOCABULARY.parse("throw n2 during " + DELIVER)));
         bench.apply(replay.choose(bench.world));
-        replay.finish(new Outcome.Passed(), bench.world);
+        replay.finish(new Outcome.Passed(), bench.world.preemptions());
         assertEquals(1, replay.divergence().event());
     }
 
@@ -184,7 +184,7 @@ class HandlerFaultsTest {
     void strictReplayDivergesIfThePlaceOfAPreemptionIsNotReached() {
         ScheduleReplay replay = ScheduleReplay.strict(List.of(Faults.VOCABULARY.parse("preempt n2 at Moved.java:7")));
         bench.apply(replay.choose(bench.world));
-        assertInstanceOf(Outcome.Diverged.class, replay.finish(new Outcome.Passed(), bench.world));
+        assertInstanceOf(Outcome.Diverged.class, replay.finish(new Outcome.Passed(), bench.world.preemptions()));
     }
 
     @ParameterizedTest

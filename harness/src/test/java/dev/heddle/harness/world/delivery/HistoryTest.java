@@ -142,8 +142,8 @@ class HistoryTest {
             action = world.timer(rng.nextInt(world.timerCount()));
         } else if (kind == 1 && !world.ready().isEmpty()) {
             action = world.ready().get(rng.nextInt(world.ready().size()));
-        } else if (world.channelCount() > 0) {
-            Channel channel = world.channel(rng.nextInt(world.channelCount()));
+        } else if (world.network().activeCount() > 0) {
+            Channel channel = world.network().active(rng.nextInt(world.network().activeCount()));
             Message message = channel.get(rng.nextInt(channel.choices()));
             boolean duplicated = world.udp() && rng.chance(0.2) && message.exposed();
             action = duplicated ? Match.EXACT.find(new Duplicate(message.envelope()), world) : message;

@@ -46,8 +46,8 @@ class UdpNetworkTest {
         ToyMessage original = bench.send("n1", "n2", "a");
         bench.duplicate(original);
         assertEquals(List.of("n1 -> n2 a", "n1 -> n2 a"), bench.deliverable());
-        assertEquals(1, bench.world.channel(0).get(0).occurrence());
-        assertEquals(2, bench.world.channel(0).get(1).occurrence());
+        assertEquals(1, bench.world.network().active(0).get(0).occurrence());
+        assertEquals(2, bench.world.network().active(0).get(1).occurrence());
     }
 
     @Test
