@@ -15,6 +15,7 @@ import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.embedded.CallingTest;
 import dev.heddle.runner.embedded.CheckSettings;
+import dev.heddle.runner.embedded.ScenarioInTest;
 import dev.heddle.runner.schedule.ScenarioName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,7 +78,7 @@ class CheckTest {
     void theScheduleOfAnotherScenarioDoesNotMakeACheckPass(@TempDir Path directory) throws IOException {
         String other = scheduleOf("full", directory).toString();
         List<Runnable> cases = new ArrayList<>();
-        CheckSettings.Check check = new CheckSettings.Check(new ScenarioName(CheckTest.class.getName(), "overflowing"),
+        ScenarioInTest check = new ScenarioInTest(new ScenarioName(CheckTest.class.getName(), "overflowing"),
                 CheckTest.class, CallingTest.ofMethod(CheckTest.class.getName(), "overflowing"));
         new CheckSettings().set("executions", 20).run(check, Map.of("heddle.schedule", other)::get, cases::add);
 

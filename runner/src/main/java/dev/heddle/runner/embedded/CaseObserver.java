@@ -4,7 +4,6 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.result.FailureSummary;
 import dev.heddle.runner.result.TestCase;
 import dev.heddle.runner.run.RunObserver;
-import java.nio.file.Path;
 
 /** The observer that passes a scenario's test cases on to a test framework, and logs each violation at once. */
 final class CaseObserver implements RunObserver {
@@ -52,7 +51,7 @@ final class CaseObserver implements RunObserver {
     }
 
     @Override
-    public void saved(Path file, String message) {
+    public void saved(String message) {
         log.note(message);
     }
 }

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -68,22 +69,27 @@ public final class CheckSettings implements Fuzzer {
         ScenarioName name = ScenarioName.of(scenario);
         CallingTest test = CallingTest.ofCaller(name.method());
         List<Runnable> outcomes = new ArrayList<>();
-        run(new Check(name, scenario.getClass(), test), System::getProperty, outcomes::add);
-        for (Runnable outcome : outcomes) {
+        run(new ScenarioInTest(name, scenario.getClass(), test), System::getProperty, outcomes::add);
+        announce(outcomes.iterator());
+    }
+
+    /** Throws the first failure, with the later ones suppressed, as the calling test has only one result. */
+    private static void announce(Iterator<Runnable> outcomes) {
+        while (outcomes.hasNext()) {
             try {
-                outcome.run();
+                outcomes.next().run();
             } catch (SkippedCaseException skipped) {
                 System.err.println(skipped.getMessage());
+            } catch (AssertionError | UsageException first) {
+                try {
+                    announce(outcomes);
+                } catch (AssertionError | UsageException later) {
+                    first.addSuppressed(later);
+                }
+                throw first;
             }
         }
     }
-
-    /**
-     * A scenario in a test.
-     *
-     * @param caller a class whose loader finds the application
-     */
-    public record Check(ScenarioName scenario, Class<?> caller, CallingTest test) {}
 
     /**
      * Runs a check's test cases: each saved schedule, and the search.
@@ -91,16 +97,16 @@ public final class CheckSettings implements Fuzzer {
      * @param properties returns the value of a property such as {@code heddle.seed}, or null
      * @throws UsageException for a mistake that belongs to no case
      */
-    public void run(Check check, UnaryOperator<String> properties, CaseReporter reporter) {
+    public void run(ScenarioInTest check, UnaryOperator<String> properties, CaseReporter reporter) {
         SimulatedJvm.requireOutside("calls Heddle.fuzz", "simulations cannot be nested, and your normal test run"
                 + " already fuzzes this scenario; exclude the test from this run, or set acceptUnsupported");
-        CallingTest test = check.test;
-        RunTask task = new RunTask.Fuzz(new RunTask.Subject(check.scenario.id(), Map.of()),
+        CallingTest test = check.test();
+        RunTask task = new RunTask.Fuzz(new RunTask.NamedTarget(check.scenario().id(), Map.of()),
                 RunTask.Regressions.REPLAY_AND_REJECT_ORPHANS, RunTask.Directory.REUSED, Optional.empty());
         Path out = BuildTool.present().output().resolve("heddle").resolve(test.testClass() + "." + test.method());
         SettingValues values = values(check, properties);
         try (TestLog log = new TestLog(test.method(), "loading the scenario")) {
-            EmbeddedHost host = new EmbeddedHost(check.caller, log, test::replay);
+            EmbeddedHost host = new EmbeddedHost(check.caller(), log, test::replay);
             CaseObserver observer = new CaseObserver(test, log, reporter);
             try {
                 new RequestRunner(host, observer).run(new RunRequest(task, host.classPath(), values, out));
@@ -110,9 +116,10 @@ public final class CheckSettings implements Fuzzer {
         }
     }
 
-    private SettingValues values(Check check, UnaryOperator<String> properties) {
+    private SettingValues values(ScenarioInTest check, UnaryOperator<String> properties) {
         SettingValues ofBuild = BuildProperties.ofThisJvm(properties);
-        if (ofBuild.has(Settings.SCHEDULE) && !isOwn(ofBuild.get(Settings.SCHEDULE), check.scenario, check.caller)) {
+        if (ofBuild.has(Settings.SCHEDULE)
+                && !isOwn(ofBuild.get(Settings.SCHEDULE), check.scenario(), check.caller())) {
             ofBuild = ofBuild.without(Settings.SCHEDULE);
         }
         return SearchSettings.inBuild(own.overriddenBy(ofBuild)).values();

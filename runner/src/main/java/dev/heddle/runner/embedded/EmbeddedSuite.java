@@ -155,7 +155,7 @@ public final class EmbeddedSuite {
             }
 
             @Override
-            public void saved(Path file, String message) {
+            public void saved(String message) {
                 TestLog.print(message);
             }
         };

@@ -83,9 +83,9 @@ public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
      */
     public RunResult run(RunRequest request, Consumer<String> log) throws IOException {
         try (TemporaryDirectories temporary = new TemporaryDirectories()) {
-            Path directory = temporary.create("heddle-fork-").toAbsolutePath();
-            Path requestFile = Files.writeString(directory.resolve("request.json"), request.json());
-            Path resultFile = directory.resolve("result.json");
+            Path directory = privateDirectory(temporary);
+            Path requestFile = Files.writeString(fileIn(directory, "request.json"), request.json());
+            Path resultFile = fileIn(directory, "result.json");
             List<String> program = List.of(REQUEST_MAIN, requestFile.toString(), resultFile.toString());
             int exit = await(withSettings(request.settings()).builder(flags(request), program, directory), log);
             if (Files.exists(resultFile)) {
@@ -132,7 +132,7 @@ public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
 
     private ProcessBuilder commandBuilder(List<String> arguments, TemporaryDirectories temporary) throws IOException {
         List<String> program = Stream.concat(Stream.of(COMMAND_MAIN), arguments.stream()).toList();
-        return builder(JvmFlags.ofCommand(arguments), program, temporary.create("heddle-fork-").toAbsolutePath());
+        return builder(JvmFlags.ofCommand(arguments), program, privateDirectory(temporary));
     }
 
     private ProcessBuilder builder(JvmFlags flags, List<String> program, Path temporary) throws IOException {
@@ -140,19 +140,32 @@ public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
         for (String stream : List.of("stdout", "stderr", "sun.stdout", "sun.stderr")) {
             words.add("-D" + stream + ".encoding=UTF-8");
         }
-        words.add(AgentJar.flag(temporary.resolve("agent.jar")));
+        words.add(AgentJar.flag(fileIn(temporary, "agent.jar")));
         words.addAll(options);
         words.add("-cp");
         words.add(heddle.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
         words.addAll(program);
         // A file can hold a classpath of any length, and keeps properties with passwords out of the process list.
-        Path file = Files.write(temporary.resolve("arguments"), words.stream().map(ForkedJvm::quoted).toList(),
+        Path file = Files.write(fileIn(temporary, "arguments"), words.stream().map(ForkedJvm::quoted).toList(),
                 Charset.defaultCharset());
         ProcessBuilder builder = new ProcessBuilder(host.javaHome.resolve("bin/java").toString(), "@" + file);
         builder.environment().clear();
         builder.environment().putAll(host.environment);
         ParentProcess.bindToThisJvm(builder);
         return builder.directory(host.directory.toAbsolutePath().toFile());
+    }
+
+    /** The files may hold secrets, and after Ctrl-C this JVM may exit before it has closed their directory. */
+    private static Path privateDirectory(TemporaryDirectories temporary) throws IOException {
+        Path directory = temporary.create("heddle-fork-").toAbsolutePath();
+        directory.toFile().deleteOnExit();
+        return directory;
+    }
+
+    private static Path fileIn(Path directory, String name) {
+        Path file = directory.resolve(name);
+        file.toFile().deleteOnExit();
+        return file;
     }
 
     private static String quoted(String word) {

@@ -16,13 +16,12 @@ public sealed interface RunTask {
      *
      * @param peers the other processes that share the search, if there are any
      */
-    record Fuzz(Subject subject, Regressions regressions, Directory directory, Optional<Peers> peers)
-            implements
-            RunTask {
+    record Fuzz(NamedTarget subject, Regressions regressions, Directory directory,
+            Optional<Peers> peers) implements RunTask {
 
         /** Creates a search in one process, with a new directory. */
         public Fuzz(String target, Regressions regressions) {
-            this(new Subject(target, Map.of()), regressions, Directory.NEW, Optional.empty());
+            this(new NamedTarget(target, Map.of()), regressions, Directory.NEW, Optional.empty());
         }
     }
 
@@ -51,7 +50,7 @@ public sealed interface RunTask {
      * @param target a bundled name, {@code CLASS} or {@code CLASS#METHOD}
      * @param options target options beyond those in the settings, such as the contents of {@code --config}
      */
-    record Subject(String target, Map<String, String> options) {}
+    record NamedTarget(String target, Map<String, String> options) {}
 
     /** The treatment of the regression directory. An orphan is a schedule whose scenario is not on the classpath. */
     enum Regressions {

@@ -50,7 +50,7 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
         return problem instanceof Problem.Unsupported ? ExitCode.UNSUPPORTED : found.schedule.verification().exit();
     }
 
-    private boolean exceedsLimit() {
+    boolean exceedsLimit() {
         return problem instanceof Problem.Unsupported unsupported && unsupported.exceedsLimit();
     }
 

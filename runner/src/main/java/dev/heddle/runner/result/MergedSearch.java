@@ -9,6 +9,7 @@ import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.verdict.SearchEvidence;
 import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,20 +31,38 @@ public final class MergedSearch {
     }
 
     /**
-     * Returns a sum for each scenario that has searches among the results, sorted by name.
+     * Returns a sum for each search among the results, sorted by scenario. A build may search a scenario several times
+     * with different settings.
      *
-     * @throws UsageException if a scenario's shards do not belong to one search
+     * @throws UsageException if a shard belongs to none of its scenario's searches, or is there twice
      */
     public static List<MergedSearch> byScenario(List<RunResult> results) {
-        SortedMap<String, MergedSearch> sums = new TreeMap<>();
+        SortedMap<String, List<MergedSearch>> sums = new TreeMap<>();
         for (RunResult result : results.stream().sorted(Comparator.comparing(one -> one.shard().number())).toList()) {
             result.search().ifPresent(search -> {
-                String target = search.setup().subject().target();
-                sums.putIfAbsent(target, new MergedSearch(result.shard(), search));
-                sums.get(target).add(result.shard(), search);
+                List<MergedSearch> ofScenario =
+                        sums.computeIfAbsent(search.setup().subject().target(), first -> new ArrayList<>());
+                sumFor(result.shard(), search, ofScenario).add(result.shard(), search);
             });
         }
-        return List.copyOf(sums.values());
+        return sums.values().stream().flatMap(List::stream).toList();
+    }
+
+    private static MergedSearch sumFor(Shard shard, SearchSummary search, List<MergedSearch> ofScenario) {
+        for (MergedSearch sum : ofScenario) {
+            if (sum.first.setup().shared().equals(search.setup().shared())) {
+                return sum;
+            }
+        }
+        for (MergedSearch sum : ofScenario) {
+            // The shard was probably meant for this search, and adding it names the setting that differs.
+            if (!sum.shards.containsKey(shard)) {
+                return sum;
+            }
+        }
+        MergedSearch another = new MergedSearch(shard, search);
+        ofScenario.add(another);
+        return another;
     }
 
     private void add(Shard shard, SearchSummary search) {
@@ -58,7 +77,12 @@ public final class MergedSearch {
 
     /** Judges the sum, and writes its page into a new directory below {@code out}. */
     public RunResult conclude(Path out, Consumer<String> notes) {
-        List<FailureSummary> failures = failures();
+        List<FailureSummary> all = failures();
+        List<FailureSummary> failures = untilSearchWouldStop(all);
+        for (FailureSummary later : all.subList(failures.size(), all.size())) {
+            notes.accept("a later execution failed too: " + later.problem().headline()
+                    + later.shortest().map(file -> "; see " + file).orElse(""));
+        }
         Optional<String> missing =
                 Shard.missing(firstShard.siblings().stream().filter(shard -> !isComplete(shard)).toList());
         if (!failures.isEmpty()) {
@@ -87,6 +111,16 @@ public final class MergedSearch {
                 .sorted(Comparator.comparingLong(failure -> failure.found().execution()))
                 .forEach(failure -> byKind.putIfAbsent(failure.found().kind(), failure));
         return List.copyOf(byKind.values());
+    }
+
+    /** Returns the failures that one machine would have found, so that the verdict does not depend on the shards. */
+    private List<FailureSummary> untilSearchWouldStop(List<FailureSummary> all) {
+        if (first.setup().budget().keepGoing()) {
+            return all;
+        }
+        // A limit depends on the speed of a shard's machine, and must not hide another shard's violation.
+        long limits = all.stream().takeWhile(FailureSummary::exceedsLimit).count();
+        return all.stream().limit(limits + 1).toList();
     }
 
     /** Returns true if a shard found a failure or used up its budget. With a time limit, one execution is enough. */

@@ -13,9 +13,8 @@ public sealed interface MinimizerSummary {
     Stream<Path> files();
 
     /** @param others the other violations that occurred on the way */
-    record Reduced(Variant shortest, SavedSchedule.Counts start, Effort effort, List<Variant> others)
-            implements
-            MinimizerSummary {
+    record Reduced(Variant shortest, SavedSchedule.Counts start, Effort effort,
+            List<Variant> others) implements MinimizerSummary {
 
         @Override
         public Stream<Path> files() {
@@ -24,9 +23,8 @@ public sealed interface MinimizerSummary {
     }
 
     /** @param best the shortest schedule before the minimizer gave up */
-    record Abandoned(String reason, Optional<Problem.Unsupported> cause, Optional<Path> best)
-            implements
-            MinimizerSummary {
+    record Abandoned(String reason, Optional<Problem.Unsupported> cause,
+            Optional<Path> best) implements MinimizerSummary {
 
         @Override
         public Stream<Path> files() {

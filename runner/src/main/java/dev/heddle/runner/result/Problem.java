@@ -24,9 +24,8 @@ public sealed interface Problem {
     }
 
     /** An action that cannot be simulated; {@link UncontrolledBehavior} describes the components. */
-    record Unsupported(String what, String remedy, List<String> stack, boolean exceedsLimit, boolean hangs)
-            implements
-            Problem {
+    record Unsupported(String what, String remedy, List<String> stack, boolean exceedsLimit,
+            boolean hangs) implements Problem {
 
         public static Unsupported of(UncontrolledBehavior behavior) {
             return new Unsupported(

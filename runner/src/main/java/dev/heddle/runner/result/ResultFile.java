@@ -8,6 +8,7 @@ import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -42,6 +43,9 @@ public final class ResultFile {
      * @throws UsageException if the file is unreadable or malformed, or has a different version
      */
     public static RunResult read(Path file) {
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new UsageException(file + " is not a regular file; remove it, and run this shard again");
+        }
         try {
             Map<String, Object> json = JsonMapper.parse(Files.readString(file));
             if (!(json.get(VERSION_KEY) instanceof Integer version)) {

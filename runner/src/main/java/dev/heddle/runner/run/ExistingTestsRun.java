@@ -199,7 +199,7 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
 
     private void updateAccepted(SuiteOptions options, List<TestVerdict> verdicts, Path locked) {
         if (options.known().growing()) {
-            observer.saved(options.known().file(), options.known().update(verdicts, locked));
+            observer.saved(options.known().update(verdicts, locked));
         }
     }
 

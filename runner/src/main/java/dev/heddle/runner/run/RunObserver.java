@@ -4,7 +4,6 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.result.FailureSummary;
 import dev.heddle.runner.result.TestCase;
 import dev.heddle.runner.suite.SuiteRun;
-import java.nio.file.Path;
 
 /** A receiver of the parts of a result as soon as they are known, because a run may take minutes. */
 public interface RunObserver extends SuiteRun.Verdicts {
@@ -27,5 +26,5 @@ public interface RunObserver extends SuiteRun.Verdicts {
     default void kept(String message) {}
 
     /** Called with a message that names a file which the user asked for, or needs next. */
-    default void saved(Path file, String message) {}
+    default void saved(String message) {}
 }

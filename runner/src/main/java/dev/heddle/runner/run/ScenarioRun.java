@@ -6,6 +6,7 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.pipeline.FuzzRun;
+import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.CaseResult;
@@ -60,6 +61,11 @@ final class ScenarioRun {
         }
         requireWholeSearchForAccepting();
         deleteEarlierSummaries();
+        if (isMergedLater()) {
+            // If every shard of this scenario ended early without a result, merge would not know of the scenario.
+            save(RunResult.ofError(ExitCode.USAGE,
+                    "shard " + values.shard() + " of " + header.target() + " did not finish"));
+        }
 
         List<TestCase> cases = new ArrayList<>(schedules.replayRegressions(scenario, task.regressions()));
         observer.caseStarted(settings.caseName());
@@ -75,14 +81,15 @@ final class ScenarioRun {
 
         RunResult result = RunResult.ofCases(values.shard(), cases, search);
         if (isMergedLater() && !result.isInterrupted()) {
-            saveForMerge(result);
+            save(result).ifPresent(file -> observer.saved("the result of shard " + values.shard() + " is in " + file
+                    + "; when all shards have finished, run 'merge' with their directories"));
         }
         return result;
     }
 
     /** Rejects a list of accepted failures from a process that sees only some of them. */
     private void requireWholeSearchForAccepting() {
-        boolean divided = values.has(Settings.SHARD) || task.peers().isPresent();
+        boolean divided = isMergedLater() || task.peers().isPresent();
         if (divided && values.get(Settings.WRITE_ACCEPTED)) {
             String option = task.peers().isPresent() ? "--join" : values.spelling(Settings.SHARD);
             throw new UsageException(
@@ -104,7 +111,7 @@ final class ScenarioRun {
         if (values.get(Settings.KEEP_GOING) || values.get(Settings.WRITE_ACCEPTED)) {
             return true;
         }
-        return regressions.stream().noneMatch(one -> one.result().kind() == CaseResult.Kind.VIOLATED);
+        return regressions.stream().allMatch(one -> one.result().verdict().passed());
     }
 
     private SearchSummary search() {
@@ -128,7 +135,7 @@ final class ScenarioRun {
             if (plan.accepted().growing()) {
                 // All tests of a build must lock the same directory.
                 Path locked = task.directory() == RunTask.Directory.NEW ? request.out() : request.out().getParent();
-                observer.saved(plan.accepted().file(), plan.accepted().update(search.verdicts(), locked));
+                observer.saved(plan.accepted().update(search.verdicts(), locked));
             }
             return search;
         });
@@ -145,12 +152,9 @@ final class ScenarioRun {
         return values.has(Settings.SHARD) && task.directory() == RunTask.Directory.NEW;
     }
 
-    private void saveForMerge(RunResult result) {
-        Path file = files.saveRelative(result.shard().fileName(), directory -> ResultFile.json(result, directory));
-        if (file != null) {
-            observer.saved(file, "the result of shard " + result.shard() + " is in " + file
-                    + "; when all shards have finished, run 'merge' with their directories");
-        }
+    private Optional<Path> save(RunResult result) {
+        return Optional.ofNullable(
+                files.saveRelative(values.shard().fileName(), directory -> ResultFile.json(result, directory)));
     }
 
     private void note(String message) {

@@ -14,9 +14,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -25,9 +27,12 @@ import java.util.zip.ZipFile;
 
 /** The settings and classes that all processes in a search must share. */
 final class SharedSettings {
+    /** The resources in which builds record their own time and machine, and which so differ between CI jobs. */
+    private static final Pattern BUILD_STAMP = Pattern.compile("(.*/)?((git|build-info|pom)\\.properties|MANIFEST.MF)");
+
     private SharedSettings() {}
 
-    static SearchPlan of(RunRequest request, RunTask.Subject subject) {
+    static SearchPlan of(RunRequest request, RunTask.NamedTarget subject) {
         SettingValues given = request.settings();
         SortedMap<String, String> values = new TreeMap<>();
         for (Setting<?> setting : Settings.ofFuzz()) {
@@ -56,11 +61,13 @@ final class SharedSettings {
         try {
             if (path.toString().endsWith(".jar")) {
                 try (ZipFile jar = new ZipFile(path.toFile())) {
-                    jar.stream().sorted((a, b) -> a.getName().compareTo(b.getName())).forEach(entry -> add(sum, entry));
+                    jar.stream().filter(entry -> isStable(entry.getName()))
+                            .sorted(Comparator.comparing(ZipEntry::getName)).forEach(entry -> add(sum, entry));
                 }
             } else {
                 try (Stream<Path> all = Files.walk(path)) {
-                    for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
+                    for (Path file : all.filter(Files::isRegularFile).filter(one -> isStable(one.toString()))
+                            .sorted().toList()) {
                         sum.update(
                                 path.relativize(file).toString().replace('\\', '/').getBytes(StandardCharsets.UTF_8));
                         sum.update(Files.readAllBytes(file));
@@ -75,5 +82,9 @@ final class SharedSettings {
 
     private static void add(CRC32 sum, ZipEntry entry) {
         sum.update((entry.getName() + entry.getCrc()).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static boolean isStable(String resource) {
+        return !BUILD_STAMP.matcher(resource).matches();
     }
 }

@@ -30,9 +30,10 @@ public record FreshJvmVerifier(FreshJvm jvm, Function<Path, List<String>> argume
     /** The parts of the output of {@code replay --json} that are needed here. */
     private record Replays(List<Replayed> schedules) {}
 
-    private record Replayed(List<String> details, Optional<Unsupported> rejected) {}
+    private record Replayed(List<String> details, Optional<RejectedJson> rejected) {}
 
-    private record Unsupported(String what, boolean exceedsLimit) {}
+    private record RejectedJson(String what, boolean exceedsLimit) {}
+
     @Override
     public Verification verify(Path file, Schedule schedule) {
         FreshJvm.Result result;
@@ -45,7 +46,7 @@ public record FreshJvmVerifier(FreshJvm jvm, Function<Path, List<String>> argume
         }
         Optional<Replayed> replayed = parse(result.out());
         String said = replayed.map(one -> String.join("\n", one.details)).orElse(result.text());
-        Optional<Unsupported> overLimit = replayed.flatMap(Replayed::rejected).filter(Unsupported::exceedsLimit);
+        Optional<RejectedJson> overLimit = replayed.flatMap(Replayed::rejected).filter(RejectedJson::exceedsLimit);
         if (overLimit.isPresent()) {
             // The limit depends on the machine, so reaching it does not disprove the violation.
             return unknown(overLimit.get().what);

@@ -90,6 +90,7 @@ public final class ServerDirectory implements AutoCloseable {
     }
 
     private Path prepare(byte[] contents) throws IOException {
+        Files.deleteIfExists(draft);
         if (contents == DataImage.DIRECTORY) {
             Files.createDirectory(draft);
         } else {

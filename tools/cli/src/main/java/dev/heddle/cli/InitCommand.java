@@ -114,13 +114,14 @@ final class InitCommand extends Subcommand {
     }
 
     private int run(ScenarioFile file, List<Path> entries, List<String> flags, Path out) throws IOException {
-        status().begins("starting the service");
+        // The child reports its own progress.
+        status().clear();
         List<String> options = new ArrayList<>(FreshJvm.inheritedFlags());
         options.addAll(flags);
         RunRequest request =
                 new RunRequest(new RunTask.Fuzz(file.className(), RunTask.Regressions.SKIP), entries, FIRST_RUN, out);
         RunResult result = new ForkedJvm(ForkedJvm.Host.in(Path.of("")), Launch.classPath(), options)
-                .run(request, this::noteUnlessProgress);
+                .run(request, output()::note);
         int exit = exitOfFirstRun(result);
         if (exit == ExitCode.OK) {
             output().line("the service starts; now add your requests and properties to " + file.path());
@@ -133,12 +134,6 @@ final class InitCommand extends Subcommand {
             output().line("  for a missing table, add .script(FILE) to the database");
         }
         return exit;
-    }
-
-    private void noteUnlessProgress(String line) {
-        if (!line.startsWith(Launch.PROGRESS)) {
-            output().note(line);
-        }
     }
 
     /** Accepts a service that replies, even if one execution has checked too little for a pass. */

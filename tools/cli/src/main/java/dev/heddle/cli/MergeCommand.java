@@ -4,6 +4,7 @@ import dev.heddle.cli.report.FuzzReport;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.SuiteJson;
 import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
@@ -58,12 +59,26 @@ final class MergeCommand extends Subcommand {
     @Override
     public Integer call() {
         RunSummary.deleteEarlier(out);
-        List<RunResult> results = directories.stream().flatMap(directory -> resultFiles(directory).stream()).distinct()
-                .map(ResultFile::read).toList();
+        List<Path> files =
+                directories.stream().flatMap(directory -> resultFiles(directory).stream()).distinct().toList();
+        List<RunResult> results = new ArrayList<>();
+        List<Path> unfinished = new ArrayList<>();
+        for (Path file : files) {
+            RunResult result = ResultFile.read(file);
+            results.add(result);
+            if (result.isError()) {
+                output().remark(result.verdict().reason() + "; delete " + file + ", and run that shard again");
+                unfinished.add(file);
+            }
+        }
         List<Sum> sums = new ArrayList<>();
         MergedSearch.byScenario(results).forEach(shards -> sums.add(search(shards)));
         tests(new MergedTests(results)).ifPresent(sums::add);
         failedRegressions(results).ifPresent(sums::add);
+        // As with a missing shard, a failure in another one still decides.
+        if (!unfinished.isEmpty() && sums.stream().allMatch(sum -> sum.verdict.passed())) {
+            throw new UsageException(Quantity.of(unfinished.size(), "shard") + " did not finish; see above");
+        }
         if (sums.isEmpty()) {
             throw new UsageException("found no results from 'fuzz --shard' or 'test' in " + directories.get(0)
                     + "; specify the directories that were passed to --out, or target/heddle/test of each module");
@@ -141,10 +156,10 @@ final class MergeCommand extends Subcommand {
         try (Stream<Path> all = Files.walk(directory)) {
             List<Path> files = all.sorted().toList();
             // If --out is inside the results directory, a symbolic link could redirect the output.
-            files.stream().filter(file -> !file.equals(directory) && Files.isSymbolicLink(file)).findFirst()
+            files.stream().filter(Files::isSymbolicLink).findFirst()
                     .ifPresent(link -> {
                         throw new UsageException(
-                                link + " is a symbolic link, which is not allowed in Heddle results; remove it");
+                                link + " is a symbolic link, which is not allowed in Heddle results; replace it");
                     });
             return files.stream().filter(file -> Shard.isFileName(String.valueOf(file.getFileName()))).toList();
         } catch (IOException e) {

@@ -16,9 +16,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /** A JVM of Heddle's own as the host of a run, whether a person or a build tool has started it. */
-record TerminalHost(Environment environment, RunRequest request, ClassPathOption classPath, TerminalListener listener)
-        implements
-        RunHost {
+record TerminalHost(Environment environment, RunRequest request, ClassPathOption classPath,
+        TerminalListener listener) implements RunHost {
 
     RunResult run(RunObserver observer) {
         RunResult result = new RequestRunner(this, observer).run(request);

@@ -5,7 +5,6 @@ import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.result.TestCase;
 import dev.heddle.runner.run.RunObserver;
 import dev.heddle.runner.verdict.TestVerdict;
-import java.nio.file.Path;
 
 /** Prints the verdicts of tests and of saved schedules as soon as they are known. */
 class TerminalObserver implements RunObserver {
@@ -34,7 +33,7 @@ class TerminalObserver implements RunObserver {
     }
 
     @Override
-    public void saved(Path file, String message) {
+    public void saved(String message) {
         output.remark(message);
     }
 }

@@ -16,7 +16,7 @@ final class TextFile {
 
     private TextFile() {}
 
-    /** Rejects an output path that is invalid, a directory, or the input schedule. */
+    /** Rejects an output path that is invalid, a directory, or a schedule. */
     static void check(String option, String name, String schedule) {
         if (name.isEmpty()) {
             throw new UsageException(option + " is empty; specify a file with " + option + " FILE");
@@ -25,12 +25,20 @@ final class TextFile {
             if (Files.isDirectory(Path.of(name))) {
                 throw new UsageException(option + ": '" + name + "' is a directory; specify a file, such as "
                         + Path.of(name).resolve("FILE"));
-            } else if (Path.of(name).normalize().equals(Path.of(schedule).normalize())) {
+            } else if (isSchedule(Path.of(name), Path.of(schedule))) {
                 throw new UsageException(option + " would overwrite the schedule '" + name + "'; specify another file");
             }
         } catch (InvalidPathException e) {
             throw new UsageException(option + ": '" + name + "' is not a valid path", e);
         }
+    }
+
+    /** Goes by the name, as a schedule has the same signature as a trace, even if the user has written it. */
+    private static boolean isSchedule(Path output, Path input) {
+        if (output.toAbsolutePath().normalize().equals(input.toAbsolutePath().normalize())) {
+            return true;
+        }
+        return Files.exists(output) && output.toString().endsWith(".schedule");
     }
 
     /** Writes a file completely or not at all. */

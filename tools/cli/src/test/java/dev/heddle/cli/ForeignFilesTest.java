@@ -42,4 +42,13 @@ class ForeignFilesTest {
         assertEquals("mine", Files.readString(page));
         assertTrue(run.err().contains("found.html exists, and was not written by Heddle"), run.err());
     }
+
+    @Test
+    void aTraceDoesNotReplaceASchedule() throws IOException {
+        Path own = Files.writeString(site.resolve("own.schedule"), "heddle-schedule 1\n");
+
+        CliRun run = CliRun.toy("replay", "other.schedule", "--trace", own.toString());
+
+        assertTrue(run.err().contains("would overwrite the schedule"), run.err());
+    }
 }

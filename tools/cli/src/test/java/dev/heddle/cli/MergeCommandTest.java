@@ -249,4 +249,36 @@ class MergeCommandTest {
         List<TestVerdict> tests = List.of(TestVerdict.notRun("A", "a", TestVerdict.Kind.PASSED, ""));
         ResultFile.write(RunResult.ofSuite(Verdict.PASS, Shard.WHOLE, new SuiteSummary(0, tests)), out);
     }
+
+    @Test
+    void aScenarioThatNeverRanIsNoPass() {
+        onlyPart();
+        run("shards", "fuzz", "missing", "--seed", "7", "--shard", "1/1");
+
+        assertRefused("shard 1/1 of missing did not finish");
+    }
+
+    @Test
+    void aScenarioMayHaveSearchesWithDifferentSettings() {
+        for (String shard : List.of("1/2", "2/2")) {
+            run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", shard);
+            run("shards", "fuzz", "toy", "--seed", "7", "--executions", "20", "--shard", shard);
+        }
+
+        assertEquals("2 of the 2 results above passed", merge().json().get("message"));
+    }
+
+    @Test
+    void theEarliestFailureDecidesAsOnOneMachine() throws IOException {
+        greedyShard();
+        Path second = directory.resolve("shards/toy-greedy-45-7/result-2-of-2.json");
+        Files.writeString(second.resolveSibling("result-1-of-2.json"), Files.readString(second)
+                .replace("\"number\":2", "\"number\":1").replace("\"execution\":", "\"execution\":100")
+                .replace("\"kind\":\"fair-share", "\"kind\":\"other").replace("CONFIRMED", "UNSUPPORTED"));
+
+        CliRun merged = merge();
+
+        assertEquals(ExitCode.VIOLATION, merged.exit(), merged.toString());
+        assertTrue(merged.err().contains("a later execution failed too"), merged.err());
+    }
 }

@@ -6,7 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Objects;
 import org.gradle.api.Action;
 import org.gradle.api.GradleException;
 import org.gradle.api.Task;
@@ -76,7 +76,15 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
     }
 
     private static boolean hasResult(File directory) {
-        String[] names = directory.list();
-        return names != null && Stream.of(names).anyMatch(Shard::isFileName);
+        try {
+            for (File file : Objects.requireNonNullElse(directory.listFiles(), new File[0])) {
+                if (Shard.isFileName(file.getName()) && OutputFiles.isOwn(file.toPath())) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException e) {
+            throw new GradleException("cannot read the results in " + directory, e);
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.heddle.runner.UsageException;
 import dev.heddle.runner.embedded.CallingTest;
 import dev.heddle.runner.embedded.CaseReporter;
 import dev.heddle.runner.embedded.CheckSettings;
+import dev.heddle.runner.embedded.ScenarioInTest;
 import dev.heddle.runner.embedded.SkippedCaseException;
 import dev.heddle.runner.schedule.ScenarioName;
 import java.lang.reflect.Method;
@@ -74,7 +75,7 @@ public final class ScenarioEngine implements TestEngine {
         requireUniqueName(parent.testClass, method);
         String type = parent.testClass.getName();
         CheckSettings settings = settings(AnnotationSupport.findAnnotation(method, HeddleTest.class).orElseThrow());
-        CheckSettings.Check check = new CheckSettings.Check(new ScenarioName(type, method.getName()), parent.testClass,
+        ScenarioInTest check = new ScenarioInTest(new ScenarioName(type, method.getName()), parent.testClass,
                 CallingTest.ofMethod(type, method.getName()));
         DynamicCases cases = new DynamicCases(parent, request.getEngineExecutionListener());
         try {

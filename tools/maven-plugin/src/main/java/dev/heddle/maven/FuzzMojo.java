@@ -39,7 +39,7 @@ final class FuzzMojo extends HeddleMojo {
                     + "com.example.MyScenario</scenario></scenarios> in the plugin's configuration, or with"
                     + " -Dheddle.scenarios=com.example.MyScenario");
         }
-        deleteReports(scenarios);
+        claimReports(scenarios);
         List<TestReport> reports = new ArrayList<>();
         for (String scenario : scenarios) {
             reports.add(report(scenario, fuzz(scenario.strip())));

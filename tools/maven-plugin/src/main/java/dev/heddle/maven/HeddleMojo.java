@@ -277,8 +277,8 @@ abstract class HeddleMojo extends AbstractMojo {
         return Path.of(session.getExecutionRootDirectory(), "target", "heddle", goal + "-summary");
     }
 
-    /** Deletes the named reports left by an earlier run. */
-    final void deleteReports(List<String> names) {
+    /** {@linkplain RunFiles#claim Claims} the files of the named reports. */
+    final void claimReports(List<String> names) {
         RunFiles.claim(reports(), new TreeSet<>(TestReport.fileNames(names)));
     }
 

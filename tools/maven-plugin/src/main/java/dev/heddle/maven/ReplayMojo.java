@@ -33,7 +33,7 @@ final class ReplayMojo extends HeddleMojo {
 
     @Override
     void run() throws IOException, MojoExecutionException, MojoFailureException {
-        deleteReports(List.of(REPORT));
+        claimReports(List.of(REPORT));
         boolean all = schedules == null || schedules.isEmpty();
         List<Path> files = all ? regressionSchedules() : schedules.stream().map(Path::of).toList();
         if (files.isEmpty() && calledDirectly() && modules().size() == 1) {

@@ -83,7 +83,8 @@ public final class OutputFiles {
         deleteEarlier(directory, name -> !name.endsWith(".schedule"));
     }
 
-    private static boolean isOwn(Path file) throws IOException {
+    /** Returns true if an existing file begins with one of Heddle's signatures. */
+    public static boolean isOwn(Path file) throws IOException {
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return false;
         }

@@ -47,16 +47,16 @@ public final class TargetOptions {
     }
 
     /** Returns a target with the options that {@code --config} stands for. */
-    public RunTask.Subject subject(String target) {
+    public RunTask.NamedTarget subject(String target) {
         if (config == null) {
-            return new RunTask.Subject(target, Map.of());
+            return new RunTask.NamedTarget(target, Map.of());
         } else if (!target.equals("cluster")) {
             throw new UsageException(CONFIG + " applies only to the target 'cluster';"
                     + " a scenario loads its application.conf from the classpath");
         }
         ClusterSettings settings = ClusterSettings.read(config, classPath.hasPekko());
         notCovered = settings.notCovered();
-        return new RunTask.Subject(target, Map.of("config", settings.text()));
+        return new RunTask.NamedTarget(target, Map.of("config", settings.text()));
     }
 
     /**
