@@ -255,7 +255,7 @@ class HeddleTestTest {
                 "  cp -i " + small + " " + second + System.lineSeparator());
 
         Files.copy(small, second);
-        List<Said> all = run(Taken.class);
+        List<Said> all = run(Taken.class, Map.of("heddle.keepGoing", "true"));
         assertEquals(2, all.size(), all::toString);
         assertHas(all.get(1), TestExecutionResult.Status.FAILED, "it is already a regression schedule: " + second);
     }
@@ -325,8 +325,9 @@ class HeddleTestTest {
         assertHas(all.get(0), TestExecutionResult.Status.FAILED,
                 "when src/test/corpora/kept/spills-again.schedule is replayed", "drops from 3 to 4",
                 "-Dheddle.schedule=");
-        assertHas(all.get(1), TestExecutionResult.Status.SUCCESSFUL);
+        assertHas(all.get(1), TestExecutionResult.Status.ABORTED, "because a regression schedule fails");
         assertHas(all.get(2), TestExecutionResult.Status.FAILED, "the scenario com.example.Another does not exist");
+        assertHas(run(Kept.class, Map.of("heddle.keepGoing", "true")).get(1), TestExecutionResult.Status.SUCCESSFUL);
     }
 
     @Test

@@ -72,7 +72,8 @@ final class ScenarioRun {
         long startNanos = WallClock.nanos();
         Optional<SearchSummary> search = isSearchNeeded(cases) ? Optional.of(search()) : Optional.empty();
         CaseResult judged = search.map(this::judge).orElse(CaseResult.skipped(
-                "the search was skipped, because a regression schedule fails; fix that first", List.of()));
+                "the search was skipped, because a regression schedule fails; fix that first, or set keepGoing",
+                List.of()));
         double seconds = (WallClock.nanos() - startNanos) / 1e9;
         TestCase searchCase = new TestCase(settings.caseName(), Optional.empty(), seconds, judged);
         observer.caseEnded(searchCase);

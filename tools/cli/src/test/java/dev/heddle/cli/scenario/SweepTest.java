@@ -137,7 +137,7 @@ class SweepTest {
     void shardsThatAllFailCanBeMerged() {
         Stream.of("1/2", "2/2").forEach(shard -> fuzz("overwritesFile", ExitCode.VIOLATION,
                 "--executions 2 --trials 2 --shard " + shard));
-        CliRun merged = CliRun.withTestClasses("merge", out.toString(), "--out=" + out.resolve("all"));
+        CliRun merged = CliRun.distribution("merge", out.toString(), "--out=" + out.resolve("all"));
         assertEquals(ExitCode.VIOLATION, merged.exit(), merged::toString);
     }
 
