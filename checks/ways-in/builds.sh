@@ -61,7 +61,8 @@ check_maven_reports() {
     expect 1 "mvn -B -ntp $goal:test $broken" 'Too small maximum heap'
     expect 1 "mvn -B -ntp $goal:replay -Dheddle.schedules=a.schedule $broken" 'Too small maximum heap'
     expect 1 "mvn -B -ntp $goal:fuzz -Dheddle.scenarios=Shop $broken" 'Too small maximum heap'
-    expect 1 "find $reports target/heddle -type f | grep ."
+    expect 1 "grep -r 'an earlier run' $reports target/heddle"
+    expect 0 "cat $reports/*.xml" 'name="Shop".* errors="1"' 'name="heddle.replay".* errors="1"'
 
     earlier_results target/heddle/test{,-summary}/summary.md
     echo 'class Broken {' > src/test/java/Broken.java
