@@ -53,8 +53,9 @@ public record Shard(int number, int of) {
     /** Returns a clause that says that these shards have no result, or empty if there are none. */
     public static Optional<String> missing(Collection<Shard> shards) {
         String names = shards.stream().map(Shard::toString).collect(Collectors.joining(", "));
+        String noun = shards.size() == 1 ? "shard " : "shards ";
         return shards.isEmpty() ? Optional.empty()
-                : Optional.of("the results of " + names + " are missing or incomplete");
+                : Optional.of("the results of " + noun + names + " are missing or incomplete");
     }
 
     /** Returns true if the run is split into several shards. */

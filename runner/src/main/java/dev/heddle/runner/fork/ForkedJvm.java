@@ -89,7 +89,7 @@ public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
             List<String> program = List.of(REQUEST_MAIN, requestFile.toString(), resultFile.toString());
             int exit = await(withSettings(request.settings()).builder(flags(request), program, directory), log);
             if (Files.exists(resultFile)) {
-                return ResultFile.read(resultFile);
+                return ResultFile.read(resultFile).withCasesRelativeTo(host.directory.toAbsolutePath());
             }
             // A JVM without a result has not passed, whatever its exit code.
             return RunResult.ofError(exit == ExitCode.INTERRUPTED ? exit : ExitCode.INTERNAL,

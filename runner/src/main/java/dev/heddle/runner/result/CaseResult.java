@@ -5,6 +5,7 @@ import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.verdict.Verdict;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +15,11 @@ import java.util.stream.Stream;
  * The result of a {@link TestCase}.
  *
  * @param message one line, or empty if the case passed
- * @param details the explanation and the next steps; if the case passed, the limits of what it checked
+ * @param lines the explanation and the next steps; if the case passed, the limits of what it checked
+ * @param page the report page of a failure
  */
-public record CaseResult(Kind kind, String message, List<String> details, Optional<Problem> problem) {
+public record CaseResult(Kind kind, String message, List<String> lines, Optional<Problem> problem,
+        Optional<Path> page) {
     private static final int MAX_LINES = 200;
     /** The number of lines shown from the start and from the end of long output. */
     private static final int HEAD = 60;
@@ -48,15 +51,20 @@ public record CaseResult(Kind kind, String message, List<String> details, Option
     }
 
     public static CaseResult passed(List<String> notes) {
-        return new CaseResult(Kind.PASSED, "", notes, Optional.empty());
+        return new CaseResult(Kind.PASSED, "", notes, Optional.empty(), Optional.empty());
     }
 
     public static CaseResult skipped(String reason, List<String> details) {
-        return new CaseResult(Kind.SKIPPED, reason, details, Optional.empty());
+        return new CaseResult(Kind.SKIPPED, reason, details, Optional.empty(), Optional.empty());
+    }
+
+    public static CaseResult interrupted(List<String> details) {
+        return new CaseResult(
+                Kind.INTERRUPTED, Verdict.INTERRUPTED.reason(), details, Optional.empty(), Optional.empty());
     }
 
     public static CaseResult invalid(Problem.Mistake mistake) {
-        return new CaseResult(Kind.INVALID, mistake.headline(), List.of(), Optional.of(mistake));
+        return new CaseResult(Kind.INVALID, mistake.headline(), List.of(), Optional.of(mistake), Optional.empty());
     }
 
     /** Returns the verdict of a run that has only this case. */
@@ -68,8 +76,17 @@ public record CaseResult(Kind kind, String message, List<String> details, Option
         return problem.filter(Problem.Violated.class::isInstance).map(Problem.Violated.class::cast);
     }
 
+    /** Returns the lines that follow the message. They end with the place where the report page is now. */
+    public List<String> details() {
+        return Stream.concat(lines.stream(), page.map(file -> "report: " + file).stream()).toList();
+    }
+
+    public CaseResult shownIn(Optional<Path> report) {
+        return new CaseResult(kind, message, lines, problem, report);
+    }
+
     public CaseResult causedBy(Problem cause) {
-        return new CaseResult(kind, message, details, Optional.of(cause));
+        return new CaseResult(kind, message, lines, Optional.of(cause), page);
     }
 
     /** Returns a failure in three parts: the problem, the explanation, and what to do. */
@@ -79,7 +96,7 @@ public record CaseResult(Kind kind, String message, List<String> details, Option
         details.addAll(folded(how));
         details.add("");
         details.addAll(next);
-        return new CaseResult(kind, what.get(0), details, Optional.empty());
+        return new CaseResult(kind, what.get(0), details, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -113,20 +130,20 @@ public record CaseResult(Kind kind, String message, List<String> details, Option
     }
 
     /** Returns this result with the given lines appended. */
-    public CaseResult with(List<String> lines) {
-        return new CaseResult(kind, message, Stream.concat(details.stream(), lines.stream()).toList(), problem);
+    public CaseResult with(List<String> more) {
+        return new CaseResult(kind, message, Stream.concat(lines.stream(), more.stream()).toList(), problem, page);
     }
 
     /** Returns this failure with the given lines appended to its explanation. */
-    public CaseResult noting(List<String> lines) {
-        List<String> all = new ArrayList<>(details);
-        all.addAll(details.lastIndexOf(""), lines);
-        return new CaseResult(kind, message, all, problem);
+    public CaseResult noting(List<String> notes) {
+        List<String> all = new ArrayList<>(lines);
+        all.addAll(lines.lastIndexOf(""), notes);
+        return new CaseResult(kind, message, all, problem, page);
     }
 
     /** Returns the message and the details, wrapped for a build's log. */
     public String text(String prefix) {
         return String.join(System.lineSeparator(),
-                TextLayout.wrapResult(Stream.concat(Stream.of(prefix + message), details.stream()).toList()));
+                TextLayout.wrapResult(Stream.concat(Stream.of(prefix + message), details().stream()).toList()));
     }
 }

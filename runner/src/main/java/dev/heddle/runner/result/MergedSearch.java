@@ -85,11 +85,13 @@ public final class MergedSearch {
         }
         Optional<String> missing =
                 Shard.missing(firstShard.siblings().stream().filter(shard -> !isComplete(shard)).toList());
+        String consequence = failures.isEmpty()
+                ? ", and the other shards found no failures; run 'fuzz' with --shard for each"
+                : "; those shards may contain an earlier failure";
+        Optional<String> lost = missing.map(clause -> clause + consequence);
         if (!failures.isEmpty()) {
-            missing.ifPresent(clause -> notes.accept(clause + "; those shards may contain an earlier failure"));
+            lost.ifPresent(notes);
         }
-        Optional<String> lost = missing.map(
-                clause -> clause + ", and the other shards found no failures; run 'fuzz' with --shard for each");
         Tally total = shards.values().stream().map(SearchSummary::tally).reduce(Tally.NONE, Tally::plus);
         SearchEvidence evidence =
                 new SearchEvidence(first.evidence().scenario(), total, new SearchEvidence.Completeness(false, lost));

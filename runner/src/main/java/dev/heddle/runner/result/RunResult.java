@@ -55,6 +55,12 @@ public record RunResult(Verdict verdict, Shard shard, List<TestCase> cases, Opti
         return suite.isPresent() && verdict.exit() == ExitCode.USAGE;
     }
 
+    /** Returns this result with short paths for the pages of its cases, as their other lines have. */
+    public RunResult withCasesRelativeTo(Path directory) {
+        return new RunResult(
+                verdict, shard, cases.stream().map(one -> one.relativeTo(directory)).toList(), search, suite);
+    }
+
     /** Returns the cases of saved schedules. */
     public List<TestCase> replays() {
         return cases.stream().filter(one -> one.schedule().isPresent()).toList();

@@ -54,6 +54,12 @@ public record SearchPage(SearchSummary result, ReachedCode code) {
         Tally tally = result.tally();
         List<SourceFile> sources = code.sources();
         List<Section> sections = new ArrayList<>();
+        if (result.failures().isEmpty()) {
+            result.mistakes().forEach(why -> sections.add(new Section.Notes("Not passed", List.of(why.headline()))));
+        } else {
+            result.evidence().completeness().lost()
+                    .ifPresent(lost -> sections.add(new Section.Notes("Incomplete", List.of(lost))));
+        }
         result.failures().forEach(failure -> sections.add(schedules(failure, page)));
         result.sweep().map(SweepTable::new).ifPresent(sections::add);
         if (!sources.isEmpty()) {

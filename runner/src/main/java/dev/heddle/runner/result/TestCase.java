@@ -33,4 +33,9 @@ public record TestCase(String name, Optional<Path> schedule, double seconds, Cas
         return new TestReport.Case(name, seconds, result.kind().status(), result.message(),
                 String.join("\n", result.details()));
     }
+
+    TestCase relativeTo(Path directory) {
+        Optional<Path> page = result.page().map(file -> file.startsWith(directory) ? directory.relativize(file) : file);
+        return new TestCase(name, schedule, seconds, result.shownIn(page));
+    }
 }

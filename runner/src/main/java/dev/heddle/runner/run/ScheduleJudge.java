@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A test case that replays a regression schedule. It fails if an invariant is violated.
@@ -107,7 +108,7 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
                 List.of(new Explainer.Shown(tab, result.executed(), file())), explanation, null);
         return CaseResult.failed(CaseResult.Kind.VIOLATED, what, explanation.body(), CaseResult.replaying(command()))
                 .causedBy(Problem.Violated.of(violation)).noting(result.caveats().ofFailure())
-                .with(report == null ? List.of() : List.of("report: " + report));
+                .shownIn(Optional.ofNullable(report));
     }
 
     private Path file() {

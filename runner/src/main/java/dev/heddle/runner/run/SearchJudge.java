@@ -12,14 +12,12 @@ import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.result.SavedSchedule;
 import dev.heddle.runner.result.SearchSummary;
 import dev.heddle.runner.schedule.ScenarioName;
-import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * The rules that turn a search result into a test case result.
@@ -43,12 +41,12 @@ record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObse
             return success();
         }
         List<String> pages = new ArrayList<>();
-        result.report().ifPresent(page -> pages.add("report: " + page));
         if (result.failures().size() > 1) {
             result.coverage().page().ifPresent(page -> pages.add("all failures are in " + page));
         }
         FailureSummary primary = result.primary().orElseThrow();
-        return failure(primary).causedBy(primary.problem()).noting(result.caveats().ofFailure()).with(pages);
+        return failure(primary).causedBy(primary.problem()).noting(result.caveats().ofFailure()).with(pages)
+                .shownIn(result.report());
     }
 
     /** Reports a search that was stopped, with its failure if it had found one. */
@@ -59,7 +57,7 @@ record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObse
             details.add(soFar.message());
             details.addAll(soFar.details());
         }
-        return new CaseResult(CaseResult.Kind.INTERRUPTED, Verdict.INTERRUPTED.reason(), details, Optional.empty());
+        return CaseResult.interrupted(details);
     }
 
     private CaseResult success() {

@@ -47,7 +47,8 @@ final class SharedSettings {
         values.put("the list of accepted failures", String.join("; ", given.accepted().signatures(target)));
         List<Path> classes = Stream.concat(Launch.classPath().stream(), request.classPath().stream()).toList();
         values.put("the list of jars", classes.stream().map(SharedSettings::name).collect(Collectors.joining(", ")));
-        classes.forEach(path -> values.merge("the checksum of " + name(path), checksum(path), String::concat));
+        classes.forEach(path -> values.merge("the checksum of the classpath entry " + name(path),
+                checksum(path), String::concat));
         return new SearchPlan(values);
     }
 

@@ -12,8 +12,9 @@ import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.TestVerdict.Warning;
 import dev.heddle.runner.verdict.Verdict;
-import java.io.File;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -157,10 +158,11 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
                 verdict.reason().cause(), verdict.details());
     }
 
-    /** Returns the relative URL from the page to a file. A colon is escaped, as it could make the URL absolute. */
+    /** Returns the relative URL from the page to a file. */
     public String link(Path file) {
         Path relative = out.toAbsolutePath().normalize().relativize(file.toAbsolutePath().normalize());
-        return relative.toString().replace(File.separatorChar, '/').replace(":", "%3A").replace("\\", "%5C");
+        String encoded = URLEncoder.encode(relative.toString(), StandardCharsets.UTF_8);
+        return encoded.replace("%2F", "/").replace("+", "%20");
     }
 
     /** Writes the XML file for one class. An accepted test appears as skipped, with the reason. */

@@ -368,8 +368,9 @@ class WholeBuildTest {
         Path second = saved(0, new Shard(2, 2), List.of());
 
         assertEquals(List.of(flaky), merged(List.of(first, first, second)));
-        assertEquals("the results of 2/2 are missing or incomplete; run those shards with the same tests, and pass"
-                + " their directories too",
+        assertEquals(
+                "the results of shard 2/2 are missing or incomplete; run those shards with the same tests, and pass"
+                        + " their directories too",
                 assertThrows(UsageException.class, () -> merged(List.of(first))).getMessage());
     }
 

@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -66,6 +67,10 @@ final class MergeCommand extends Subcommand {
         for (Path file : files) {
             RunResult result = ResultFile.read(file);
             results.add(result);
+            if (sharesFailureFiles(file, result, files)) {
+                output().remark(file + " is in one directory with another shard, which may have overwritten its"
+                        + " schedules and pages; download each shard into a directory of its own");
+            }
             if (result.isError()) {
                 output().remark(result.verdict().reason() + "; delete " + file + ", and run that shard again");
                 unfinished.add(file);
@@ -97,6 +102,11 @@ final class MergeCommand extends Subcommand {
         return worst.exit();
     }
 
+    private static boolean sharesFailureFiles(Path file, RunResult result, List<Path> all) {
+        long inDirectory = all.stream().filter(other -> Objects.equals(other.getParent(), file.getParent())).count();
+        return inDirectory > 1 && result.search().flatMap(SearchSummary::primary).isPresent();
+    }
+
     private Sum search(MergedSearch shards) {
         RunResult result = shards.conclude(out, output()::remark);
         SearchSummary search = result.search().orElseThrow();
@@ -120,7 +130,7 @@ final class MergeCommand extends Subcommand {
     private String replayCommand(FailureSummary failure, SearchSetup.Subject subject) {
         boolean bundled = environment().catalog().names().contains(subject.target());
         return Launch.commandLine(List.of("replay", failure.shortest().orElseThrow().toString()))
-                + (bundled ? "" : " --classpath JARS");
+                + (bundled ? "" : " --classpath YOUR_CLASSPATH");
     }
 
     private Optional<Sum> tests(MergedTests modules) {
@@ -147,6 +157,8 @@ final class MergeCommand extends Subcommand {
             return Optional.empty();
         }
         failed.values().forEach(new ResultPrinter(output())::testCase);
+        output().line(Quantity.of(failed.size(), "regression schedule") + " did not pass; see above."
+                + " After such a failure, a shard searches only with --keep-going");
         Verdict verdict = RunResult.ofCases(Shard.WHOLE, List.copyOf(failed.values()), Optional.empty()).verdict();
         return Optional.of(new Sum(verdict, JsonParts.result(verdict.exit(), verdict.reason())
                 .put("regressions", failed.values().stream().map(JsonParts::replay).toList())));

@@ -46,6 +46,7 @@ abstract class Subcommand implements Callable<Integer> {
         if (values == null) {
             options.ignored(System.getenv()).forEach(output()::remark);
             values = options.read(spec);
+            SettingOptions.missingRegressions(values).ifPresent(output()::remark);
         }
         return values;
     }

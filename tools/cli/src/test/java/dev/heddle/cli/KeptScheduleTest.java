@@ -80,4 +80,21 @@ class KeptScheduleTest {
 
         assertEquals(ExitCode.USAGE, fuzz().exit());
     }
+
+    @Test
+    void aMistypedDirectoryIsReported() {
+        CliRun run = CliRun.fuzzToy(out, "--executions=10", "--regressions=" + out.resolve("typo"));
+
+        assertTrue(run.err().contains("typo is not a directory"), run.err());
+    }
+
+    @Test
+    void mergeNamesThePageAfterADownload(@TempDir Path downloads) throws IOException {
+        fuzz("--shard=1/1");
+        Path moved = Files.move(out, downloads.resolve("shard"));
+
+        CliRun merged = CliRun.toy("merge", moved.toString(), "--out=" + out);
+
+        assertTrue(merged.out().contains("report: " + moved.resolve(kept.getFileName() + ".html")), merged.out());
+    }
 }

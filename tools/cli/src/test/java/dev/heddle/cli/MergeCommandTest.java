@@ -72,7 +72,7 @@ class MergeCommandTest {
     @Test
     void missingShardIsAnErrorUnlessTheOthersFoundSomething() {
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "2/2");
-        assertRefused("the results of 1/2 are missing or incomplete, and the other shards found no failures");
+        assertRefused("the results of shard 1/2 are missing or incomplete, and the other shards found no failures");
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/2");
         assertEquals(10L, merge().json().get("executions"));
     }
@@ -157,7 +157,7 @@ class MergeCommandTest {
         Path part = onlyPart();
         String whole = Files.readString(part);
         Files.writeString(part, whole.replace("\"executions\":10,\"deliveries", "\"executions\":9,\"deliveries"));
-        assertRefused("the results of 1/1 are missing or incomplete");
+        assertRefused("the results of shard 1/1 are missing or incomplete");
         Files.writeString(part, whole.substring(0, whole.indexOf("\"nanos\"")));
         assertRefused("result-1-of-1.json is corrupt");
     }
@@ -280,5 +280,17 @@ class MergeCommandTest {
 
         assertEquals(ExitCode.VIOLATION, merged.exit(), merged.toString());
         assertTrue(merged.err().contains("a later execution failed too"), merged.err());
+        assertTrue(merged.err().contains("is in one directory with another shard"), merged.err());
+    }
+
+    @Test
+    void thePageNamesAMissingShardAndEncodesItsLinks() throws IOException {
+        greedyShard();
+        Files.move(directory.resolve("shards/toy-greedy-45-7"), directory.resolve("shards/job #2"));
+
+        merge();
+
+        assertTrue(file("merged", "index.html").contains("shard 1/2 are missing"));
+        assertTrue(file("merged", "index.html").contains("href=\"../../shards/job%20%232/report.html\""));
     }
 }

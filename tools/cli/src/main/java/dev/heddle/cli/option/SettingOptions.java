@@ -5,9 +5,11 @@ import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.settings.ValueType;
 import java.io.File;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -57,5 +59,14 @@ public record SettingOptions(List<Setting<?>> settings) {
             }
         }
         return warnings;
+    }
+
+    /** Returns a warning for a regression directory that may be mistyped, unless the run is meant to create it. */
+    public static Optional<String> missingRegressions(SettingValues values) {
+        if (!values.has(Settings.REGRESSIONS) || values.get(Settings.KEEP) || values.get(Settings.WRITE_ACCEPTED)) {
+            return Optional.empty();
+        }
+        return values.find(Settings.REGRESSIONS).filter(directory -> !Files.isDirectory(directory))
+                .map(directory -> "--regressions " + directory + " is not a directory, so no schedule is replayed");
     }
 }
