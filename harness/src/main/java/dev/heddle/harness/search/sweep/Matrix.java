@@ -81,6 +81,11 @@ public record Matrix(List<Cell> cells) {
      * @param trigger the application line that preceded a call by a library, or an empty string
      */
     public record Row(Stage stage, int position, CallSite site, String trigger) {
+        /** Returns true if a client's request causes the call, however indirectly, and without any fault. */
+        public boolean causedByRequest() {
+            return stage == Stage.REQUEST;
+        }
+
         /** Returns the call's source line, or the nearest that is known, or an empty string. */
         public String source() {
             return !site.location().isEmpty() || trigger.isEmpty() ? site.location() : "after " + trigger;
