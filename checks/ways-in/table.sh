@@ -31,7 +31,11 @@ way_cli() {
     endless="$tests --time 10m"
     once="$tests --executions 1"
     stale_lock="${scenario/NeverComesUp/StaleLock} --faults none"
-    codes=(0 10 2 13 2 130 10)
+    codes=(0 10 14 13 14 130 10)
+    # A classpath without tests is bad input.
+    arrange none
+    expect 2 "$tests" 'no tests were found'
+    nothing=(disabled)
 }
 
 way_junit() {

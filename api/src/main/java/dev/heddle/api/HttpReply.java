@@ -44,13 +44,14 @@ public record HttpReply(int status, String body, Map<String, String> headers) {
     }
 
     /**
-     * Returns this response if it has the expected status.
+     * Returns this response if it has the expected status. The request then counts as a success, even with a 404.
      *
      * @throws IOException if the status is instead 429, or 500 or above, which a fault can cause
      * @throws AssertionError if it has any other status
      */
     public HttpReply expect(int wanted) throws IOException {
         if (status == wanted) {
+            ExpectedStatus.report(this);
             return this;
         }
         String problem = "expected status " + wanted + ", but got " + this;

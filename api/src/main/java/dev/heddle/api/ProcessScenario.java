@@ -59,6 +59,21 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
         return clientsAsk(actorsAt(path), messages);
     }
 
+    /**
+     * Declares the status with which a kind of request succeeds, if that is not 2xx. A search passes only if each kind
+     * has succeeded at least once. A session can use {@link HttpReply#expect} instead.
+     *
+     * @param request the method and the path, such as {@code GET /orders/*}; an asterisk stands for an id
+     * @throws IllegalArgumentException unless the status is between 100 and 599
+     */
+    public ProcessScenario expectsStatus(String request, int status) {
+        if (status < 100 || status > 599) {
+            throw new IllegalArgumentException("an HTTP status must be between 100 and 599, was " + status);
+        }
+        spec.statuses.put(request, status);
+        return this;
+    }
+
     private List<? extends NodeSpec<?>> actorsAt(String path) {
         return spec.application().stream().map(node -> node.child(path)).toList();
     }

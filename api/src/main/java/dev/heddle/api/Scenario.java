@@ -295,4 +295,12 @@ public sealed interface Scenario permits ScenarioBuilder {
 
     /** Disables built-in properties. */
     Scenario skipProperties(Property.BuiltIn... properties);
+
+    /**
+     * Lets a search pass without evidence for some of its obligations. An inconclusive result shows their names.
+     *
+     * @param obligations each names a type, such as {@code swept}, or one obligation, such as
+     *     {@code served:GET /admin}. An unknown type aborts the search.
+     */
+    Scenario waives(String... obligations);
 }

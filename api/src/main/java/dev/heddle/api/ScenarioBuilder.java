@@ -242,6 +242,12 @@ public abstract sealed class ScenarioBuilder<S extends Scenario> implements Scen
         return skipProperties(Stream.of(properties).map(Object::toString).toArray(String[]::new));
     }
 
+    @Override
+    public S waives(String... obligations) {
+        spec.waivers.addAll(List.of(obligations));
+        return self();
+    }
+
     private static String named(@Nullable String id) {
         if (id == null) {
             throw new IllegalArgumentException(

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -32,6 +33,10 @@ public final class ScenarioSpec {
     public final List<Property> optional = new ArrayList<>();
     /** The ids of the disabled properties. */
     public final List<String> skipped = new ArrayList<>();
+    /** The names of the waived obligations. */
+    public final List<String> waivers = new ArrayList<>();
+    /** The HTTP statuses that count as a success, by request. */
+    public final Map<String, Integer> statuses = new TreeMap<>();
     public final Set<Fault> faults = EnumSet.noneOf(Fault.class);
     public final Map<EventKind, Double> weights = new EnumMap<>(EventKind.class);
     /** The HOCON settings. Later entries override earlier ones. */

@@ -1,16 +1,19 @@
 package dev.heddle.system;
 
 import dev.heddle.api.Commands;
+import dev.heddle.harness.inject.command.RequestCatalog;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.run.Declarations;
 import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.invariants.GeneralInvariants;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.process.NodeVersions;
@@ -18,6 +21,7 @@ import dev.heddle.system.process.ProcessSystem;
 import dev.heddle.system.property.ReadyCondition;
 import dev.heddle.system.reflection.Hooks;
 import dev.heddle.system.scenario.DefinedScenario;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -28,12 +32,14 @@ import java.util.stream.Stream;
 final class ScenarioTarget implements Target {
     private final Definition definition;
     private final Commands commands;
+    private final RequestCatalog catalog;
     private final Function<World, TargetSystem> systems;
 
     ScenarioTarget(DefinedScenario scenario, Plugin plugin) {
         definition = scenario.definition();
         definition.clientCommands().complete(scenario.loader(), plugin.addresses());
         commands = definition.commands();
+        catalog = definition.clientCommands().catalog(preferences().commands(), definition.spec.statuses);
         if (definition.hasProcesses()) {
             List<NodeVersions> installations = new Installations(scenario, plugin).ofNodes();
             systems = world -> new ProcessSystem(scenario, world, installations);
@@ -65,7 +71,22 @@ final class ScenarioTarget implements Target {
 
     @Override
     public Workload workload() {
-        return commands == null ? Workload.NONE : new ScenarioWorkload(commands, definition.clientCommands());
+        return commands == null ? Workload.NONE : new ScenarioWorkload(commands, definition.clientCommands(), catalog);
+    }
+
+    @Override
+    public Declarations declarations() {
+        List<String> processes = new ArrayList<>();
+        List<String> clients = new ArrayList<>();
+        for (int i = 0; definition.hasProcesses() && i < nodes().size(); i++) {
+            if (definition.process(i).client != null) {
+                clients.add(nodes().get(i));
+            } else if (!definition.process(i).server) {
+                AppVersion first = definition.oldVersion(i) == null ? AppVersion.ONLY : AppVersion.OLD;
+                processes.add(first.nameOn(nodes().get(i)));
+            }
+        }
+        return new Declarations(processes, clients, definition.spec.waivers);
     }
 
     @Override

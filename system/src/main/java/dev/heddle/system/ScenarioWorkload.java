@@ -1,6 +1,7 @@
 package dev.heddle.system;
 
 import dev.heddle.api.Commands;
+import dev.heddle.harness.inject.command.RequestCatalog;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.system.command.ClientCommands;
@@ -8,7 +9,7 @@ import dev.heddle.system.command.SeededSource;
 import dev.heddle.system.reflection.Hooks;
 
 /** A scenario's commands as an engine workload. */
-record ScenarioWorkload(Commands commands, ClientCommands clients) implements Workload {
+record ScenarioWorkload(Commands commands, ClientCommands clients, RequestCatalog catalog) implements Workload {
     @Override
     public Draw next(int count, Rng rng) {
         return Hooks.call("Commands.next", () -> clients.next(new SeededSource(rng, count)));

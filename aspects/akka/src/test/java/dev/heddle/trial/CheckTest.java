@@ -158,21 +158,24 @@ class CheckTest {
         }
     }
 
-    private static String refusal(ScenarioSupplier scenario) {
-        return assertThrows(UsageException.class, () -> Heddle.settings().executions(20).fuzz(scenario)).getMessage();
+    private static String inconclusive(ScenarioSupplier scenario) {
+        return assertThrows(AssertionError.class, () -> Heddle.settings().executions(20).fuzz(scenario)).getMessage()
+                .replaceAll("\\s+", " ");
     }
 
     @Test
     @Tag("long")
     void refusesAScenarioInWhichNothingIsChecked() {
-        assertEquals("the search checked nothing: the scenario has no properties (add one with always, never or"
-                + " eventually); no actor received a message after startup; clients issued no commands;"
-                + " send commands with clientsSend, and run long enough to deliver them",
-                refusal(() -> Scenario.of(node("glass", n -> new Glass(false, false)))));
-        String withoutCommands = refusal(() -> Scenario.of(node("tap", n -> new Tap()))
+        assertEquals(
+                "inconclusive: the search checked nothing: the scenario has no properties (add one with always, never or"
+                        + " eventually); no actor received a message after startup; clients issued no commands;"
+                        + " send commands with clientsSend, and run long enough to deliver them"
+                        + " to pass without this evidence, add .waives(\"exercised\") to the scenario",
+                inconclusive(() -> Scenario.of(node("glass", n -> new Glass(false, false)))));
+        String withoutCommands = inconclusive(() -> Scenario.of(node("tap", n -> new Tap()))
                 .check(repliesToEachCommand(Duration.ofSeconds(1))));
         assertTrue(withoutCommands.startsWith(
-                "the search checked nothing: clients issued no commands; no-progress was never checked"),
+                "inconclusive: no-progress was never checked"),
                 withoutCommands);
     }
 

@@ -19,9 +19,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         UNDECIDED,
         /** The reason why a property remained undecided, with a suggested fix. */
         OBSTACLE,
-        /**
-         * A description of unfinished work. The search cannot pass if at least half of its executions have this remark.
-         */
+        /** Most sessions of the subject client did not finish. The text is empty. */
         UNFINISHED,
         /** The subject process started successfully, or finished its work without an error. The text is empty. */
         CAME_UP,
@@ -29,12 +27,16 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         NOT_UP,
         /** The reason why a process never had a chance to start, with a suggested fix. */
         HELD_BACK,
-        /** The application handled a client command. The text is empty. */
-        HANDLED,
-        /** A client received a reply other than an error or a {@linkplain Reply#rejection rejection}. */
-        SERVED,
-        /** A client received a {@linkplain Reply#rejection rejection}. */
-        REJECTED,
+        /** A session of the subject client reached a server and ran to completion. The text is empty. */
+        SESSION_COMPLETED,
+        /** The source line of an assertion in the subject client that failed in a future that was never read. */
+        LOST_ASSERTION,
+        /** The name of a database that the application is meant to use. */
+        DATABASE,
+        /** The name of a database to which a client has logged in. */
+        LOGGED_IN,
+        /** The sweep has listed the calls that it can make fail, which may be none. The text is empty. */
+        SURVEYED,
         /** The name of a fault that took effect. */
         FAULT,
         /** A blocked call, with its caller. */
@@ -50,13 +52,6 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         SUBSTITUTED,
         /** A server outside the JVM with its major version, such as {@code postgresql-15}. */
         SERVER,
-        /**
-         * The message that explains why the search cannot pass. If it has a subject, it does not apply once some
-         * execution has {@link #MET} that subject.
-         */
-        REQUIRED,
-        /** The {@link #REQUIRED} condition with the same subject was satisfied. The text is empty. */
-        MET,
         /** The name of a container, or of another server that ran on a test's machine. */
         CONTAINER,
         /** The name of a protocol that the application used. It determines which network limitations are reported. */

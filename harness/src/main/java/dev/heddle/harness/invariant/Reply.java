@@ -6,11 +6,18 @@ package dev.heddle.harness.invariant;
  * @param text the reply as shown in traces and explanations
  * @param value the reply for the target's own invariants; the engine does not look at it
  * @param error true if the reply only reports a system failure, like HTTP status 503
- * @param rejection true if the reply only reports an incorrect request, like HTTP statuses 302 and 404
+ * @param status the HTTP status, or {@link #NO_STATUS}
  */
-public record Reply(String text, Object value, boolean error, boolean rejection) {
+public record Reply(String text, Object value, boolean error, int status) {
+    public static final int NO_STATUS = 0;
+
     /** Creates a non-error reply from a string. */
     public Reply(String text) {
-        this(text, text, false, false);
+        this(text, text, false, NO_STATUS);
+    }
+
+    /** Returns true if the request was turned away, as with the HTTP statuses 302 and 404. */
+    public boolean rejection() {
+        return status >= 300 && status < 500;
     }
 }

@@ -45,6 +45,11 @@ public interface Target {
         return false;
     }
 
+    /** Returns the processes and clients for which a pass needs evidence, and the waivers. */
+    default Declarations declarations() {
+        return Declarations.NONE;
+    }
+
     /** Returns the number of clients. */
     default int clients() {
         return 1;

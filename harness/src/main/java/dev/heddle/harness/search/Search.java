@@ -42,6 +42,7 @@ public final class Search {
     private final Function<Thread, ThreadSample> sampler;
     private final Sweep.Findings findings = new Sweep.Findings();
     private Predicate<String> accepted = signature -> false;
+    private Function<Tally, MissingEvidence> missing = tally -> MissingEvidence.NONE;
     private ExecutionProfiler profiler = ExecutionProfiler.silent();
     private long startNanos;
 
@@ -78,6 +79,16 @@ public final class Search {
         return this;
     }
 
+    /**
+     * Makes the search run {@link OwedExecutions}. Call this before {@link #run}.
+     *
+     * @param evidence returns the evidence that a pass needs beyond a tally
+     */
+    public Search owing(Function<Tally, MissingEvidence> evidence) {
+        missing = evidence;
+        return this;
+    }
+
     /** Sets the profiler that reports a slow execution. Call this before {@link #run}. */
     public Search profiledBy(ExecutionProfiler chosen) {
         profiler = chosen;
@@ -104,7 +115,7 @@ public final class Search {
     /** Runs executions. Returns true if one had to be abandoned, so that a new worker must take over. */
     private boolean runWorker() {
         Worker worker = new Worker(options, profiler, findings, new Worker.Supervisor(
-                number -> !pool.isStopped() && queue.needs(number), this::isSuperseded, this::found));
+                number -> !pool.isStopped() && queue.needs(number), this::isSuperseded, this::found, missing));
         workers.add(worker);
         String name = Thread.currentThread().getName();
         Callable<Object> executions = Executors.callable(() -> {

@@ -36,7 +36,7 @@ public record SearchOptions(
     /** Returns the {@link Profile} of the round in which an execution failed, or its sweep trial, in one line. */
     public String profileOf(FailingExecution failing) {
         if (!failing.trial().isEmpty()) {
-            return "sweep, " + failing.trial();
+            return failing.trial();
         }
         long round = failing.schedule().events().stream().filter(event -> At.plain(event) instanceof NextRound)
                 .count();

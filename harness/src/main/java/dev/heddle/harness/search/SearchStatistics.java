@@ -1,21 +1,19 @@
 package dev.heddle.harness.search;
 
-import dev.heddle.harness.inject.fault.Faults;
-import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.search.sweep.Matrix;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
-import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -27,17 +25,19 @@ import java.util.stream.Collectors;
  * @param withFaults the number of executions in which a fault took effect
  * @param remarks the number of executions with each remark
  * @param signatures the number of executions that ended in a failure, by failure signature
- * @param sweep the results of the sweep, whose executions count only in this matrix and in the signatures
+ * @param sweep the results of the sweep, whose executions count only here, in the signatures and in the coverage
  */
 public record SearchStatistics(
         long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
-        SortedMap<Remark, Long> remarks, SortedMap<String, Long> signatures, Matrix sweep) {
+        SortedMap<Remark, Long> remarks, SortedMap<String, Long> signatures, Matrix sweep,
+        SearchCoverage coverage) {
     /** Empty statistics. */
-    public static final SearchStatistics NONE = ofSweep(Matrix.EMPTY, Map.of());
+    public static final SearchStatistics NONE = uncounted(Matrix.EMPTY, Map.of(), SearchCoverage.NONE);
 
-    static SearchStatistics ofSweep(Matrix cells, Map<String, Long> signatures) {
+    /** Returns the statistics for an execution that is not one of the numbered, random executions. */
+    static SearchStatistics uncounted(Matrix cells, Map<String, Long> signatures, SearchCoverage coverage) {
         return new SearchStatistics(
-                0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>(signatures), cells);
+                0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>(signatures), cells, coverage);
     }
 
     /**
@@ -47,30 +47,23 @@ public record SearchStatistics(
      */
     static SearchStatistics ofLast(Coordinator coordinator, String signature) {
         long millis = TimeUnit.NANOSECONDS.toMillis(coordinator.world().nowNanos() - World.EPOCH_NANOS);
-        SortedSet<String> faults = Faults.actedIn(coordinator.world());
-        Port port = coordinator.world().port();
-        faults.forEach(fault -> port.remark(new Remark(Remark.Topic.FAULT, fault)));
+        SearchCoverage coverage = SearchCoverage.ofLast(coordinator);
         SortedMap<Remark, Long> remarks = new TreeMap<>();
-        port.takeRemarks().forEach(remark -> remarks.put(remark, 1L));
-        for (ClientEvent event : coordinator.world().clients()) {
-            if (event instanceof ClientEvent.Replied response && !response.error()) {
-                remarks.put(new Remark(response.reply().rejection() ? Remark.Topic.REJECTED : Remark.Topic.SERVED, ""),
-                        1L);
-            }
-        }
+        coverage.remarks().forEach(remark -> remarks.put(remark, 1L));
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)),
                 Remark.Topic.FAULT.textsIn(remarks.keySet()).isEmpty() ? 0 : 1, remarks,
-                new TreeMap<>(signature.isEmpty() ? Map.of() : Map.of(signature, 1L)), Matrix.EMPTY);
+                new TreeMap<>(signature.isEmpty() ? Map.of() : Map.of(signature, 1L)), Matrix.EMPTY, coverage);
     }
 
     /** Returns the statistics for an execution that blocked on an unsimulated lock. */
     static SearchStatistics ofAbandoned(long nowNanos) {
         long millis = TimeUnit.NANOSECONDS.toMillis(nowNanos - World.EPOCH_NANOS);
-        String cause = "a thread blocked on a JDK lock that Heddle does not simulate";
-        Map<Remark, Long> remarks = Map.of(new Remark(Remark.Topic.SOUGHT, "executions in which " + cause), 1L,
-                new Remark(Remark.Topic.UNFINISHED, cause + "; guard the shared object with a separate lock"), 1L);
+        Remark caveat = new Remark(
+                Remark.Topic.SOUGHT,
+                "executions in which a thread blocked on a JDK lock that Heddle does not simulate");
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(ExecutionEnd.ABANDONED, 1L)), 0,
-                new TreeMap<>(remarks), new TreeMap<>(), Matrix.EMPTY);
+                new TreeMap<>(), new TreeMap<>(), Matrix.EMPTY,
+                new SearchCoverage(Set.of(caveat), RequestResults.NONE));
     }
 
     SearchStatistics plus(SearchStatistics other) {
@@ -82,7 +75,7 @@ public record SearchStatistics(
         return new SearchStatistics(totalMillis + other.totalMillis, shortest,
                 Math.max(longestMillis, other.longestMillis), sum(ends, other.ends), withFaults + other.withFaults,
                 withOneReason(sum(remarks, other.remarks)), sum(signatures, other.signatures),
-                sweep.plus(other.sweep));
+                sweep.plus(other.sweep), coverage.plus(other.coverage));
     }
 
     private static <K> SortedMap<K, Long> sum(SortedMap<K, Long> one, SortedMap<K, Long> other) {
@@ -114,13 +107,14 @@ public record SearchStatistics(
     /** Returns the number of undecided executions by invariant id, omitting zero counts. */
     public SortedMap<String, Long> undecided() {
         SortedMap<String, Long> counts = new TreeMap<>();
-        texts(Remark.Topic.UNDECIDED).forEach(id -> counts.put(id, count(new Remark(Remark.Topic.UNDECIDED, id))));
+        Remark.Topic.UNDECIDED.textsIn(remarks.keySet())
+                .forEach(id -> counts.put(id, count(new Remark(Remark.Topic.UNDECIDED, id))));
         return counts;
     }
 
-    /** Returns the text of each remark on a topic, in sorted order. */
+    /** Returns the text of each remark on a topic in the {@link #coverage}, in sorted order. */
     public List<String> texts(Remark.Topic topic) {
-        return topic.textsIn(remarks.keySet());
+        return topic.textsIn(coverage.remarks());
     }
 
     /** Returns the number of executions that ended for the given reason. */

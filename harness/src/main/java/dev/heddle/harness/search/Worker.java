@@ -1,6 +1,6 @@
 package dev.heddle.harness.search;
 
-import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Remark;
@@ -21,7 +21,6 @@ import dev.heddle.harness.search.sweep.SweepContext;
 import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.search.watchdog.Heartbeat;
 import dev.heddle.harness.search.watchdog.Watchdog;
-import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.List;
@@ -29,14 +28,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /** A worker that runs one search thread's executions, with its own coordinator and target. */
 final class Worker {
-    /** The remarks that decide the verdict by their share of the executions. Sweep trials would distort that share. */
-    private static final Set<Remark.Topic> PER_EXECUTION = Set.of(Remark.Topic.CHECKED, Remark.Topic.UNDECIDED,
-            Remark.Topic.UNFINISHED, Remark.Topic.CAME_UP, Remark.Topic.NOT_UP, Remark.Topic.HELD_BACK);
+    private static final SearchCoverage SURVEYED =
+            new SearchCoverage(Set.of(new Remark(Remark.Topic.SURVEYED, "")), RequestResults.NONE);
 
     private final SearchOptions options;
     private final ExecutionProfiler profiler;
@@ -55,8 +54,10 @@ final class Worker {
      * @param needed tests whether the sweep batch with a given number may continue
      * @param superseded tests whether the search has ended at or before the execution with a given number
      * @param failures receives each failure
+     * @param missing returns the evidence that a pass needs beyond a tally
      */
-    record Supervisor(LongPredicate needed, LongPredicate superseded, Consumer<FailingExecution> failures) {}
+    record Supervisor(LongPredicate needed, LongPredicate superseded, Consumer<FailingExecution> failures,
+            Function<Tally, MissingEvidence> missing) {}
 
     Worker(SearchOptions options, ExecutionProfiler profiler, Sweep.Findings findings, Supervisor supervisor) {
         this.options = options;
@@ -78,25 +79,44 @@ final class Worker {
             for (long i = numbers.getAsLong(); i >= 0; i = numbers.getAsLong()) {
                 current = i;
                 tally = tally.plus(new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0));
-                if (sweep.isPresent() && profiler.profile(own.world(), () -> sweep.get().prepare(current))) {
+                boolean surveyed = sweep.isEmpty() || profiler.profile(own.world(), () -> sweep.get().prepare(current));
+                if (surveyed && i == 0) {
+                    addUncounted(Matrix.EMPTY, Map.of(), SURVEYED);
+                }
+                if (surveyed && sweep.isPresent()) {
                     sweep.get().run(i);
                 }
                 if (sweep.isEmpty() || !supervisor.superseded.test(i)) {
                     execute(i).ifPresent(supervisor.failures);
                 }
+                if (i == 0) {
+                    new OwedExecutions(settings, options.header().seed(), this::missing, this::execute).run();
+                }
             }
         }
+    }
+
+    private boolean mayContinue() {
+        return supervisor.needed.test(current) && !supervisor.superseded.test(current);
+    }
+
+    private MissingEvidence missing() {
+        return mayContinue() ? supervisor.missing.apply(tally) : MissingEvidence.NONE;
+    }
+
+    private void addUncounted(Matrix cells, Map<String, Long> signatures, SearchCoverage coverage) {
+        tally = tally.plus(new Tally(0, 0, 0, 0, SearchStatistics.uncounted(cells, signatures, coverage), 0));
     }
 
     private final class SweepListener implements Sweep.Listener {
         @Override
         public boolean wantsMore() {
-            return supervisor.needed.test(current) && !supervisor.superseded.test(current);
+            return mayContinue();
         }
 
         @Override
         public Runnable capture(long batch, Outcome outcome, String trial) {
-            FailingExecution failing = asFailure(batch, outcome, trial);
+            FailingExecution failing = asFailure(batch, outcome, "sweep, " + trial);
             Tally last = tallyOfLast(failing.signature());
             return () -> {
                 if (supervisor.superseded.test(batch)) {
@@ -107,26 +127,31 @@ final class Worker {
                     // The trial takes the place of the random execution.
                     tally = tally.plus(last);
                 } else if (batch == current) {
-                    tally = tally.plus(ofSweep(Matrix.EMPTY, last.statistics().signatures()));
+                    addUncounted(Matrix.EMPTY, last.statistics().signatures(), last.statistics().coverage());
                 }
             };
         }
 
         @Override
         public void executed(Matrix cells) {
-            Port port = coordinator.world().port();
-            port.takeRemarks().stream().filter(remark -> !PER_EXECUTION.contains(remark.topic())).forEach(port::remark);
-            Faults.actedIn(coordinator.world()).forEach(fault -> port.remark(new Remark(Remark.Topic.FAULT, fault)));
-            tally = tally.plus(ofSweep(cells, Map.of()));
-        }
-
-        private static Tally ofSweep(Matrix cells, Map<String, Long> signatures) {
-            return new Tally(0, 0, 0, 0, SearchStatistics.ofSweep(cells, signatures), 0);
+            addUncounted(cells, Map.of(), SearchCoverage.ofLast(coordinator));
         }
     }
 
+    private void execute(OwedExecutions.Owed owed) {
+        Outcome outcome = run(owed.execution(), owed.settings());
+        if (outcome instanceof Outcome.Passed) {
+            addUncounted(Matrix.EMPTY, Map.of(), SearchCoverage.ofLast(coordinator));
+            return;
+        }
+        FailingExecution failing = asFailure(current, outcome, owed.purpose());
+        SearchStatistics last = SearchStatistics.ofLast(coordinator, failing.signature());
+        addUncounted(Matrix.EMPTY, last.signatures(), last.coverage());
+        supervisor.failures.accept(failing);
+    }
+
     private Optional<FailingExecution> execute(long number) {
-        Outcome outcome = run(new NumberedExecution(options.header().seed(), number));
+        Outcome outcome = run(new NumberedExecution(options.header().seed(), number), settings);
         Optional<FailingExecution> failure =
                 outcome instanceof Outcome.Passed ? Optional.empty() : Optional.of(asFailure(current, outcome, ""));
         tally = tally.plus(tallyOfLast(failure.map(FailingExecution::signature).orElse("")));
@@ -140,9 +165,9 @@ final class Worker {
                 SearchStatistics.ofLast(coordinator, signature), 0);
     }
 
-    private Outcome run(NumberedExecution execution) {
+    private Outcome run(NumberedExecution execution, FuzzSettings chosen) {
         try {
-            return profiler.profile(coordinator.world(), () -> execution.run(coordinator, settings, StepListener.NONE));
+            return profiler.profile(coordinator.world(), () -> execution.run(coordinator, chosen, StepListener.NONE));
         } catch (HookError error) {
             return new Outcome.Faulty(error);
         }

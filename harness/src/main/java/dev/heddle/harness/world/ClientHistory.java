@@ -8,6 +8,7 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.harness.world.error.UnknownCommandException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,11 @@ import java.util.Map;
 
 /** The client commands and replies in one execution. Each reply is matched with its command. */
 final class ClientHistory {
+    /** The operations whose command a handler has accepted. */
+    final BitSet handled = new BitSet();
+    /** The operations whose reply had the status that the client expected. */
+    final BitSet asExpected = new BitSet();
+
     private final List<ClientEvent> events = new ArrayList<>();
     private final List<ClientEvent> eventsToRead = Collections.unmodifiableList(events);
     private final Map<List<String>, Integer> named = new HashMap<>();
@@ -28,6 +34,8 @@ final class ClientHistory {
     void clear() {
         events.clear();
         named.clear();
+        handled.clear();
+        asExpected.clear();
         operations = 0;
     }
 

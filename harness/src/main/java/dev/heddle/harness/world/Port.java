@@ -41,7 +41,6 @@ import java.util.TreeSet;
  */
 public final class Port {
     private static final int MAX_DELIVERIES_PER_STEP = 10_000;
-    private static final Remark HANDLED = new Remark(Remark.Topic.HANDLED, "");
 
     private final Endpoints endpoints;
     private final PendingEvents pendingEvents;
@@ -191,10 +190,23 @@ public final class Port {
     }
 
     /** Reports that a node has finished handling a client's command. Not needed if the node replies. */
-    public void handledCommand(Node node) {
-        if (node != null && node.up()) {
-            remarks.add(HANDLED);
+    public void handledCommand(Node node, int operation) {
+        if (node != null && node.up() && operation != Response.NO_OPERATION) {
+            clients.handled.set(operation);
         }
+    }
+
+    public boolean wasHandled(int operation) {
+        return clients.handled.get(operation);
+    }
+
+    /** Reports that a session has checked the status of a {@linkplain #called call}, and found it as expected. */
+    public void expectedStatus(int operation) {
+        clients.asExpected.set(operation);
+    }
+
+    public boolean gotExpectedStatus(int operation) {
+        return clients.asExpected.get(operation);
     }
 
     /** Reports a reply to a client. */

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionEnd;
+import dev.heddle.harness.search.SearchCoverage;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.sweep.Matrix;
@@ -33,7 +35,10 @@ class JsonMapperTest {
                 new TreeMap<>(Map.of(new Remark(Remark.Topic.NOT_UP, "n1", "a\tb"), 2L)),
                 new TreeMap<>(Map.of("a cause", 1L)),
                 new Matrix(List.of(new Matrix.Cell(new Matrix.CellId(row, CallFault.SLOW, ""),
-                        Matrix.CellStatus.PASSED, "pause n1 3s"))));
+                        Matrix.CellStatus.PASSED, "pause n1 3s"))),
+                new SearchCoverage(Set.of(new Remark(Remark.Topic.FAULT, "pause")), new RequestResults(new TreeMap<>(),
+                        new TreeMap<>(
+                                Map.of("GET /", new RequestResults.Best(RequestResults.Progress.REJECTED, "401"))))));
         for (Tally tally : new Tally[] {Tally.NONE, new Tally(2, Long.MAX_VALUE, 4, 3, extent, 5)}) {
             assertEquals(tally, MAPPER.read(MAPPER.write(tally), Tally.class));
         }

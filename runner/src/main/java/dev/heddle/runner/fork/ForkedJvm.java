@@ -11,6 +11,7 @@ import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.ResultFile;
 import dev.heddle.runner.result.RunResult;
+import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
@@ -125,9 +126,10 @@ public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
             return JvmFlags.SHORT_RUN;
         }
         long nanos = settings.limit(Settings.TIME);
-        long executions = settings.limit(Settings.EXECUTIONS);
-        return request.task() instanceof RunTask.Fuzz ? JvmFlags.ofSearch(nanos, executions, request.classPath())
-                : JvmFlags.ofTests(nanos, executions);
+        if (request.task() instanceof RunTask.Fuzz) {
+            return JvmFlags.ofSearch(nanos, new SearchSettings(settings).executions(), request.classPath());
+        }
+        return JvmFlags.ofTests(nanos, settings.limit(Settings.EXECUTIONS));
     }
 
     private ProcessBuilder commandBuilder(List<String> arguments, TemporaryDirectories temporary) throws IOException {

@@ -1,9 +1,13 @@
 package dev.heddle.runner.pipeline;
 
+import dev.heddle.harness.search.MissingEvidence;
 import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.Tally;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.minimize.Minimization;
+import dev.heddle.runner.obligation.ScenarioFacts;
+import dev.heddle.runner.obligation.SearchEvidence;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.result.FailureSummary;
 import dev.heddle.runner.result.SearchPage;
@@ -13,8 +17,6 @@ import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.search.Distribution;
 import dev.heddle.runner.search.ScenarioSearch;
-import dev.heddle.runner.verdict.ScenarioFacts;
-import dev.heddle.runner.verdict.SearchEvidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +36,11 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      * @param accepted the failures that are only counted
      */
     public record Plan(SearchOptions options, Minimization.Terms minimizing, Distribution distribution,
-            AcceptedFailures accepted) {}
+            AcceptedFailures accepted, ScenarioFacts scenario) {
+        private MissingEvidence missingFrom(Tally tally) {
+            return new SearchEvidence(scenario, tally, SearchEvidence.Completeness.COMPLETE).missing();
+        }
+    }
 
     /**
      * Runs the search and the later stages, and saves the summary page.
@@ -48,7 +54,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         SearchSetup.Accepted accepted =
                 new SearchSetup.Accepted(plan.accepted.signatures(target.header().target()), plan.accepted.growing());
         ScenarioSearch.Result search = new ScenarioSearch(context, target, files, plan.distribution)
-                .run(plan.options, accepted::accepts);
+                .run(plan.options, accepted::accepts, plan::missingFrom);
         List<ScenarioFailure> failures = new ArrayList<>();
         search.failures().forEach(saved -> failures.add(new ScenarioFailure(this, saved, failures)));
         new Pipeline(context.control()::stopRequested, context.listener()::note)
@@ -57,10 +63,9 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
                 .forEach(verified);
         boolean mayPass = failures.isEmpty() && !context.control().stopRequested();
         SearchEvidence.Completeness completeness = new SearchEvidence.Completeness(
-                plan.distribution.isShard(), mayPass ? plan.distribution.lostExecutions() : Optional.empty());
-        SearchEvidence evidence = new SearchEvidence(
-                ScenarioFacts.of(target.target(), target.invariants()), search.tally(), completeness);
-        SearchSummary summary = new SearchSummary(SearchSetup.of(plan.options, accepted), evidence,
+                plan.distribution.scope(), mayPass ? plan.distribution.lostExecutions() : Optional.empty());
+        SearchEvidence evidence = new SearchEvidence(plan.scenario, search.tally(), completeness);
+        SearchSummary summary = new SearchSummary(SearchSetup.of(plan.options, target.target(), accepted), evidence,
                 failures.stream().map(ScenarioFailure::summary).toList(),
                 new SearchSummary.Coverage(secondsBefore + search.nanosToFailure() / 1e9, search.code().summary(),
                         search.code().remarks(), Optional.empty()));

@@ -11,10 +11,11 @@ public final class ExitCode {
     public static final int DIVERGED = 11;
     public static final int NOT_REPRODUCED = 12;
     public static final int UNSUPPORTED = 13;
+    public static final int INCONCLUSIVE = 14;
     public static final int INTERRUPTED = 130;
 
     private static final List<Integer> PRECEDENCE =
-            List.of(INTERRUPTED, INTERNAL, USAGE, UNSUPPORTED, DIVERGED, NOT_REPRODUCED, VIOLATION, OK);
+            List.of(INTERRUPTED, INTERNAL, USAGE, UNSUPPORTED, DIVERGED, NOT_REPRODUCED, VIOLATION, INCONCLUSIVE, OK);
 
     private ExitCode() {}
 
@@ -31,6 +32,7 @@ public final class ExitCode {
             case DIVERGED -> "diverged";
             case NOT_REPRODUCED -> "not-reproduced";
             case UNSUPPORTED -> "rejected";
+            case INCONCLUSIVE -> "inconclusive";
             case INTERRUPTED -> "interrupted";
             default -> "error";
         };

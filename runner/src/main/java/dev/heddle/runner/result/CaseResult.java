@@ -32,8 +32,8 @@ public record CaseResult(Kind kind, String message, List<String> lines, Optional
         VIOLATED(ExitCode.VIOLATION, TestReport.Status.FAILED),
         DIVERGED(ExitCode.DIVERGED, TestReport.Status.FAILED),
         UNSUPPORTED(ExitCode.UNSUPPORTED, TestReport.Status.FAILED),
-        /** A replay violated nothing, but checked too little to pass. */
-        UNCHECKED(ExitCode.USAGE, TestReport.Status.FAILED),
+        /** Nothing was violated, but an obligation was not met. */
+        INCONCLUSIVE(ExitCode.INCONCLUSIVE, TestReport.Status.FAILED),
         INVALID(ExitCode.USAGE, TestReport.Status.ERROR),
         INTERRUPTED(ExitCode.INTERRUPTED, TestReport.Status.ERROR);
 
@@ -61,6 +61,12 @@ public record CaseResult(Kind kind, String message, List<String> lines, Optional
     public static CaseResult interrupted(List<String> details) {
         return new CaseResult(
                 Kind.INTERRUPTED, Verdict.INTERRUPTED.reason(), details, Optional.empty(), Optional.empty());
+    }
+
+    /** @param lines what is missing, followed by what would supply it */
+    public static CaseResult inconclusive(List<String> lines) {
+        return new CaseResult(Kind.INCONCLUSIVE, "inconclusive: " + lines.get(0), lines.stream().skip(1).toList(),
+                Optional.empty(), Optional.empty());
     }
 
     public static CaseResult invalid(Problem.Mistake mistake) {

@@ -100,6 +100,6 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
                 shortest().map(file -> new TestVerdict.Saved(file, explained.page.orElse(null), explained.replay));
         return new TestVerdict(scenario, violation().map(Problem.Violated::signature).orElse(""),
                 exit() == ExitCode.UNSUPPORTED ? TestVerdict.Kind.UNSUPPORTED : TestVerdict.Kind.FAILED,
-                new TestVerdict.Executions(1, 1, found.execution, 0, false), message, details, files.orElse(null));
+                new TestVerdict.Executions(1, 1, found.execution, 0), message, details, files.orElse(null));
     }
 }

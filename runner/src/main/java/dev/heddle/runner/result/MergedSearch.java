@@ -5,8 +5,8 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.obligation.SearchEvidence;
 import dev.heddle.runner.save.RunFiles;
-import dev.heddle.runner.verdict.SearchEvidence;
 import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,14 +94,15 @@ public final class MergedSearch {
         }
         Tally total = shards.values().stream().map(SearchSummary::tally).reduce(Tally.NONE, Tally::plus);
         SearchEvidence evidence =
-                new SearchEvidence(first.evidence().scenario(), total, new SearchEvidence.Completeness(false, lost));
+                new SearchEvidence(first.evidence().scenario(), total,
+                        new SearchEvidence.Completeness(SearchEvidence.Scope.WHOLE, lost));
         SearchSummary sum = new SearchSummary(first.setup(), evidence, failures, coverage());
 
         SearchSetup.Subject subject = first.setup().subject();
         Header header = Header.of(subject.target(), subject.nodes(), subject.seed()).withBugs(subject.bugs());
         RunFiles files = RunFiles.below(out.toString(), header, notes);
         SearchSummary saved = new SearchPage(sum, ReachedCode.NONE).saveIn(files);
-        String reason = sum.mistakes().stream().map(Problem::headline).findFirst().orElse("");
+        String reason = sum.objections().stream().findFirst().orElse("");
         return new RunResult(
                 new Verdict(sum.exit(), reason), Shard.WHOLE, List.of(), Optional.of(saved), Optional.empty());
     }

@@ -2,7 +2,6 @@ package dev.heddle.runner.result;
 
 import dev.heddle.harness.invariant.coverage.Caveats;
 import dev.heddle.runner.Shard;
-import dev.heddle.runner.UsageException;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
@@ -25,8 +24,8 @@ public record MergedTests(List<RunResult> results) {
         results = results.stream().filter(result -> result.suite().isPresent()).toList();
     }
 
-    /** Returns these results, or throws a {@link UsageException} if a shard of some module is missing. */
-    public MergedTests requireAllShards() {
+    /** Returns a sentence if a shard of some module is missing. */
+    public Optional<String> missingShards() {
         Map<Integer, Set<Shard>> byModule = new LinkedHashMap<>();
         for (RunResult result : results) {
             int module = result.suite().orElseThrow().module();
@@ -37,10 +36,8 @@ public record MergedTests(List<RunResult> results) {
             present.stream().flatMap(shard -> shard.siblings().stream()).filter(shard -> !present.contains(shard))
                     .forEach(missing::add);
         }
-        Shard.missing(missing).ifPresent(clause -> {
-            throw new UsageException(clause + "; run those shards with the same tests, and pass their directories too");
-        });
-        return this;
+        return Shard.missing(missing)
+                .map(clause -> clause + "; run those shards with the same tests, and pass their directories too");
     }
 
     /** Returns the verdicts of all shards, sorted by class. */
@@ -57,7 +54,11 @@ public record MergedTests(List<RunResult> results) {
         List<TestVerdict> verdicts = verdicts().stream().map(policy::apply).toList();
         Caveats caveats =
                 new Caveats(suites().flatMap(suite -> suite.caveats().remarks().stream()).collect(Collectors.toSet()));
-        Verdict verdict = policy.judge(verdicts);
+        Verdict ofShards = missingShards().map(Verdict::inconclusive).orElse(Verdict.PASS);
+        Verdict verdict = Verdict.worstOf(List.of(ofShards, policy.judge(verdicts)));
+        if (!verdict.equals(ofShards)) {
+            missingShards().ifPresent(notes);
+        }
         SuiteSummary sum = new SuiteSummary(0, verdicts, caveats, Optional.empty());
         return RunResult.ofSuite(verdict, policy.shard(), sum.savePages(out, verdict, notes));
     }

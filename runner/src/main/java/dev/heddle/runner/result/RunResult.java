@@ -52,7 +52,7 @@ public record RunResult(Verdict verdict, Shard shard, List<TestCase> cases, Opti
 
     /** Returns true if all existing tests were skipped or filtered out, which is fine if another module has some. */
     public boolean checkedNoTest() {
-        return suite.isPresent() && verdict.exit() == ExitCode.USAGE;
+        return verdict.equals(Verdict.NO_TEST_CHECKED);
     }
 
     /** Returns this result with short paths for the pages of its cases, as their other lines have. */

@@ -9,10 +9,10 @@ import dev.heddle.report.page.SourceListing;
 import dev.heddle.report.page.SummaryPage;
 import dev.heddle.report.page.SweepTable;
 import dev.heddle.report.page.UnreachedCode;
+import dev.heddle.runner.obligation.ScenarioFacts;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.RunSummary;
-import dev.heddle.runner.verdict.ScenarioFacts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -46,7 +46,7 @@ public record SearchPage(SearchSummary result, ReachedCode code) {
                 + String.format(Locale.ROOT, " in %.1f s", tally.nanos() / 1e9);
         boolean passed = result.exit() == ExitCode.OK;
         String headline = !result.failures().isEmpty() ? Quantity.of(result.failures().size(), "kind") + " of failure"
-                : passed ? "No violation" : "Insufficient coverage";
+                : passed ? "No violation" : "Inconclusive";
         return new SummaryPage.Heading(subject, headline, passed);
     }
 
@@ -55,7 +55,7 @@ public record SearchPage(SearchSummary result, ReachedCode code) {
         List<SourceFile> sources = code.sources();
         List<Section> sections = new ArrayList<>();
         if (result.failures().isEmpty()) {
-            result.mistakes().forEach(why -> sections.add(new Section.Notes("Not passed", List.of(why.headline()))));
+            sections.add(evidence());
         } else {
             result.evidence().completeness().lost()
                     .ifPresent(lost -> sections.add(new Section.Notes("Incomplete", List.of(lost))));
@@ -83,6 +83,13 @@ public record SearchPage(SearchSummary result, ReachedCode code) {
         }
         sources.forEach(file -> sections.add(new SourceListing(file)));
         return sections;
+    }
+
+    private Section evidence() {
+        if (result.exit() == ExitCode.INCONCLUSIVE) {
+            return new Section.Notes("Missing evidence", result.whyInconclusive());
+        }
+        return new Section.Notes("Why it passes", result.proof());
     }
 
     private List<List<String>> counts(Remark.Topic topic, Collection<String> names) {

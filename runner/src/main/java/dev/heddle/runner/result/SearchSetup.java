@@ -1,6 +1,7 @@
 package dev.heddle.runner.result;
 
 import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.search.SearchOptions;
@@ -39,9 +40,9 @@ public record SearchSetup(Subject subject, Budget budget, FaultNames faults, Acc
     /**
      * The limits of the search, each {@link Long#MAX_VALUE} if there is none.
      *
-     * @param timedExecutions true if simulated time limits each execution
+     * @param bounds phrases that state the limits of each execution
      */
-    public record Budget(long executions, long timeNanos, boolean keepGoing, boolean timedExecutions) {}
+    public record Budget(long executions, long timeNanos, boolean keepGoing, List<String> bounds) {}
 
     /** The faults that the search may inject, and the network's other faults. */
     public record FaultNames(List<String> enabled, List<String> disabled) {}
@@ -59,12 +60,12 @@ public record SearchSetup(Subject subject, Budget budget, FaultNames faults, Acc
         }
     }
 
-    public static SearchSetup of(SearchOptions options, Accepted accepted) {
+    public static SearchSetup of(SearchOptions options, Target target, Accepted accepted) {
         List<String> enabled = Faults.ids(options.settings().faults());
         List<String> disabled = new ArrayList<>(Faults.ids(Faults.all(options.header().network())));
         disabled.removeAll(enabled);
         Budget budget = new Budget(
-                options.executions(), options.timeNanos(), options.keepGoing(), options.run().limits().timed());
+                options.executions(), options.timeNanos(), options.keepGoing(), ExecutionBounds.of(options, target));
         return new SearchSetup(
                 Subject.of(options.header()), budget, new FaultNames(enabled, disabled), accepted, new TreeMap<>());
     }

@@ -4,9 +4,11 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.runner.obligation.EvidenceLines;
+import dev.heddle.runner.obligation.SearchEvidence;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.verdict.SearchEvidence;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
@@ -27,6 +29,8 @@ import java.util.stream.Stream;
  */
 public record SearchSummary(
         SearchSetup setup, SearchEvidence evidence, List<FailureSummary> failures, Coverage coverage) {
+    private static final int MAX_FAULTS_NAMED = 6;
+
     /**
      * The extent of the search.
      *
@@ -79,7 +83,7 @@ public record SearchSummary(
                 tally().statistics().signatures().keySet().stream().filter(setup.accepted()::accepts).toList();
         if (!accepted.isEmpty()) {
             verdicts.add(new TestVerdict(target, "", TestVerdict.Kind.KNOWN,
-                    new TestVerdict.Executions(0, 0, null, 0, false, Set.copyOf(accepted)),
+                    new TestVerdict.Executions(0, 0, null, 0, Set.copyOf(accepted)),
                     "has " + Quantity.of(accepted.size(), "accepted failure"), accepted, null));
         }
         return verdicts;
@@ -97,12 +101,18 @@ public record SearchSummary(
 
     /** Returns the mistakes in the scenario or the settings, for which the exit code is {@link ExitCode#USAGE}. */
     public List<Problem.Mistake> mistakes() {
-        if (failures.isEmpty()) {
-            Verdict verdict = Verdict.ofSearch(evidence);
-            return verdict.passed() ? List.of() : List.of(new Problem.Mistake(verdict.reason()));
-        }
         return failures.stream().map(FailureSummary::problem).filter(Problem.Mistake.class::isInstance)
                 .map(Problem.Mistake.class::cast).toList();
+    }
+
+    /** Returns the lines that say which evidence is missing; empty unless the search is inconclusive. */
+    public List<String> whyInconclusive() {
+        return failures.isEmpty() ? new EvidenceLines(evidence).ofInconclusive() : List.of();
+    }
+
+    /** Returns the reasons, other than violations, why the search does not pass. */
+    public List<String> objections() {
+        return Stream.concat(mistakes().stream().map(Problem::headline), whyInconclusive().stream()).toList();
     }
 
     /**
@@ -113,8 +123,8 @@ public record SearchSummary(
         if (exit() != ExitCode.VIOLATION || setup.budget().keepGoing()) {
             lines.add(tally().statistics().line());
         }
-        if (exit() == ExitCode.OK && (setup.budget().timedExecutions() || !idleFaults().isEmpty())) {
-            lines.add(exercised());
+        if (exit() == ExitCode.OK) {
+            lines.addAll(proof());
         }
         sweep().filter(matrix -> failures.isEmpty() || setup.budget().keepGoing())
                 .ifPresent(matrix -> lines.add("sweep: " + matrix.summary()));
@@ -133,14 +143,22 @@ public record SearchSummary(
         return lines;
     }
 
-    /** Returns the results of the sweep, or empty if it had no trials, or the search has checked too little. */
+    /** Returns the evidence for a pass, and the bounds that limit it. */
+    List<String> proof() {
+        List<String> lines = new ArrayList<>(new EvidenceLines(evidence).ofPass());
+        lines.add(exercised());
+        lines.add("bounds: " + String.join("; ", setup.budget().bounds()));
+        return lines;
+    }
+
+    /** Returns the results of the sweep, or empty if it had no trials, or the scenario has a mistake. */
     public Optional<Matrix> sweep() {
         return Optional.of(tally().statistics().sweep())
                 .filter(matrix -> !matrix.cells().isEmpty() && exit() != ExitCode.USAGE);
     }
 
     public Caveats caveats() {
-        Set<Remark> remarks = new HashSet<>(tally().statistics().remarks().keySet());
+        Set<Remark> remarks = new HashSet<>(tally().statistics().coverage().remarks());
         remarks.addAll(coverage.remarks);
         return new Caveats(remarks);
     }
@@ -161,10 +179,12 @@ public record SearchSummary(
         List<String> on = setup.faults().enabled();
         List<String> acted = on.stream().filter(tally.statistics().texts(Remark.Topic.FAULT)::contains).toList();
         List<String> off = setup.faults().disabled();
+        long withFaults = tally.statistics().withFaults();
+        String where = withFaults == 0 ? " in trials" : " in " + Quantity.of(withFaults, "execution");
         return "exercised: " + Quantity.of(tally.commands(), "command") + " with "
-                + Quantity.of(tally.replies(), "reply", "replies") + "; " + (acted.isEmpty() ? "no faults"
-                        : String.join(", ", acted) + " in " + Quantity.of(tally.statistics().withFaults(), "execution"))
+                + Quantity.of(tally.replies(), "reply", "replies") + "; "
+                + (acted.isEmpty() ? "no faults" : String.join(", ", acted) + where)
                 + (acted.equals(on) ? "" : "; enabled, but had no effect: " + String.join(", ", idleFaults()))
-                + (off.isEmpty() ? "" : "; not exercised: " + String.join(", ", off));
+                + (off.isEmpty() ? "" : "; not exercised: " + Excerpt.ofList(off, MAX_FAULTS_NAMED));
     }
 }

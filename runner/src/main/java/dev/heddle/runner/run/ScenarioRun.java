@@ -63,7 +63,7 @@ final class ScenarioRun {
         deleteEarlierSummaries();
         if (isMergedLater()) {
             // If every shard of this scenario ended early without a result, merge would not know of the scenario.
-            save(RunResult.ofError(ExitCode.USAGE,
+            save(RunResult.ofError(ExitCode.INCONCLUSIVE,
                     "shard " + values.shard() + " of " + header.target() + " did not finish"));
         }
 
@@ -112,7 +112,9 @@ final class ScenarioRun {
         if (values.get(Settings.KEEP_GOING) || values.get(Settings.WRITE_ACCEPTED)) {
             return true;
         }
-        return regressions.stream().allMatch(one -> one.result().verdict().passed());
+        // Only a search can tell whether the bug of a stale schedule is still there.
+        return regressions.stream().map(TestCase::result)
+                .allMatch(result -> result.verdict().passed() || result.kind() == CaseResult.Kind.INCONCLUSIVE);
     }
 
     private SearchSummary search() {

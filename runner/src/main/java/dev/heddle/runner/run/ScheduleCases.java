@@ -6,6 +6,7 @@ import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.loading.PlainClassLoader;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.obligation.Waivers;
 import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.CaseResult;
@@ -105,7 +106,8 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
         RunFiles.deleteEarlier(page.getParent(), page.getFileName().toString()::equals);
         return host.withTarget(target, saved.schedule().header(), opened -> {
             host.context().listener().begins("replaying " + name);
-            return new ScheduleJudge(saved, opened, host.context(), page).judge(observer);
+            Waivers waivers = request.settings().waivers(opened.target().declarations());
+            return new ScheduleJudge(saved, opened, host.context(), page, waivers).judge(observer);
         });
     }
 

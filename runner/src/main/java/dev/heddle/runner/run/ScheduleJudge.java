@@ -12,6 +12,7 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.explain.Explainer;
+import dev.heddle.runner.obligation.Waivers;
 import dev.heddle.runner.result.CaseResult;
 import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.save.RunFiles;
@@ -32,7 +33,7 @@ import java.util.Optional;
  *
  * @param page the file for the report page of a violation
  */
-record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext context, Path page) {
+record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext context, Path page, Waivers waivers) {
     private static final int MAX_PENDING = 5;
 
     /**
@@ -86,12 +87,11 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
         } else if (result.outcome() instanceof Outcome.Faulty faulty) {
             throw new UsageException(faulty.error().getMessage(), faulty.error());
         }
-        Verdict verdict = result.verdict();
+        Verdict verdict = result.verdict(waivers);
         if (verdict.passed()) {
             return CaseResult.passed(List.of());
         }
-        return CaseResult.failed(CaseResult.Kind.UNCHECKED, List.of(verdict.reason(), origin), List.of(),
-                CaseResult.replaying(command()));
+        return CaseResult.inconclusive(List.of(verdict.reason(), origin)).with(CaseResult.replaying(command()));
     }
 
     private CaseResult explained(Replay.Result result, Violation violation, String origin) {

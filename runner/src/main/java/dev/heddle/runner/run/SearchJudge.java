@@ -37,6 +37,9 @@ record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObse
         if (result.exit() == ExitCode.USAGE) {
             return CaseResult.invalid(result.mistakes().get(0));
         }
+        if (result.exit() == ExitCode.INCONCLUSIVE) {
+            return CaseResult.inconclusive(result.whyInconclusive());
+        }
         if (result.failures().isEmpty()) {
             return success();
         }

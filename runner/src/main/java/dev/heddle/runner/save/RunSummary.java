@@ -89,14 +89,6 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
                         + Quantity.of(several.size()) + " in " + range;
     }
 
-    /** Returns a warning if the time budget limited concurrent tests to the default schedule. */
-    public static Optional<String> neglect(List<TestVerdict> verdicts) {
-        return Optional.of(verdicts.stream().filter(verdict -> verdict.executions().neglected()).count())
-                .filter(count -> count > 0)
-                .map(count -> "time ran out before " + Quantity.of(count, "concurrent test")
-                        + " ran in a second schedule, so races may have been missed; increase the time limit");
-    }
-
     /** {@linkplain RunFiles#claim Claims} the summary page and the Markdown file. */
     public static void claim(Path out) {
         RunFiles.claim(out, List.of(SUMMARY, MARKDOWN));
@@ -115,7 +107,6 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     /** Writes the summary for a pull request, and returns its file. */
     public Path writeMarkdown(Verdict ofRun) throws IOException {
         StringBuilder text = new StringBuilder(OutputFiles.COMMENT + "\n### Heddle: " + summary() + "\n");
-        neglect(verdicts).ifPresent(warning -> text.append("\n**not covered**: ").append(warning).append("\n"));
         List<Row> told = rows().filter(row -> !row.verdict.news().isEmpty()).sorted(WORST_FIRST).toList();
         for (Row row : told.subList(0, Math.min(told.size(), MAX_EXPLAINED))) {
             TestVerdict verdict = row.verdict;

@@ -5,6 +5,7 @@ import dev.heddle.harness.search.LocalQueue;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.runner.Shard;
+import dev.heddle.runner.obligation.SearchEvidence;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,8 +23,11 @@ public interface Distribution {
             }
 
             @Override
-            public boolean isShard() {
-                return true;
+            public SearchEvidence.Scope scope() {
+                if (!shard.isShard()) {
+                    return SearchEvidence.Scope.WHOLE;
+                }
+                return shard.number() == 1 ? SearchEvidence.Scope.FIRST_SHARD : SearchEvidence.Scope.LATER_SHARD;
             }
         };
     }
@@ -49,8 +53,8 @@ public interface Distribution {
         return Optional.empty();
     }
 
-    /** Returns true if {@link #total} covers only one shard of the search, because the shards are merged later. */
-    default boolean isShard() {
-        return false;
+    /** Returns the part of the search that {@link #total} covers. */
+    default SearchEvidence.Scope scope() {
+        return SearchEvidence.Scope.WHOLE;
     }
 }

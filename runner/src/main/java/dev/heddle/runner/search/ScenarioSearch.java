@@ -3,6 +3,7 @@ package dev.heddle.runner.search;
 import dev.heddle.harness.invariant.coverage.CodeUnderTest;
 import dev.heddle.harness.search.ExecutionProfiler;
 import dev.heddle.harness.search.FailingExecution;
+import dev.heddle.harness.search.MissingEvidence;
 import dev.heddle.harness.search.Search;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.SearchResult;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A scenario's search. It saves failures to disk and reports progress as it runs. */
@@ -52,9 +54,13 @@ public final class ScenarioSearch {
         code = target.source().factory().code();
     }
 
-    /** @param accepted returns true if failures with a given signature should only be counted */
-    public Result run(SearchOptions options, Predicate<String> accepted) {
+    /**
+     * @param accepted returns true if failures with a given signature should only be counted
+     * @param missing returns the evidence that a pass needs beyond a tally
+     */
+    public Result run(SearchOptions options, Predicate<String> accepted, Function<Tally, MissingEvidence> missing) {
         Search search = new Search(target::forWorker, options, distribution.queue(options)).accepting(accepted)
+                .owing(missing)
                 .profiledBy(new ExecutionProfiler(context.listener()::note));
         context.control().onStop(search::stop);
         SearchResult own = runOrSaveAndThrow(search);

@@ -19,6 +19,9 @@ import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.minimize.Minimization;
+import dev.heddle.runner.obligation.ObligationType;
+import dev.heddle.runner.obligation.ScenarioFacts;
+import dev.heddle.runner.obligation.Waivers;
 import dev.heddle.runner.pipeline.FuzzRun;
 import dev.heddle.runner.process.JvmFlags;
 import dev.heddle.runner.search.Distribution;
@@ -42,8 +45,12 @@ public record SearchSettings(SettingValues values) {
      * Returns the settings of a search in a build. By default it has no time limit, so its result is always the same.
      */
     public static SearchSettings inBuild(SettingValues values) {
-        return new SearchSettings(
-                values.with(Settings.SEED, values.seed()).withDefaultLimit(Settings.EXECUTIONS, EXECUTIONS_IN_BUILD));
+        return new SearchSettings(values.with(Settings.SEED, values.seed()));
+    }
+
+    /** Returns the most executions, or {@link Long#MAX_VALUE}. Only a build has neither that limit nor a time. */
+    public long executions() {
+        return values.withDefaultLimit(Settings.EXECUTIONS, EXECUTIONS_IN_BUILD).limit(Settings.EXECUTIONS);
     }
 
     /**
@@ -75,7 +82,7 @@ public record SearchSettings(SettingValues values) {
     /** Returns the name of the search as a test case. */
     public String caseName() {
         return "fuzz seed " + values.seed()
-                + values.find(Settings.EXECUTIONS).map(most -> ", " + Quantity.of(most, "execution")).orElse("")
+                + (executions() == Long.MAX_VALUE ? "" : ", " + Quantity.of(executions(), "execution"))
                 + (values.has(Settings.TIME) ? ", " + values.text(Settings.TIME) : "")
                 + values.find(Settings.SHARD).map(shard -> ", shard " + shard).orElse("");
     }
@@ -162,7 +169,15 @@ public record SearchSettings(SettingValues values) {
                 new MinimizerOptions(1, Faults.moves(search.settings().faults(), search.settings().weights()), true,
                         values.limit(Settings.MINIMIZE_TIME)));
         return new FuzzRun.Plan(search, values.get(Settings.NO_MINIMIZE) ? null : minimizing,
-                values.find(Settings.SHARD).map(Distribution::of).orElse(distribution), values.accepted());
+                values.find(Settings.SHARD).map(Distribution::of).orElse(distribution), values.accepted(),
+                ScenarioFacts.of(resolved.target(), search, waivers(resolved.target())));
+    }
+
+    /** Returns the waivers. A user who limits the executions or the trials has chosen how far the sweep gets. */
+    private Waivers waivers(Target target) {
+        Waivers named = values.waivers(target.declarations());
+        boolean limitsSweep = values.has(Settings.EXECUTIONS) || values.has(Settings.TRIALS);
+        return limitsSweep ? named.plus(List.of(ObligationType.SWEPT.id())) : named;
     }
 
     /** Returns the options for generating and checking a target's executions. */
@@ -171,7 +186,7 @@ public record SearchSettings(SettingValues values) {
         return new SearchOptions(header, Set.copyOf(resolved.invariants()),
                 RunOptions.of(header).withLimits(limits(resolved.target(), header.timing())),
                 events(resolved.target(), header),
-                values.limit(Settings.EXECUTIONS), values.limit(Settings.TIME), values.jobs(),
+                executions(), values.limit(Settings.TIME), values.jobs(),
                 values.get(Settings.KEEP_GOING));
     }
 

@@ -1,8 +1,10 @@
 package dev.heddle.runner.settings;
 
+import dev.heddle.harness.run.Declarations;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.obligation.Waivers;
 import dev.heddle.runner.result.TestPolicy;
 import dev.heddle.runner.save.AcceptedFailures;
 import java.nio.file.Files;
@@ -187,6 +189,19 @@ public record SettingValues(Map<String, Given> given) {
             throw new UsageException(given.spelling + " " + e.getMessage(), e);
         } catch (IllegalArgumentException | UsageException e) {
             throw new UsageException(e.getMessage(), e).about(given.spelling);
+        }
+    }
+
+    /**
+     * Returns the obligations that these settings or a target waive.
+     *
+     * @throws UsageException if a name is unknown
+     */
+    public Waivers waivers(Declarations target) {
+        try {
+            return new Waivers(get(Settings.WAIVE)).plus(target.waivers());
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage(), e);
         }
     }
 }

@@ -82,7 +82,7 @@ public final class Settings {
             "The clock's start time, such as 2028-02-29 or 2028-02-29T23:59:30Z. Default: the"
                     + " scenario's, or else 2026-01-01.",
             TEST_PLAN.bind((plan, date) -> new InterleavingPlan(
-                    plan.seed(), date, plan.executions(), plan.nanos(), plan.spuriousWakeups())));
+                    plan.seed(), date, plan.executions(), plan.nanos(), plan.spuriousWakeups(), plan.waivers())));
 
     public static final Setting<List<String>> FAULTS = add("faults", new Role(SCENARIOS, EXECUTION),
             names("LIST|none|all", LIST),
@@ -143,6 +143,9 @@ public final class Settings {
             "The time limit, such as 30s or 5m. Default: no limit, but 60s for the fuzz command if no"
                     + " number of executions is given.");
 
+    public static final Setting<List<String>> WAIVE = add("waives", new Role(BOTH, SEARCH),
+            texts("NAME"),
+            "The obligations for which a pass needs no evidence, such as swept or 'served:GET /admin'.");
     public static final Setting<Boolean> KEEP_GOING = add("keepGoing", new Role(SCENARIOS, SEARCH),
             FLAG,
             "Continue after a violation, and keep one failure of each kind.");
@@ -191,7 +194,7 @@ public final class Settings {
             "spuriousWakeups", new Role(EXISTING_TESTS, SEARCH), FLAG,
             "Let Object.wait, Condition.await and LockSupport.park wake up spuriously, as Java allows.",
             TEST_PLAN.bind((plan, allowed) -> new InterleavingPlan(
-                    plan.seed(), plan.beginsAt(), plan.executions(), plan.nanos(), allowed)));
+                    plan.seed(), plan.beginsAt(), plan.executions(), plan.nanos(), allowed, plan.waivers())));
 
     public static final Setting<Boolean> ACCEPT_UNSUPPORTED = add(
             "acceptUnsupported", new Role(EXISTING_TESTS, PROCESS),
@@ -247,6 +250,6 @@ public final class Settings {
 
     /** Returns the settings for a build's task that replays saved schedules. */
     public static List<Setting<?>> ofSchedules() {
-        return List.of(REGRESSIONS, INVARIANTS, SKIP_INVARIANTS);
+        return List.of(REGRESSIONS, INVARIANTS, SKIP_INVARIANTS, WAIVE);
     }
 }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -213,8 +214,19 @@ final class ClassSearch {
         boolean outOfTime = options.plan().isTimed() && options.plan().executions() > 1 && interleavings == 1
                 && !classProgress.over() && !stopped.getAsBoolean();
         Set<String> neglected = outOfTime ? openTests() : Set.of();
-        tallies.forEach((test, tally) -> tally.neglected = neglected.contains(test));
+        tallies.values().forEach(tally -> tally.neglect = Optional.empty());
+        neglected.forEach(test -> tally(test).neglect = Optional.of("the time ran out; increase the time limit"));
+        tallies.keySet().stream().filter(this::wasCutShort).forEach(test -> tally(test).neglect = Optional.of(
+                "a thread blocked on a JDK lock that Heddle does not simulate; guard the shared object with a separate"
+                        + " lock"));
         return new LinkedHashMap<>(tallies);
+    }
+
+    /** Returns true if the search for a concurrent test had to end before its second schedule. */
+    private boolean wasCutShort(String test) {
+        Trial last = retired.getOrDefault(test, retired.get(TestProgress.FIXTURE));
+        return last != null && last.tests().stream().anyMatch(last::isInconclusive) && tally(test).executions == 1
+                && !test.equals(TestProgress.FIXTURE) && first.progress().concurrentTests().contains(test);
     }
 
     /** Returns the real time that all workers have spent running schedules. */

@@ -6,6 +6,7 @@ import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.report.explanation.ShortForms;
+import dev.heddle.runner.obligation.ObligationType;
 import dev.heddle.runner.pipeline.Pipeline;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.verdict.TestVerdict;
@@ -158,6 +159,11 @@ final class ClassVerdicts {
             return of(test, Kind.UNSUPPORTED, tally, "cannot be controlled: " + inWordsOfTest(tally.rejection),
                     List.of("fix: " + tally.rejection.remedy()));
         }
+        if (tally.neglect.isPresent()
+                && !files.options().plan().waivers().cover(ObligationType.INTERLEAVED, name(test))) {
+            return of(test, Kind.INCONCLUSIVE, tally, "is concurrent, but ran only in the default schedule",
+                    List.of(tally.neglect.get() + ", or waive " + ObligationType.INTERLEAVED.nameFor(name(test))));
+        }
         if (tally.passing != null && !tally.otherVersions.isEmpty()) {
             return of(test, Kind.PASSED, tally, "", List.copyOf(tally.otherVersions));
         }
@@ -167,8 +173,9 @@ final class ClassVerdicts {
                     List.of());
         }
         if (tally.executions == 0 && tally.passing != null && tally.passing.unreached() != null) {
-            return of(test, Kind.PASSED, tally, "", List.of("the schedule no longer matches: the code did not reach "
-                    + tally.passing.unreached().location() + " as recorded; search again to confirm a fix"));
+            return of(test, Kind.INCONCLUSIVE, tally, "has a stale schedule",
+                    List.of("the schedule no longer matches: the code did not reach "
+                            + tally.passing.unreached().location() + " as recorded; search again to confirm a fix"));
         }
         UncontrolledBehavior denial = tally.passing == null ? null : tally.passing.progress().denial(test);
         return of(test, tally.passing == null ? Kind.SKIPPED : Kind.PASSED, tally, "",
@@ -252,6 +259,6 @@ final class ClassVerdicts {
 
     private TestVerdict.Executions executions(TestTally tally) {
         return new TestVerdict.Executions(
-                tally.executions, tally.failures, tally.firstFailed, secondsPerTest, tally.neglected, tally.signatures);
+                tally.executions, tally.failures, tally.firstFailed, secondsPerTest, tally.signatures);
     }
 }

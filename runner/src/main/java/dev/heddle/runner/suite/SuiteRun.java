@@ -9,7 +9,6 @@ import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.system.suite.TestSelection;
 import java.util.ArrayList;
@@ -114,7 +113,6 @@ public final class SuiteRun {
             throw e.getCause() instanceof RuntimeException ofWorker ? ofWorker : e;
         }
         List<TestVerdict> verdicts = collector.finish();
-        RunSummary.neglect(verdicts).ifPresent(listener::note);
         // The default schedule has no preemptions at all, so it would be misleading to list specific libraries as not
         // preempted.
         caveats = new Caveats(Stream

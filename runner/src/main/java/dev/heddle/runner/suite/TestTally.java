@@ -1,7 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.world.error.UncontrolledBehavior;
-import dev.heddle.runner.verdict.TestVerdict;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -17,8 +17,8 @@ final class TestTally {
 
     /** True if the framework deliberately skipped the test. */
     boolean skipped;
-    /** See {@link TestVerdict.Executions#neglected}. */
-    boolean neglected;
+    /** The reason why this concurrent test ran in only one schedule, with the remedy; empty if it ran in more. */
+    Optional<String> neglect = Optional.empty();
 
     /** A failing trial, preferably one in which no other test failed first; or null. */
     Trial failing;

@@ -77,6 +77,8 @@ public record TestVerdict(
         FLAKY,
         /** The test needs something that Heddle cannot simulate. */
         UNSUPPORTED,
+        /** The test did not fail, but its schedules are no evidence that it is sound. */
+        INCONCLUSIVE,
         /** The test needs something that Heddle cannot simulate, and the user accepts that. */
         ACCEPTED,
         /** The test failed, but all its failures are accepted. */
@@ -100,7 +102,7 @@ public record TestVerdict(
         /** Returns the result that a build tool shows. */
         public TestStatus status() {
             return switch (this) {
-                case FAILED, FLAKY, UNSUPPORTED -> TestStatus.FAILED;
+                case FAILED, FLAKY, UNSUPPORTED, INCONCLUSIVE -> TestStatus.FAILED;
                 case ACCEPTED, KNOWN, SKIPPED -> TestStatus.SKIPPED;
                 case FIXED, PASSED -> TestStatus.PASSED;
             };
@@ -117,21 +119,20 @@ public record TestVerdict(
      *
      * @param firstFailed the 0-based index of the first failing execution; null if none failed
      * @param seconds the test's portion of the real time that its class took
-     * @param neglected true if the test is concurrent, but the time budget limited it to the default schedule
      * @param signatures the signatures of its failures
      */
     public record Executions(
-            int count, int failed, Long firstFailed, double seconds, boolean neglected, Set<String> signatures) {
+            int count, int failed, Long firstFailed, double seconds, Set<String> signatures) {
         /** The executions of a test that has not run. */
-        public static final Executions NONE = new Executions(0, 0, null, 0, false);
+        public static final Executions NONE = new Executions(0, 0, null, 0);
 
         public Executions {
             signatures = Set.copyOf(signatures);
         }
 
         /** Creates executions without signatures. */
-        public Executions(int count, int failed, Long firstFailed, double seconds, boolean neglected) {
-            this(count, failed, firstFailed, seconds, neglected, Set.of());
+        public Executions(int count, int failed, Long firstFailed, double seconds) {
+            this(count, failed, firstFailed, seconds, Set.of());
         }
     }
 

@@ -2,6 +2,10 @@ package dev.heddle.runner.verdict;
 
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.runner.obligation.Assessment;
+import dev.heddle.runner.obligation.ObligationType;
+import dev.heddle.runner.obligation.SearchEvidence;
+import dev.heddle.runner.obligation.Waivers;
 import dev.heddle.runner.process.ExitCode;
 import java.util.Collection;
 import java.util.Comparator;
@@ -9,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The pass or fail decision for a run. The absence of failures is not enough: the run must also have checked something.
+ * The decision about a run. The absence of failures is not enough for a pass: the run must also meet its obligations.
  * Every entry point gets its exit code, or the result of its build, from here.
  *
  * @param exit an {@link ExitCode}
@@ -19,22 +23,26 @@ import java.util.Optional;
 public record Verdict(int exit, String reason) {
     public static final Verdict PASS = new Verdict(ExitCode.OK, "");
     public static final Verdict INTERRUPTED = new Verdict(ExitCode.INTERRUPTED, "the run was interrupted");
+    public static final Verdict NO_TEST_CHECKED = inconclusive("no test was checked: none were found, or all were"
+            + " skipped or unsupported; select or enable a test that Heddle can run");
 
     /** Evaluates a search that found no failure. */
     public static Verdict ofSearch(SearchEvidence search) {
-        return unless(search.missing());
+        return unless(search.unmet().stream().findFirst().map(Assessment::reason));
     }
 
     /**
      * Evaluates a replay that showed no violation, based on its execution's remarks. It is enough that one node came
      * up, because the schedule may keep the others down, or end before they start.
      */
-    public static Verdict ofReplay(Collection<Remark> remarks) {
+    public static Verdict ofReplay(Collection<Remark> remarks, Waivers waivers) {
         boolean anyUp = !Remark.Topic.CAME_UP.textsIn(remarks).isEmpty();
         Optional<String> notUp =
                 remarks.stream().filter(remark -> !anyUp && remark.topic() == Remark.Topic.NOT_UP).sorted()
+                        .filter(remark -> !waivers.cover(ObligationType.STARTED, remark.subject()))
                         .map(remark -> remark.subject() + " did not come up: " + remark.text()).findFirst();
-        return unless(notUp.or(() -> Remark.Topic.UNDECIDED.textsIn(remarks).stream().findFirst()
+        return unless(notUp.or(() -> Remark.Topic.UNDECIDED.textsIn(remarks).stream()
+                .filter(id -> !waivers.cover(ObligationType.DECIDED, id)).findFirst()
                 .map(id -> id + " is undecided; look for a livelock, or for a handler that hangs")));
     }
 
@@ -53,8 +61,17 @@ public record Verdict(int exit, String reason) {
             return new Verdict(ExitCode.UNSUPPORTED, Quantity.of(unsupported, "test is", "tests are")
                     + " unsupported and therefore not checked; " + howToAccept(setting));
         }
-        return checked || shard ? PASS : new Verdict(ExitCode.USAGE, "no test was checked: none were found, or all"
-                + " were skipped or unsupported; select or enable a test that Heddle can run");
+        long inconclusive = tests.stream().filter(test -> test.outcome() == TestVerdict.Kind.INCONCLUSIVE).count();
+        if (inconclusive > 0) {
+            return inconclusive(Quantity.of(inconclusive, "test is", "tests are") + " inconclusive, so races may have"
+                    + " been missed; follow the advice for each");
+        }
+        return checked || shard ? PASS : NO_TEST_CHECKED;
+    }
+
+    /** Returns the verdict of a run that found no failure, but has not met an obligation. */
+    public static Verdict inconclusive(String reason) {
+        return new Verdict(ExitCode.INCONCLUSIVE, reason);
     }
 
     /** Returns the verdict whose exit code takes precedence, or a pass if there are none. */
@@ -68,7 +85,7 @@ public record Verdict(int exit, String reason) {
     }
 
     private static Verdict unless(Optional<String> missing) {
-        return missing.map(reason -> new Verdict(ExitCode.USAGE, reason)).orElse(PASS);
+        return missing.map(Verdict::inconclusive).orElse(PASS);
     }
 
     public boolean passed() {

@@ -36,7 +36,7 @@ class NormalResultsTest {
     }
 
     private static TestVerdict verdict(String test, Kind outcome) {
-        return new TestVerdict("C", test, outcome, new TestVerdict.Executions(1, 0, null, 0, false), "why",
+        return new TestVerdict("C", test, outcome, new TestVerdict.Executions(1, 0, null, 0), "why",
                 List.of(), null);
     }
 
@@ -137,7 +137,7 @@ class NormalResultsTest {
 
     @Test
     void aTestThatHasFailedByItselfStaysFailedWhenItsSlowFixtureIsRejected() {
-        TestVerdict.Executions failedOnce = new TestVerdict.Executions(1, 1, 0L, 0, false);
+        TestVerdict.Executions failedOnce = new TestVerdict.Executions(1, 1, 0L, 0);
         List<TestVerdict> verdicts = Stream.of(TestProgress.FIXTURE, "a")
                 .map(test -> new TestVerdict("C", test, Kind.FAILED, failedOnce, "why", List.of(), null)).toList();
         ClassVerdicts.Result run = new ClassVerdicts.Result(verdicts, Set.of(), SLOW_FIXTURE, true);

@@ -1,7 +1,6 @@
 package dev.heddle.runner.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.schedule.Schedule;
@@ -11,7 +10,6 @@ import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.Shard;
-import dev.heddle.runner.UsageException;
 import dev.heddle.runner.result.MergedTests;
 import dev.heddle.runner.result.ResultFile;
 import dev.heddle.runner.result.RunResult;
@@ -32,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -214,7 +213,7 @@ class WholeBuildTest {
         Interleaving fixed = Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed#joins"), null);
         TestVerdict stale = replay(fixed.with(List.of(new Preempt(TestNode.NAME, "Mixed.java:999", 1))), "joins");
 
-        assertEquals(Kind.PASSED, stale.outcome());
+        assertEquals(Kind.INCONCLUSIVE, stale.outcome());
         assertEquals(List.of("the schedule no longer matches: the code did not reach Mixed.java:999 as recorded; search"
                 + " again to confirm a fix"), stale.details());
         assertEquals(List.of(), replay(fixed, "joins").details());
@@ -362,7 +361,7 @@ class WholeBuildTest {
 
     @Test
     void mergingKeepsTheVerdictsAndNeedsAllParts() throws IOException {
-        TestVerdict flaky = new TestVerdict("A", "a\tb\\n", Kind.FLAKY, new TestVerdict.Executions(9, 2, 4L, 0.5, true),
+        TestVerdict flaky = new TestVerdict("A", "a\tb\\n", Kind.FLAKY, new TestVerdict.Executions(9, 2, 4L, 0.5),
                 "fails", List.of("one", "two"), new TestVerdict.Saved(directory.resolve("a.schedule"), null, "replay"));
         Path first = saved(0, new Shard(1, 2), List.of(flaky));
         Path second = saved(0, new Shard(2, 2), List.of());
@@ -371,7 +370,7 @@ class WholeBuildTest {
         assertEquals(
                 "the results of shard 2/2 are missing or incomplete; run those shards with the same tests, and pass"
                         + " their directories too",
-                assertThrows(UsageException.class, () -> merged(List.of(first))).getMessage());
+                sumOf(List.of(first)).missingShards().orElseThrow());
     }
 
     @Test
@@ -379,7 +378,7 @@ class WholeBuildTest {
         Path first = saved(7, new Shard(1, 2), List.of());
         Path second = saved(8, new Shard(2, 2), List.of());
 
-        assertThrows(UsageException.class, () -> merged(List.of(first, second)));
+        assertTrue(sumOf(List.of(first, second)).missingShards().isPresent());
     }
 
     @Test
@@ -403,8 +402,14 @@ class WholeBuildTest {
                 new SuiteProgress(0.25, 214, 1_200, 1, TimeUnit.SECONDS.toNanos(425)).line());
     }
 
+    private static MergedTests sumOf(List<Path> files) {
+        return new MergedTests(files.stream().map(ResultFile::read).toList());
+    }
+
     private static List<TestVerdict> merged(List<Path> files) {
-        return new MergedTests(files.stream().map(ResultFile::read).toList()).requireAllShards().verdicts();
+        MergedTests sum = sumOf(files);
+        assertEquals(Optional.empty(), sum.missingShards());
+        return sum.verdicts();
     }
 
     private AcceptedFailures accepted(boolean growing) {

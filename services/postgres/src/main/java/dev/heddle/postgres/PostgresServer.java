@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jdbc.StaleReads;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.net.Connection;
@@ -79,9 +80,7 @@ public final class PostgresServer {
         service = new LockstepService(host, tree, ClientSession::new);
         host.process().node().limitConnections();
         if (host.process().node().isService()) {
-            String name = host.owner().name();
-            host.port().remark(new Remark(Remark.Topic.REQUIRED, name, "no client ever logged in to the database "
-                    + name + "; send a request that uses it, or correct its URL, user and password"));
+            host.port().remark(new Remark(Remark.Topic.DATABASE, host.owner().name()));
         }
         host.port().dependsOn(PRODUCT, majorVersion());
         host.port().remark(new Remark(Remark.Topic.SOUGHT,

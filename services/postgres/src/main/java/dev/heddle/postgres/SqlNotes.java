@@ -90,7 +90,7 @@ final class SqlNotes {
     private void read(WireMessage message) {
         Optional<SqlStatement> running = first(requests.open);
         switch (message.type()) {
-            case 'K' -> host.port().remark(new Remark(Remark.Topic.MET, host.owner().name(), ""));
+            case 'K' -> host.port().remark(new Remark(Remark.Topic.LOGGED_IN, host.owner().name()));
             case '1' -> requests.unparsed.poll();
             case 't' -> first(requests.undescribed)
                     .ifPresent(described -> described.parsed().parameterTypes = message.list(message.body()::getInt));

@@ -1,5 +1,7 @@
 package dev.heddle.system.client;
 
+import dev.heddle.api.ExpectedStatus;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.HttpSession;
 import dev.heddle.api.Session;
 import dev.heddle.harness.invariant.Reply;
@@ -21,10 +23,12 @@ import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
@@ -42,6 +46,8 @@ final class RunningSession implements Session {
     private final long connectsBefore;
     private final long contactsBefore;
     private Reply last;
+    /** The operation that each reply belongs to. */
+    private final Map<HttpReply, Integer> operations = new IdentityHashMap<>();
     /** The requests whose latest response has an HTTP status of 500 or above, with that response. */
     private final Map<String, Reply> serverErrors = new LinkedHashMap<>();
 
@@ -65,7 +71,7 @@ final class RunningSession implements Session {
     Reply result() {
         if (last == null && machine.host().connects() > connectsBefore && !hasReachedPeer()) {
             ConnectException refusal = new ConnectException("no server has accepted a connection");
-            return new Reply(refusal.getMessage(), refusal, true, false);
+            return new Reply(refusal.getMessage(), refusal, true, Reply.NO_STATUS);
         }
         return serverErrors.values().stream().findFirst().orElse(last);
     }
@@ -156,7 +162,7 @@ final class RunningSession implements Session {
         int operation = all.port.called(name, machine, text);
         all.commands.calls().add(operation, text, request, http);
         StepNotes.note(Note.Kind.EVENT, () -> Clause.of("calls %s", Excerpt.ofValue(text)));
-        return run(code, result -> {
+        T returned = run(code, result -> {
             last = result;
             if (!(result.value() instanceof Exception)) {
                 serverErrors.compute(text, (same, earlier) -> result.error() ? result : null);
@@ -164,6 +170,15 @@ final class RunningSession implements Session {
             all.port.returned(operation, name, machine, result);
             StepNotes.note(Note.Kind.EVENT, () -> Clause.of("gets %s", Excerpt.ofValue(result.text())));
         });
+        if (returned instanceof HttpReply reply) {
+            operations.put(reply, operation);
+            ExpectedStatus.listen(this::expected);
+        }
+        return returned;
+    }
+
+    private void expected(HttpReply reply) {
+        Optional.ofNullable(operations.get(reply)).ifPresent(all.port::expectedStatus);
     }
 
     /** Runs a read-back query, which other properties do not see. */
@@ -176,13 +191,12 @@ final class RunningSession implements Session {
             T result = code.run();
             int status = HttpStatus.of(result);
             Reply kept = all.commands.reply(result == null ? "null" : result, false, null);
-            // A session may expect a redirect, so it counts as a success here, unlike for a command.
             ended.accept(new Reply(kept.text(), kept.value(), status >= HttpURLConnection.HTTP_INTERNAL_ERROR,
-                    status / 100 == 4));
+                    status));
             return result;
         } catch (Exception e) {
             String text = StableText.of(e.getClass().getSimpleName() + ": " + e.getMessage());
-            ended.accept(new Reply(text, e, true, false));
+            ended.accept(new Reply(text, e, true, Reply.NO_STATUS));
             throw e;
         }
     }

@@ -74,7 +74,7 @@ public final class Sessions {
             Throwable thrown = run(code, session);
             Reply result = session.result();
             if (thrown == null && query == null && session.hasReachedPeer()) {
-                port.remark(new Remark(Remark.Topic.MET, machine.node().name(), ""));
+                port.remark(new Remark(Remark.Topic.SESSION_COMPLETED, machine.node().name(), ""));
             }
             SessionEnd end = new SessionEnd(result, thrown,
                     thrown == null || query != null ? null : judge(thrown, session));
@@ -86,20 +86,16 @@ public final class Sessions {
         }, "session-" + session.number()).start();
     }
 
-    /** Records a client's pass criteria, at the end of an execution. */
-    public void require(SimulatedProcess client) {
+    /** Reports a client's assertions that failed unnoticed, at the end of an execution. */
+    public void reportLostAssertions(SimulatedProcess client) {
         String name = client.node().name();
-        port.remark(new Remark(Remark.Topic.REQUIRED, name, "no session of the client " + name + " reached a server and"
-                + " ran to completion; check where it blocks and which address it connects to, or run more"
-                + " executions"));
         if (FutureCalls.mayHaveLost(client)) {
             port.remark(new Remark(Remark.Topic.SOUGHT, "an assertion in the client " + name + " that failed in a"
                     + " future: Heddle cannot tell whether the client read that future or another one"));
         }
         FutureCalls.lostIn(client)
-                .ifPresent(thrown -> port.remark(new Remark(Remark.Topic.REQUIRED,
-                        "an assertion in the client " + name + " failed in a future that was never read, at "
-                                + describe(thrown, client).location() + "; wait for that future")));
+                .ifPresent(thrown -> port
+                        .remark(new Remark(Remark.Topic.LOST_ASSERTION, name, describe(thrown, client).location())));
     }
 
     private static void readBack(SessionCalls.Query query, RunningSession session) throws Exception {

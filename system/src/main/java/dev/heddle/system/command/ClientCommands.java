@@ -5,6 +5,7 @@ import dev.heddle.api.Commands;
 import dev.heddle.api.HttpReply;
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.RandomSource;
+import dev.heddle.harness.inject.command.RequestCatalog;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.support.text.ObjectText;
@@ -16,6 +17,7 @@ import dev.heddle.system.reflection.Hooks;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -87,6 +89,22 @@ public final class ClientCommands {
         }
     }
 
+    /**
+     * Returns the kinds of command, which it learns from samples.
+     *
+     * @param maxCommands the most commands in an execution, or -1
+     * @param statuses the declared HTTP statuses, by request
+     */
+    public RequestCatalog catalog(int maxCommands, Map<String, Integer> statuses) {
+        CommandSampler sampler = new CommandSampler(maxCommands);
+        if (commands instanceof DrawnCommands drawn) {
+            sources.forEach(source -> sampler.sample(draws -> drawn.text(source, draws)));
+        } else if (commands != null) {
+            sampler.sample(draws -> Hooks.call("Commands.next", () -> commands.next(draws)));
+        }
+        return sampler.catalog(statuses);
+    }
+
     /** Returns all commands, or null if there are none. */
     public Commands all() {
         return commands;
@@ -146,8 +164,8 @@ public final class ClientCommands {
      */
     public Reply reply(Object reply, boolean error, Translation translation) {
         if (translation == null) {
-            boolean rejection = reply instanceof HttpReply http && http.status() >= 300 && http.status() < 500;
-            return new Reply(text(reply), KeptReply.of(reply, copies), error, rejection);
+            int status = reply instanceof HttpReply http ? http.status() : Reply.NO_STATUS;
+            return new Reply(text(reply), KeptReply.of(reply, copies), error, status);
         }
         Object copy;
         try {
@@ -168,7 +186,7 @@ public final class ClientCommands {
             throw misfit(ObjectText.of(reply));
         }
         String text = translation.isValue(reply) ? ObjectText.of(reply) + MISFIT : text(reply);
-        return new Reply(text, KeptReply.ofOtherVersion(reply), error, false);
+        return new Reply(text, KeptReply.ofOtherVersion(reply), error, Reply.NO_STATUS);
     }
 
     private String text(Object reply) {

@@ -109,8 +109,12 @@ final class DrawnCommands implements Commands {
     /** Returns the next command, with the receivers that the scenario specifies for it. */
     Workload.Draw draw(RandomSource draws) {
         CommandSource source = commands.get(commands.size() == 1 ? 0 : draws.between(0, commands.size() - 1));
-        String text = write(message(source, draws), classes::requireInCommands);
-        return new Workload.Draw(addressed(source.receiver(), text), source.nodes()::contains);
+        return new Workload.Draw(text(source, draws), source.nodes()::contains);
+    }
+
+    /** Returns the text of the next command from one source. */
+    String text(CommandSource source, RandomSource draws) {
+        return addressed(source.receiver(), write(message(source, draws), classes::requireInCommands));
     }
 
     /** Returns the text of a command for the actor at the given path. */

@@ -123,7 +123,7 @@ public final class ProcessSystem extends ScenarioSystem {
         observe(() -> Stream.of(hosts).filter(Objects::nonNull).forEach(starts::add));
         starts.reportTo(world.port());
         observe(() -> Stream.of(hosts).filter(host -> host != null && host.process().node().isClient())
-                .forEach(client -> sessions.require(client.process())));
+                .forEach(client -> sessions.reportLostAssertions(client.process())));
     }
 
     @Override

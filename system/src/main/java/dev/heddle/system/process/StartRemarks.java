@@ -3,7 +3,6 @@ package dev.heddle.system.process;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Node;
-import dev.heddle.harness.world.host.AppVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +31,7 @@ final class StartRemarks {
     void add(ProcessHost host) {
         Node node = host.process().node();
         if (!node.isServer()) {
-            List<Life> ofNode = lives.computeIfAbsent(node.name()
-                    + (host.version == AppVersion.ONLY ? "" : " in " + host.version.words()), any -> new ArrayList<>());
+            List<Life> ofNode = lives.computeIfAbsent(host.version.nameOn(node.name()), any -> new ArrayList<>());
             ProcessHealth health = host.health;
             if (health.endedUnobserved()) {
                 unobserved.add(node.name());

@@ -61,8 +61,7 @@ record ClientAssertions() implements Invariant {
         public Violation atEnd(Cluster cluster, boolean afterRecovery) {
             excess.keySet().stream().filter(client -> excess.get(client) > 0)
                     .forEach(client -> cluster.remark(new Remark(Remark.Topic.UNFINISHED, client,
-                            "most sessions of " + client + " did not finish; add Property.repliesToEachCommand for an"
-                                    + " explanation, or make executions longer")));
+                            "")));
             return null;
         }
 

@@ -6,12 +6,12 @@ import dev.heddle.cli.init.MainClass;
 import dev.heddle.cli.init.ProjectBuild;
 import dev.heddle.cli.init.ScenarioFile;
 import dev.heddle.cli.report.JsonParts;
-import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.search.SearchStatistics;
+import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.fork.ForkedJvm;
+import dev.heddle.runner.obligation.ObligationType;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.process.Launch;
@@ -140,17 +140,17 @@ final class InitCommand extends Subcommand {
     private int exitOfFirstRun(RunResult result) {
         int exit = result.verdict().exit();
         Optional<SearchSummary> search = result.search().filter(one -> one.failures().isEmpty());
-        if (exit != ExitCode.USAGE || search.isEmpty()) {
+        if (exit != ExitCode.INCONCLUSIVE || search.isEmpty()) {
             return exit;
         }
-        SearchStatistics statistics = search.get().tally().statistics();
-        if (!statistics.texts(Remark.Topic.NOT_UP).isEmpty()) {
+        if (search.get().evidence().unmet().stream().anyMatch(one -> one.type() == ObligationType.STARTED)) {
             return exit;
         }
-        if (!statistics.texts(Remark.Topic.SERVED).isEmpty()) {
+        RequestResults requests = search.get().tally().statistics().coverage().requests();
+        if (requests.hasAnySucceeded()) {
             return ExitCode.OK;
         }
-        if (!statistics.texts(Remark.Topic.REJECTED).isEmpty()) {
+        if (requests.byKind().values().stream().anyMatch(one -> one.progress() == RequestResults.Progress.REJECTED)) {
             output().remark(
                     "the service rejects or redirects the request; replace it in clientsSend before you search");
             return ExitCode.OK;

@@ -82,7 +82,10 @@ final class MergeCommand extends Subcommand {
         failedRegressions(results).ifPresent(sums::add);
         // As with a missing shard, a failure in another one still decides.
         if (!unfinished.isEmpty() && sums.stream().allMatch(sum -> sum.verdict.passed())) {
-            throw new UsageException(Quantity.of(unfinished.size(), "shard") + " did not finish; see above");
+            Verdict verdict =
+                    Verdict.inconclusive(Quantity.of(unfinished.size(), "shard") + " did not finish; see above");
+            output().remark(verdict.reason());
+            sums.add(new Sum(verdict, JsonParts.result(verdict.exit(), verdict.reason())));
         }
         if (sums.isEmpty()) {
             throw new UsageException("found no results from 'fuzz --shard' or 'test' in " + directories.get(0)
@@ -138,12 +141,10 @@ final class MergeCommand extends Subcommand {
             return Optional.empty();
         }
         RunSummary.claim(out);
-        RunResult result = modules.requireAllShards()
-                .conclude(settings().testPolicy(TestPolicy.ON_COMMAND_LINE), out, output()::remark);
+        RunResult result = modules.conclude(settings().testPolicy(TestPolicy.ON_COMMAND_LINE), out, output()::remark);
         List<TestVerdict> verdicts = result.suite().orElseThrow().verdicts();
         ResultPrinter printer = new ResultPrinter(output());
         verdicts.forEach(printer::test);
-        RunSummary.neglect(verdicts).ifPresent(output()::remark);
         printer.suite(result);
         return Optional.of(new Sum(result.verdict(), SuiteJson.of(result)));
     }

@@ -161,7 +161,8 @@ class FuzzCommandTest {
         CliRun run = fuzz("--time", "200ms", "--quiet");
         assertEquals(ExitCode.OK, run.exit());
         assertTrue(run.out().matches(
-                "seed [0-9]+: toy\nno violation: .*\n(short search: .*\n)?simulated time: .*\nnot checked: .*\n"),
+                "seed [0-9]+: toy\nno violation: .*\n(short search: .*\n)?simulated time: .*\n"
+                        + "evidence: fair-share, sane held\nexercised: .*\nbounds: .*\nnot checked: .*\n"),
                 run.out());
     }
 

@@ -72,7 +72,8 @@ class MergeCommandTest {
     @Test
     void missingShardIsAnErrorUnlessTheOthersFoundSomething() {
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "2/2");
-        assertRefused("the results of shard 1/2 are missing or incomplete, and the other shards found no failures");
+        assertInconclusive(
+                "the results of shard 1/2 are missing or incomplete, and the other shards found no failures");
         run("shards", "fuzz", "toy", "--seed", "7", "--executions", "10", "--shard", "1/2");
         assertEquals(10L, merge().json().get("executions"));
     }
@@ -157,7 +158,7 @@ class MergeCommandTest {
         Path part = onlyPart();
         String whole = Files.readString(part);
         Files.writeString(part, whole.replace("\"executions\":10,\"deliveries", "\"executions\":9,\"deliveries"));
-        assertRefused("the results of shard 1/1 are missing or incomplete");
+        assertInconclusive("the results of shard 1/1 are missing or incomplete");
         Files.writeString(part, whole.substring(0, whole.indexOf("\"nanos\"")));
         assertRefused("result-1-of-1.json is corrupt");
     }
@@ -165,15 +166,22 @@ class MergeCommandTest {
     @Test
     void aPartOfAnotherVersionIsRefusedInOneLine() throws IOException {
         Path part = onlyPart();
-        Files.writeString(part, "{\"heddleResult\":5,\"outcome\":{}}");
-        assertRefused(part + " has format version 5, but this release of Heddle requires version 4;"
+        Files.writeString(part, "{\"heddleResult\":6,\"outcome\":{}}");
+        assertRefused(part + " has format version 6, but this release of Heddle requires version 5;"
                 + " use the same version");
         assertEquals(1, merge().err().lines().count());
     }
 
     private void assertRefused(String message, String... options) {
-        CliRun merged = merge(options);
-        assertEquals(ExitCode.USAGE, merged.exit(), merged.toString());
+        assertEnds(ExitCode.USAGE, message, merge(options));
+    }
+
+    private void assertInconclusive(String message) {
+        assertEnds(ExitCode.INCONCLUSIVE, message, merge());
+    }
+
+    private static void assertEnds(int exit, String message, CliRun merged) {
+        assertEquals(exit, merged.exit(), merged.toString());
         assertTrue(merged.err().contains(message), merged.err());
     }
 
@@ -255,7 +263,7 @@ class MergeCommandTest {
         onlyPart();
         run("shards", "fuzz", "missing", "--seed", "7", "--shard", "1/1");
 
-        assertRefused("shard 1/1 of missing did not finish");
+        assertInconclusive("shard 1/1 of missing did not finish");
     }
 
     @Test

@@ -68,7 +68,7 @@ public class TestCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--tag=quick, 0", "--exclude-tag=docker, 0", "--name=ad*, 0", "--tag=unknown, 2"})
+    @CsvSource({"--tag=quick, 0", "--exclude-tag=docker, 0", "--name=ad*, 0", "--tag=unknown, 14"})
     void filtersSelectTests(String filter, int exit) {
         CliRun run = test("dev.heddle.cases.Tagged", "--executions", "1", filter);
         assertEquals(exit, run.exit(), run.toString());
@@ -100,6 +100,15 @@ public class TestCommandTest {
         test("OwnFutures");
 
         assertEquals(List.of("notes.md"), List.of(out.toFile().list()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--seed=1, 14", "--executions=1, 0", "--waive=interleaved, 0"})
+    void aConcurrentTestOwesASecondSchedule(String option, int exit) {
+        CliRun run = test("OwnFutures#racy", "--time", "1ms", option);
+
+        assertEquals(exit, run.exit(), run.toString());
+        assertEquals(exit != ExitCode.OK, run.out().contains("inconclusive: dev.heddle.cases.OwnFutures#racy"));
     }
 
     @Test
@@ -144,9 +153,9 @@ public class TestCommandTest {
         assertTrue(parts.toString().contains("1 skipped"), parts.toString());
 
         CliRun whole = CliRun.toy("merge", out.toString(), "--out", out.resolve("merged").toString());
-        assertEquals(ExitCode.USAGE, whole.exit(), whole.toString());
+        assertEquals(ExitCode.INCONCLUSIVE, whole.exit(), whole.toString());
         assertTrue(whole.err().contains("no test was checked"), whole.toString());
-        assertEquals(ExitCode.USAGE, test("dev.heddle.cases.OnlySkipped", "--shard", "1/1").exit());
+        assertEquals(ExitCode.INCONCLUSIVE, test("dev.heddle.cases.OnlySkipped", "--shard", "1/1").exit());
     }
 
     @Test

@@ -257,7 +257,6 @@ final class ToyTargets implements TargetFactory {
 
         private void received(Node node) {
             greeted[node.index()]++;
-            world.port().handledCommand(node);
             if (bugs.contains(BLOCKING)) {
                 world.port().uncontrolled(new UncontrolledBehavior("a handler of " + node.name() + " waited for a lock",
                         "do not wait",

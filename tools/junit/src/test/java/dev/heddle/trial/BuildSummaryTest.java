@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The files that Gradle and sbt leave, even if each class runs in a JVM of its own. */
@@ -59,6 +60,8 @@ class BuildSummaryTest {
     }
 
     private static List<TestVerdict> merged(List<Path> files) {
-        return new MergedTests(files.stream().map(ResultFile::read).toList()).requireAllShards().verdicts();
+        MergedTests sum = new MergedTests(files.stream().map(ResultFile::read).toList());
+        assertEquals(Optional.empty(), sum.missingShards());
+        return sum.verdicts();
     }
 }

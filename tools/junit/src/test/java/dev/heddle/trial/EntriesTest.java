@@ -13,7 +13,6 @@ import dev.heddle.junit.HeddleTest;
 import dev.heddle.junit.Simulated;
 import dev.heddle.junit.SimulatedRunner;
 import dev.heddle.runner.Shard;
-import dev.heddle.runner.UsageException;
 import dev.heddle.runner.embedded.EmbeddedSuite;
 import dev.heddle.runner.result.MergedTests;
 import dev.heddle.runner.result.ResultFile;
@@ -26,6 +25,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -362,7 +362,7 @@ class EntriesTest {
 
         List<Path> parts = Stream.of(1, 2)
                 .map(part -> Path.of("target/heddle/test").resolve(new Shard(part, 2).fileName())).toList();
-        assertThrows(UsageException.class, () -> merged(parts));
+        assertTrue(sumOf(parts).missingShards().isPresent());
     }
 
     @Test
@@ -381,7 +381,13 @@ class EntriesTest {
         assertEquals(Map.of("races", SKIPPED), inTask(KnownInTask.class, "races"));
     }
 
+    private static MergedTests sumOf(List<Path> files) {
+        return new MergedTests(files.stream().map(ResultFile::read).toList());
+    }
+
     private static List<TestVerdict> merged(List<Path> files) {
-        return new MergedTests(files.stream().map(ResultFile::read).toList()).requireAllShards().verdicts();
+        MergedTests sum = sumOf(files);
+        assertEquals(Optional.empty(), sum.missingShards());
+        return sum.verdicts();
     }
 }

@@ -15,6 +15,7 @@ import akka.dispatch.sysmsg.Watch;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.delivery.Deviations;
 import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.AccessInstructions;
 import dev.heddle.jvm.Pool;
@@ -124,10 +125,11 @@ public final class ActorAdvice {
     public static void leaves(ActorCell cell) {
         Activity activity = Activity.current();
         if (activity != null && activity.actor() != null && activity.actor().cell() == cell) {
-            if (activity.actor().handlesCommand && activity.actor().endpoint() != null) {
-                host(cell.dispatcher()).port.handledCommand(activity.actor().endpoint().node());
+            if (activity.actor().operation != Response.NO_OPERATION && activity.actor().endpoint() != null) {
+                host(cell.dispatcher()).port.handledCommand(activity.actor().endpoint().node(),
+                        activity.actor().operation);
             }
-            activity.actor().handlesCommand = false;
+            activity.actor().operation = Response.NO_OPERATION;
             activity.leave();
             ExplanationAdvice.switchesActor();
         }
@@ -137,8 +139,9 @@ public final class ActorAdvice {
     public static void receives(ActorCell cell) {
         ExplanationAdvice.receives(cell);
         ScheduledMailbox mailbox = ((ControlledCell) cell).scheduledMailbox();
-        if (mailbox != null && cell.currentMessage() != null && cell.currentMessage().sender() instanceof ClientRef) {
-            mailbox.actor().handlesCommand = true;
+        if (mailbox != null && cell.currentMessage() != null
+                && cell.currentMessage().sender() instanceof ClientRef client) {
+            mailbox.actor().operation = client.operation();
         }
         if (mailbox != null && mailbox.actor().isApplication()) {
             host(cell.dispatcher()).port.enters();

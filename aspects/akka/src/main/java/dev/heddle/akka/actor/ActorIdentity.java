@@ -2,6 +2,7 @@ package dev.heddle.akka.actor;
 
 import akka.actor.ActorCell;
 import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Response;
 
 /** An actor's cell, with its endpoint in the simulation. */
 public final class ActorIdentity {
@@ -11,8 +12,8 @@ public final class ActorIdentity {
     /** The nesting depth of calls into the actor's code. Calls nest if an actor invokes its own cell again. */
     int depth;
 
-    /** True while the actor is handling a client's command, unless it has left the command unhandled. */
-    boolean handlesCommand;
+    /** The operation of the client's command that the actor is handling, unless it has left the command unhandled. */
+    int operation = Response.NO_OPERATION;
 
     /**
      * @param endpoint null for an actor that serves all nodes

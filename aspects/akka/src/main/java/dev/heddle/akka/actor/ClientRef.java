@@ -30,6 +30,10 @@ public final class ClientRef extends AddressRef {
         this.operation = operation;
     }
 
+    int operation() {
+        return operation;
+    }
+
     @Override
     public void $bang(Object message, ActorRef sender) {
         host.respond(endpoint, operation, message);

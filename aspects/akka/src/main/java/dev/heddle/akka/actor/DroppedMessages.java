@@ -9,6 +9,7 @@ import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.LostMessage.Reason;
 import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.jvm.SimulatedThread;
 
 /** An event stream subscriber that reports dead letters and unhandled messages. */
@@ -35,7 +36,7 @@ public final class DroppedMessages extends AddressRef {
         } else if (message instanceof UnhandledMessage unhandled) {
             Activity activity = Activity.current();
             if (activity != null && activity.actor() != null) {
-                activity.actor().handlesCommand = false;
+                activity.actor().operation = Response.NO_OPERATION;
             }
             report(unhandled.message(), unhandled.recipient(), Reason.UNHANDLED);
         }

@@ -9,6 +9,7 @@ import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
@@ -33,7 +34,7 @@ final class FailureReports {
 
     /** Reports an exception that escaped from an actor's code. */
     void threw(ActorIdentity actor, Throwable thrown) {
-        actor.handlesCommand = false;
+        actor.operation = Response.NO_OPERATION;
         if (isIntentional(thrown) || root(thrown) instanceof ProcessEnded) {
             return;
         }

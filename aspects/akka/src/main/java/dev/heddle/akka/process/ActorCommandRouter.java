@@ -71,7 +71,7 @@ final class ActorCommandRouter {
             if (!(receiver instanceof ActorRefWithCell)) {
                 // A stream stage has no handler that could report the command as handled.
                 SimulatedProcess process = SimulatedProcess.current();
-                process.jvm().port().handledCommand(process.node());
+                process.jvm().port().handledCommand(process.node(), arrived.operation());
             }
         }
         return receiver != null;

@@ -56,4 +56,9 @@ public interface Workload {
     default boolean serves(String reply) {
         return false;
     }
+
+    /** Returns the kinds of command, each of which must succeed for a search to pass. */
+    default RequestCatalog catalog() {
+        return RequestCatalog.EMPTY;
+    }
 }

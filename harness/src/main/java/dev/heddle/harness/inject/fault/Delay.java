@@ -9,6 +9,8 @@ import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.host.Impairment;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -43,7 +45,8 @@ public record Delay(String from, String to, long micros) implements ExternalActi
         }
     };
     public static final FaultKind KIND =
-            new FaultKind("delay", new Verb("delay n1 -> n2 4.2s", Delay::read), MOVE).with(Impairment.TRICKLE);
+            new FaultKind("delay", new Verb("delay n1 -> n2 4.2s", Delay::read), MOVE).with(Impairment.TRICKLE)
+                    .upTo(skew -> Duration.of((long) LONGEST_MICROS, ChronoUnit.MICROS));
 
     private static Event read(Form form, String rest) {
         int space = rest.lastIndexOf(' ');

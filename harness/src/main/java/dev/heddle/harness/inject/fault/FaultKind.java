@@ -5,11 +5,15 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.host.Impairment;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** A fault that can be enabled. It is configured only in its declaration, and {@link Faults} lists it. */
 public final class FaultKind {
@@ -21,6 +25,7 @@ public final class FaultKind {
     private FaultKind drawnWith = this;
     private Severity severity = Severity.COMMON;
     private Predicate<World> hasSubject = world -> true;
+    private Function<Duration, Optional<Duration>> bound = maxClockSkew -> Optional.empty();
 
     /** The category that determines which options enable a fault. */
     private enum Severity {
@@ -94,6 +99,21 @@ public final class FaultKind {
     /** Returns false if a finished execution had nothing for the fault to act on, such as a disk. */
     boolean canHaveActed(World world) {
         return hasSubject.test(world);
+    }
+
+    /**
+     * Returns this fault, with a limit on the duration or the offset that a search draws for it.
+     *
+     * @param largest returns the limit, given the target's maximum clock skew
+     */
+    FaultKind upTo(UnaryOperator<Duration> largest) {
+        bound = largest.andThen(Optional::of);
+        return this;
+    }
+
+    /** Returns the largest duration or offset that a search draws, or empty if the fault has no such limit. */
+    public Optional<Duration> bound(Duration maxClockSkew) {
+        return bound.apply(maxClockSkew);
     }
 
     /** Returns the command-line name. */

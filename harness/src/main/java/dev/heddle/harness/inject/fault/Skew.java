@@ -34,7 +34,8 @@ record Skew(String node, long aheadMillis) implements NodeAction {
             return one.possible(world) ? one : null;
         }
     };
-    static final FaultKind KIND = new FaultKind("skew", new Verb("skew n1 +500ms", Skew::read), MOVE).harsh();
+    static final FaultKind KIND =
+            new FaultKind("skew", new Verb("skew n1 +500ms", Skew::read), MOVE).harsh().upTo(skew -> skew);
 
     private static Event read(Form form, String rest) {
         Matcher matcher = REST.matcher(rest);

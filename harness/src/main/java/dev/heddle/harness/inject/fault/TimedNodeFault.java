@@ -11,6 +11,7 @@ import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -91,7 +92,7 @@ record TimedNodeFault(Type type, String node, long millis) implements NodeAction
                 public ExternalAction before(Pending call, Rng rng) {
                     return draw(call.caller(), SHORTEST_AIMED_MILLIS, rng);
                 }
-            });
+            }).upTo(skew -> Duration.ofMillis((long) LONGEST_MILLIS));
         }
     }
 

@@ -3,11 +3,11 @@ package dev.heddle.harness.invariant.coverage;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Remark.Topic;
 import dev.heddle.harness.support.library.ProjectSettings;
+import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -53,8 +53,7 @@ public record Caveats(Set<Remark> remarks) {
     }
 
     private static String clause(String form, List<String> items, int named) {
-        return items.isEmpty() ? "" : form.formatted(items.stream().limit(named).collect(Collectors.joining(", "))
-                + (items.size() > named ? " and " + (items.size() - named) + " more" : ""));
+        return items.isEmpty() ? "" : form.formatted(Excerpt.ofList(items, named));
     }
 
     /** Returns the caveats shown with a failure, because the failure may not occur in the real system. */

@@ -8,6 +8,7 @@ import dev.heddle.harness.run.Limits;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -86,7 +87,24 @@ public record FuzzSettings(Workload workload, int clients, int commands, Set<Fau
         return new FuzzSettings(other, clients, commands, faults, weights, rolloutGap, trials);
     }
 
-    FuzzSettings withFaults(Predicate<FaultKind> kept) {
+    /** Returns these settings with more weights. The user's own weights take precedence. */
+    public FuzzSettings withDefaultWeights(Map<String, Double> defaults) {
+        Map<String, Double> all = new TreeMap<>(defaults);
+        all.putAll(weights);
+        return new FuzzSettings(workload, clients, commands, faults, all, rolloutGap, trials);
+    }
+
+    /** Returns false if there is no workload, or if the user has turned commands off. */
+    public boolean sendsCommands() {
+        return workload != Workload.NONE && commands != 0 && allows(CommandMove.NAME);
+    }
+
+    /** Returns the most commands that a round issues at random times. */
+    public int maxCommands() {
+        return commands < 0 ? Profile.MAX_COMMANDS : commands;
+    }
+
+    public FuzzSettings withFaults(Predicate<FaultKind> kept) {
         return new FuzzSettings(workload, clients, commands, faults.stream().filter(kept).collect(Collectors.toSet()),
                 weights, rolloutGap, trials);
     }

@@ -4,6 +4,7 @@ import dev.heddle.harness.support.secret.Secrets;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -72,5 +73,13 @@ public final class Excerpt {
         return (from <= 2 * CONTEXT ? "" : line.substring(0, CONTEXT) + "…")
                 + line.substring(from <= 2 * CONTEXT ? 0 : from, Math.min(to, line.length()))
                 + (to < line.length() ? "…" : "");
+    }
+
+    /** Returns the first items of a list, as in {@code a, b and 3 more}. */
+    public static String ofList(List<String> items, int named) {
+        if (items.size() <= named) {
+            return String.join(", ", items);
+        }
+        return String.join(", ", items.subList(0, named)) + " and " + (items.size() - named) + " more";
     }
 }

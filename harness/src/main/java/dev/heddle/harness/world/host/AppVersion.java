@@ -13,4 +13,9 @@ public enum AppVersion {
     public String words() {
         return "the " + name().toLowerCase(Locale.ROOT) + " version";
     }
+
+    /** Returns the name of a node's process, such as {@code n1} or {@code n1 in the old version}. */
+    public String nameOn(String node) {
+        return this == ONLY ? node : node + " in " + words();
+    }
 }

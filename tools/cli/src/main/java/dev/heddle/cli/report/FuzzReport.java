@@ -84,10 +84,23 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .put("races", result.caveats().races())
                 .put("undecided", tally().statistics().undecided())
                 .put("unchecked", result.evidence().gaps())
+                .put("obligations", obligations())
+                .put("bounds", result.setup().budget().bounds())
                 .put("faultsWithoutEffect", result.idleFaults())
                 .put("sweep", result.sweep().map(FuzzReport::sweep).orElse(null))
                 .put("report", result.report())
                 .put("search", result.coverage().page());
+    }
+
+    /** Returns no obligations after a failure, which has ended the search before it could meet them. */
+    private List<Json> obligations() {
+        if (!result.failures().isEmpty()) {
+            return List.of();
+        }
+        return result.evidence().assessments().stream()
+                .map(one -> new Json().put("name", one.name()).put("state", one.state().id()).put("reason",
+                        one.reason()))
+                .toList();
     }
 
     private static Json sweep(Matrix matrix) {
@@ -148,8 +161,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
             lines.add("interrupted; the results so far were saved");
         }
         if (result.failures().isEmpty()) {
-            boolean passed = !interrupted && result.exit() == ExitCode.OK;
-            lines.add((passed ? result.conclusion() : "nothing was found") + ": " + effort());
+            lines.add(conclusion() + ": " + effort());
             if (tally().executions() > 0 && tally().executions() < FEW_EXECUTIONS && timeWasLimited()) {
                 lines.add("short search: some bugs appear only once in "
                         + Quantity.of(FEW_EXECUTIONS, "execution") + "; increase --time");
@@ -166,6 +178,13 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
         lines.addAll(signatures());
         result.report().ifPresent(page -> lines.add("report: " + page));
         return lines;
+    }
+
+    private String conclusion() {
+        if (interrupted) {
+            return "nothing was found";
+        }
+        return result.exit() == ExitCode.OK ? result.conclusion() : "inconclusive";
     }
 
     /** Returns the files that the {@linkplain #lines() summary} may name. */
@@ -213,11 +232,11 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .map(file -> "  (" + file.getFileName() + ")").findFirst().orElse("");
     }
 
-    /** Returns the errors in the scenario or the settings. An interrupted search may not have checked anything yet. */
+    /** Returns the mistakes and the missing evidence. An interrupted search is not expected to have all evidence. */
     public List<String> errors() {
         return interrupted && result.failures().isEmpty()
                 ? List.of()
-                : result.mistakes().stream().map(Problem::headline).toList();
+                : result.objections();
     }
 
     /** Describes a failure before minimization. */

@@ -7,6 +7,7 @@ import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Replay;
+import dev.heddle.runner.obligation.Waivers;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.verdict.Verdict;
@@ -45,7 +46,7 @@ public record ReplayVerdict(
     private static ReplayVerdict judged(ScheduleFile source, Replay.Result result, Violation met) {
         String expected = source.schedule().header().violation();
         if (met == null) {
-            Verdict verdict = result.verdict();
+            Verdict verdict = result.verdict(Waivers.NONE);
             String reason = verdict.passed() ? "" : "; but " + verdict.reason();
             return expected.isEmpty()
                     ? of(source, result, verdict.exit(), "no violation, and none was expected" + reason)

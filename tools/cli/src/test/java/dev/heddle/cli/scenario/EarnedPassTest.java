@@ -31,36 +31,36 @@ class EarnedPassTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            terminatesItsSystem       | 2 | it logged "the key is missing" and exited
-            givesUpSilently           | 2 | app did not come up in 5 of 5 executions: it looked up the host db
-            retriesForEver            | 2 | it looked up the host db
-            exitsOnAnotherThread      | 2 | startup of app called System.exit(3)
-            exitsInAFuture            | 2 | startup of app called System.exit(3)
-            printsItsError            | 2 | no space
-            logsAStackTrace           | 2 | "ERROR giving up" with the cause "java.sql.SQLException: no driver" and
-            lingers                   | 2 | it logged "cannot bind" before any fault was injected
-            failsInAFuture            | 2 | no key in a future that was never read
-            failsInAnExecutor         | 2 | no key in a future that was never read
-            failsInAForkJoinTask      | 2 | no key in a future that was never read
-            waitsForEver              | 2 | its main method blocks forever
-            joinsAFailedForkJoinTask  | 0 | no violation
-            handlesAFailedFuture      | 0 | no violation
-            handlesAFailedTask        | 0 | no violation
-            oneOfTwoFails             | 2 | worker did not come up
-            servesOnlyErrors          | 2 | no client request succeeded
-            findsNoPage               | 2 | no client request succeeded
-            onlyRedirects             | 2 | no client request succeeded
-            findsSomePages            | 0 | no violation
-            acceptsButNeverAnswers    | 2 | the application handled none of
-            exitsAfterItsWork         | 0 | no violation
-            oneOfTwoHangs             | 2 | hung did not come up
-            warnsOfARetry             | 0 | no violation
-            alwaysThrows              | 2 | startup of app threw
-            servesDespiteAMissingPeer | 0 | no violation
-            isReadyDespiteAnError     | 0 | no violation
-            batchJob                  | 0 | not covered: whether app completed its work (it exited without an error
-            printsItsUsage            | 0 | without an error, but no client or property checked the result
-            startsTheSecondTime       | 0 | no violation
+            terminatesItsSystem       | 14 | it logged "the key is missing" and exited
+            givesUpSilently           | 14 | app did not come up in 5 of 5 executions: it looked up the host db
+            retriesForEver            | 14 | it looked up the host db
+            exitsOnAnotherThread      |  2 | startup of app called System.exit(3)
+            exitsInAFuture            |  2 | startup of app called System.exit(3)
+            printsItsError            | 14 | no space
+            logsAStackTrace           | 14 | "ERROR giving up" with the cause "java.sql.SQLException: no driver" and
+            lingers                   | 14 | it logged "cannot bind" before any fault was injected
+            failsInAFuture            | 14 | no key in a future that was never read
+            failsInAnExecutor         | 14 | no key in a future that was never read
+            failsInAForkJoinTask      | 14 | no key in a future that was never read
+            waitsForEver              | 14 | its main method blocks forever
+            joinsAFailedForkJoinTask  |  0 | no violation
+            handlesAFailedFuture      |  0 | no violation
+            handlesAFailedTask        |  0 | no violation
+            oneOfTwoFails             | 14 | worker did not come up
+            servesOnlyErrors          | 14 | never succeeded: it got
+            findsNoPage               | 14 | never succeeded: it got
+            onlyRedirects             | 14 | never succeeded: it got
+            findsSomePages            |  0 | no violation
+            acceptsButNeverAnswers    | 14 | never succeeded: it was not handled
+            exitsAfterItsWork         |  0 | no violation
+            oneOfTwoHangs             | 14 | hung did not come up
+            warnsOfARetry             |  0 | no violation
+            alwaysThrows              |  2 | startup of app threw
+            servesDespiteAMissingPeer |  0 | no violation
+            isReadyDespiteAnError     |  0 | no violation
+            batchJob                  |  0 | not covered: whether app completed its work (it exited without an error
+            printsItsUsage            |  0 | without an error, but no client or property checked the result
+            startsTheSecondTime       |  0 | no violation
             """)
     void theApplicationMustComeUp(String scenario, int exit, String words) {
         expect("Starts#" + scenario, "--executions 5", exit, words);
@@ -83,10 +83,10 @@ class EarnedPassTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            failsInAScalaFuture        | 2 | no key in a future that was never read
-            handlesAFailedScalaFuture  | 0 | no violation
-            recoversAFailedScalaFuture | 0 | no violation
-            awaitsAFailedScalaFuture   | 0 | no violation
+            failsInAScalaFuture        | 14 | no key in a future that was never read
+            handlesAFailedScalaFuture  |  0 | no violation
+            recoversAFailedScalaFuture |  0 | no violation
+            awaitsAFailedScalaFuture   |  0 | no violation
             """)
     void aLostExceptionIsNoticedWithScala213And212(String scenario, int exit, String words) {
         expect("Starts#" + scenario, "--executions 5", exit, words);
@@ -95,7 +95,7 @@ class EarnedPassTest {
 
     @Test
     void aClusterMustForm() {
-        expect("Starts#neverJoins", "--executions 1 --classpath " + SilentMistakesTest.CLUSTER, ExitCode.USAGE,
+        expect("Starts#neverJoins", "--executions 1 --classpath " + SilentMistakesTest.CLUSTER, ExitCode.INCONCLUSIVE,
                 "it did not join its cluster");
     }
 
@@ -112,19 +112,19 @@ class EarnedPassTest {
             readBack              | 10 | acknowledged-commands-survive violated
             changedLater          |  0 | no violation
             changedWithoutCopy    |  2 | which the application later modified and cannot be copied
-            wrongClass            |  2 | polite never observed a reply of type Tills.Refusal
-            guardedWrongClass     |  2 | polite never observed an actor of type Tills.Refusal
-            guardedInTheEnd       |  2 | polite never observed an actor of type Tills.Refusal
+            wrongClass            | 14 | polite never observed a reply of type Tills.Refusal
+            guardedWrongClass     | 14 | polite never observed an actor of type Tills.Refusal
+            guardedInTheEnd       | 14 | polite never observed an actor of type Tills.Refusal
             absence               |  0 | no violation
-            absenceWithoutAnswers |  2 | no-refusal never observed a reply
-            unhandled             |  2 | the application handled none of
-            blocked               |  2 | the application handled none of
+            absenceWithoutAnswers | 14 | no-refusal never observed a reply
+            unhandled             | 14 | never succeeded: it was not handled
+            blocked               | 14 | never succeeded: it was not handled
             withoutAnswers        |  0 | no violation
-            seldomUp              |  2 | rare-rests was checked in only
+            seldomUp              | 14 | rare-rests was checked in only
             rareReplies           |  0 | refunds was checked in only
-            hangsAfterTheDamage   |  2 | was in a handler most of the time
-            livelock              |  2 | rests is undecided in
-            needsACrash           |  2 | state-survives-restart was never checked
+            hangsAfterTheDamage   | 14 | was in a handler most of the time
+            livelock              | 14 | rests is undecided in
+            needsACrash           | 14 | state-survives-restart was never checked
             rareSituation         |  0 | the 'sometimes' condition busy never held
             ownKeys               |  0 | no violation
             """)
@@ -134,14 +134,14 @@ class EarnedPassTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            doesNothing           |  2 | no session of the client shopper reached a server
-            hidesARefusal         |  2 | no session of the client shopper reached a server
+            doesNothing           | 14 | no session of the client shopper reached a server
+            hidesARefusal         | 14 | no session of the client shopper reached a server
             hidesADeadServer      | 10 | no server has accepted a connection
             getsErrorsWithTheJdk  | 10 | a session of shopper did not succeed after faults stopped
             ignoresAnError        | 10 | its result is HttpReply[status=500
-            oneOfTwoHangs         |  2 | no session of the client payer reached a server and ran to completion
-            mostSessionsHang      |  2 | most sessions of shopper did not finish
-            assertsInAFuture      |  2 | failed in a future that was never read, at Shoppers.java
+            oneOfTwoHangs         | 14 | no session of the client payer reached a server and ran to completion
+            mostSessionsHang      | 14 | most sessions of shopper did not finish
+            assertsInAFuture      | 14 | failed in a future that was never read, at Shoppers.java
             closesItsPortEarly    | 10 | threw ConnectException
             expectsARedirect      |  0 | no violation
             thinksForLong         |  0 | no violation
@@ -153,6 +153,27 @@ class EarnedPassTest {
         expect("Shoppers#" + scenario, "--executions 10", exit, words);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            refused           | --executions 3                | 14 | the request 'POST /private/*' never succeeded
+            refused           | --executions 3 --waive served |  0 | waived: served:POST /private/*
+            refused           | --executions 3 --waive serve  |  2 | cannot waive the unknown obligation 'serve'
+            refused           | --executions 4 --shard 1/2    | 14 | inconclusive: 2 executions
+            refused           | --executions 4 --shard 2/2    |  0 | left to the other shards
+            declared          | --executions 1                |  0 | GET /health, POST /private/* succeeded
+            waived            | --executions 1                |  0 | waived: served:POST /private/*
+            refusedInSession  | --executions 3                | 14 | the request 'POST /private' never succeeded
+            expectedInSession | --executions 1                |  0 | POST /private succeeded
+            manyKinds         | --executions 1 --trials 0     |  0 | and 8 more succeeded
+            idleFault         | --executions 3                | 14 | no fault took effect (enabled: service)
+            idleFault         | --executions 3 --faults none  |  0 | no faults
+            skewed            | --executions 1                |  0 | skew up to 0.5s
+            rareCall          | --time 1ms                    | 14 | the time ran out before the sweep
+            """)
+    void aPassNeedsEvidenceForEachRequestAndForFaults(String scenario, String options, int exit, String words) {
+        expect("Routes#" + scenario, options, exit, words);
+    }
+
     @Test
     void aPassNamesAnAssertionThatMayBeLost() {
         expect("Shoppers#readsAnotherFailedFuture", "--executions 3", ExitCode.OK,
@@ -161,19 +182,20 @@ class EarnedPassTest {
 
     @Test
     void aCommandWhoseHandlerThrowsIsNotHandled() {
-        expect("Tills#alwaysThrows", "--executions 5 --skip-invariant no-uncaught-exception", ExitCode.USAGE,
-                "the application handled none of");
+        expect("Tills#alwaysThrows", "--executions 5 --skip-invariant no-uncaught-exception", ExitCode.INCONCLUSIVE,
+                "never succeeded: it was not handled");
     }
 
     @Test
     void aShardIsJudgedToo() {
-        expect("Starts#givesUpSilently", "--executions 4 --shard 1/2", ExitCode.USAGE, "did not come up");
+        expect("Starts#givesUpSilently", "--executions 4 --shard 1/2", ExitCode.INCONCLUSIVE, "did not come up");
         expect("Starts#givesUpSilently", "--executions 1 --shard 2/2", ExitCode.OK, "0 executions");
     }
 
     @Test
     void propertiesOfActorsThatGetNoMessageAreNoPass() {
-        expect("Tills#rareSituation", "--executions 5 --commands 0", ExitCode.USAGE, "no actor received a message");
+        expect("Tills#rareSituation", "--executions 5 --commands 0", ExitCode.INCONCLUSIVE,
+                "no actor received a message");
     }
 
     @Test
@@ -190,7 +212,7 @@ class EarnedPassTest {
                 """);
         CliRun run = CliRun.withTestClasses("replay", schedule.toString());
 
-        assertEquals(ExitCode.USAGE, run.exit(), run::toString);
+        assertEquals(ExitCode.INCONCLUSIVE, run.exit(), run::toString);
         assertTrue(run.out().contains("app did not come up"), run::toString);
     }
 

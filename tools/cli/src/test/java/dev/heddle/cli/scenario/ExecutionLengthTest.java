@@ -79,7 +79,7 @@ class ExecutionLengthTest {
     void aSystemThatIsNeverReadyHasCheckedNothing() {
         CliRun run = fuzz("hopeless", "--executions 2");
 
-        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertEquals(ExitCode.INCONCLUSIVE, run.exit(), run.toString());
         assertEquals("heddle: the search checked nothing: the readyWhen condition never became true; correct it, or"
                 + " fix the application's startup\n", run.err());
     }
@@ -88,7 +88,7 @@ class ExecutionLengthTest {
     void aServerThatNeverStartsIsNotBlamedOnReadyWhen() {
         CliRun run = fuzz("deafServer", "--executions 1");
 
-        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertEquals(ExitCode.INCONCLUSIVE, run.exit(), run.toString());
         assertTrue(run.err().contains("checked nothing: a server never accepted clients"), run.err());
     }
 

@@ -50,9 +50,9 @@ class InvariantOptionTest {
     void aSearchWhoseOnlyPropertyNeverAppliesHasCheckedNothing() {
         CliRun run = fuzz("throwing", " --commands 0 --json");
 
-        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertEquals(ExitCode.INCONCLUSIVE, run.exit(), run.toString());
         assertTrue(run.json().get("message").toString().contains("no-progress was never checked"), run.out());
-        assertEquals(ExitCode.USAGE, fuzz("throwing", " --commands 0 --shard 1/2").exit());
+        assertEquals(ExitCode.INCONCLUSIVE, fuzz("throwing", " --commands 0 --shard 1/2").exit());
     }
 
     @Test

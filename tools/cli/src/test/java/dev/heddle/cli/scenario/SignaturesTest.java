@@ -67,6 +67,6 @@ class SignaturesTest {
 
         CliRun run = CliRun.fuzzCase("PartlyHidden", directory, "--executions 1 --regressions " + directory);
 
-        assertEquals(ExitCode.USAGE, run.exit(), run.toString());
+        assertEquals(ExitCode.INCONCLUSIVE, run.exit(), run.toString());
     }
 }

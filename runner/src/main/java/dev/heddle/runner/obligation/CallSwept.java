@@ -1,0 +1,62 @@
+package dev.heddle.runner.obligation;
+
+import dev.heddle.harness.search.sweep.Matrix;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The obligation that a call which a request causes has failed in at least one way.
+ *
+ * @param trials the states of the call's trials
+ */
+record CallSwept(String subject, List<Matrix.CellStatus> trials) implements Obligation {
+    @Override
+    public ObligationType type() {
+        return ObligationType.SWEPT;
+    }
+
+    @Override
+    public Assessment assess(Observed observed) {
+        // A failed trial did not end the search, so its failure is accepted.
+        if (trials.contains(Matrix.CellStatus.PASSED) || trials.contains(Matrix.CellStatus.FAILED)) {
+            return Assessment.met(this);
+        }
+        if (trials.contains(Matrix.CellStatus.NOT_TRIED)) {
+            return Assessment.missing(this, "the time ran out before the call '" + subject + "' had failed once;"
+                    + " increase the time limit" + estimate(observed));
+        }
+        if (trials.contains(Matrix.CellStatus.UNDECIDED)) {
+            return Assessment.refuted(this, "each trial that made the call '" + subject + "' fail reached a limit"
+                    + " before it was decided; look for endless retries, or make executions longer with runsFor");
+        }
+        return Assessment.refuted(this, "the call '" + subject + "' did not happen again when a trial was to make it"
+                + " fail; run 'heddle audit' to look for state that outlives an execution");
+    }
+
+    /** Returns an obligation for each call that a request causes, unless no enabled fault can hit it. */
+    static List<CallSwept> allOf(Observed observed) {
+        Map<Matrix.Row, List<Matrix.CellStatus>> byCall = new LinkedHashMap<>();
+        for (Matrix.Cell cell : observed.tally().statistics().sweep().cells()) {
+            boolean canHit =
+                    cell.status() != Matrix.CellStatus.NO_EFFECT && cell.status() != Matrix.CellStatus.EXCLUDED;
+            if (cell.row().causedByRequest() && canHit) {
+                byCall.computeIfAbsent(cell.row(), first -> new ArrayList<>()).add(cell.status());
+            }
+        }
+        return byCall.keySet().stream().map(row -> new CallSwept(row.site().words(), byCall.get(row))).toList();
+    }
+
+    /** Extrapolates the time for all calls. It errs on the long side, because the time so far includes the surveys. */
+    private static String estimate(Observed observed) {
+        List<CallSwept> calls = allOf(observed);
+        long done = calls.stream().filter(call -> call.trials.contains(Matrix.CellStatus.PASSED)).count();
+        if (done == 0) {
+            return "";
+        }
+        long seconds = 1 + TimeUnit.NANOSECONDS.toSeconds(observed.tally().nanos() / done * calls.size());
+        return " to about " + seconds + "s (" + done + " of " + calls.size() + " calls are done)";
+    }
+}

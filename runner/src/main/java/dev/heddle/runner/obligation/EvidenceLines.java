@@ -1,0 +1,72 @@
+package dev.heddle.runner.obligation;
+
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.support.text.Quantity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The lines that show why a search passes, or why it is inconclusive. */
+public record EvidenceLines(SearchEvidence evidence) {
+    private static final int MAX_NAMED = 4;
+    private static final int MAX_REASONS_PER_TYPE = 3;
+
+    /** Returns the evidence for the met obligations, and names the waived and deferred ones. */
+    public List<String> ofPass() {
+        List<Assessment> all = evidence.assessments();
+        List<String> clauses = new ArrayList<>();
+        subjects(all, ObligationType.STARTED).ifPresent(names -> clauses.add(names + " came up"));
+        subjects(all, ObligationType.SESSIONS).ifPresent(names -> clauses.add(names + " completed sessions"));
+        subjects(all, ObligationType.SERVED).ifPresent(names -> clauses.add(names + " succeeded"));
+        subjects(all, ObligationType.DECIDED).ifPresent(names -> clauses.add(names + " held"));
+        List<Assessment> calls = ofType(all, ObligationType.SWEPT).toList();
+        if (!calls.isEmpty()) {
+            long swept = calls.stream().filter(call -> call.state() == Assessment.State.MET).count();
+            clauses.add(swept + " of " + Quantity.of(calls.size(), "call") + " from requests got a fault");
+        }
+
+        List<String> lines = new ArrayList<>();
+        if (!clauses.isEmpty()) {
+            lines.add("evidence: " + String.join("; ", clauses));
+        }
+        names(all, Assessment.State.WAIVED).ifPresent(names -> lines.add("waived: " + names));
+        names(all, Assessment.State.DEFERRED)
+                .ifPresent(names -> lines.add("left to the other shards, which 'merge' checks: " + names));
+        return lines;
+    }
+
+    /** Returns a sentence for each unmet obligation, and one that says how to waive the first. */
+    public List<String> ofInconclusive() {
+        List<Assessment> unmet = evidence.unmet();
+        List<String> lines = new ArrayList<>();
+        for (ObligationType type : ObligationType.values()) {
+            List<String> reasons = unmet.stream().filter(one -> one.type() == type).map(Assessment::reason).toList();
+            reasons.stream().limit(MAX_REASONS_PER_TYPE).forEach(lines::add);
+            if (reasons.size() > MAX_REASONS_PER_TYPE) {
+                lines.add("and " + (reasons.size() - MAX_REASONS_PER_TYPE) + " more of the type '" + type.id() + "'");
+            }
+        }
+        // A search that has not run, or whose system has not started, needs a fix and no waiver.
+        unmet.stream().findFirst().filter(first -> !first.type().isPrecondition())
+                .ifPresent(first -> lines.add(Waivers.advice(first.name())));
+        return lines;
+    }
+
+    private static Stream<Assessment> ofType(List<Assessment> all, ObligationType type) {
+        return all.stream().filter(one -> one.type() == type && !one.subject().isEmpty());
+    }
+
+    private static Optional<String> subjects(List<Assessment> all, ObligationType type) {
+        return list(ofType(all, type).filter(one -> one.state() == Assessment.State.MET).map(Assessment::subject));
+    }
+
+    private static Optional<String> names(List<Assessment> all, Assessment.State state) {
+        return list(all.stream().filter(one -> one.state() == state).map(Assessment::name));
+    }
+
+    private static Optional<String> list(Stream<String> names) {
+        List<String> all = names.distinct().toList();
+        return all.isEmpty() ? Optional.empty() : Optional.of(Excerpt.ofList(all, MAX_NAMED));
+    }
+}

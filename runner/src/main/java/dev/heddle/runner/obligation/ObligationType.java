@@ -1,0 +1,36 @@
+package dev.heddle.runner.obligation;
+
+import java.util.Locale;
+
+/** The types of obligation, in the order in which results list them. They are documented in docs/invariants.md. */
+public enum ObligationType {
+    COMPLETED,
+    READY,
+    STARTED,
+    SESSIONS,
+    SERVED,
+    CONNECTED,
+    EXERCISED,
+    DECIDED,
+    FAULT_ACTED,
+    SWEPT,
+    /** A regression schedule was followed. Its subject is the file's name. */
+    REPLAYED,
+    /** An existing test with concurrency ran in more than one schedule. Its subject is {@code CLASS#METHOD}. */
+    INTERLEAVED;
+
+    /** Returns the name in waivers and results, such as {@code fault-acted}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the name of one obligation, such as {@code started:n1}. */
+    public String nameFor(String subject) {
+        return subject.isEmpty() ? id() : id() + ":" + subject;
+    }
+
+    /** Returns true if all later types depend on this one, so that listing them would only repeat the cause. */
+    boolean isPrecondition() {
+        return compareTo(STARTED) <= 0;
+    }
+}

@@ -1,0 +1,67 @@
+package dev.heddle.runner.obligation;
+
+import dev.heddle.harness.inject.command.RequestResults;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.run.ExecutionEnd;
+import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.support.text.Quantity;
+import java.util.List;
+import java.util.Optional;
+
+/** The results of a search, as obligations read them. */
+record Observed(Tally tally) {
+    static final String NOTHING = "the search checked nothing: ";
+
+    long executions() {
+        return tally.executions();
+    }
+
+    /** Returns the number of random executions with a remark. */
+    long count(Remark remark) {
+        return tally.statistics().count(remark);
+    }
+
+    long count(ExecutionEnd end) {
+        return tally.statistics().count(end);
+    }
+
+    /** Returns true if any execution had a remark, including the sweep's. */
+    boolean has(Remark remark) {
+        return tally.statistics().coverage().remarks().contains(remark);
+    }
+
+    List<String> texts(Remark.Topic topic) {
+        return tally.statistics().texts(topic);
+    }
+
+    /** Returns the text of a remark about a subject. */
+    Optional<String> text(Remark.Topic topic, String subject) {
+        return tally.statistics().coverage().remarks().stream()
+                .filter(remark -> remark.topic() == topic && remark.subject().equals(subject)).map(Remark::text)
+                .sorted().findFirst();
+    }
+
+    /** Returns one remark for each process that has failed to start. */
+    List<Remark> failedStarts() {
+        return tally.statistics().remarks().keySet().stream().filter(one -> one.topic() == Remark.Topic.NOT_UP)
+                .toList();
+    }
+
+    RequestResults requests() {
+        return tally.statistics().coverage().requests();
+    }
+
+    boolean isAtLeastHalf(long some) {
+        return some > 0 && 2 * some >= executions();
+    }
+
+    /** Returns a phrase such as {@code 3 of 5 executions}. */
+    String share(long some) {
+        return Quantity.of(some) + " of " + Quantity.of(executions(), "execution");
+    }
+
+    /** Returns a sentence about something that has made some or all executions useless. */
+    String spoiled(long some, String clause) {
+        return some == executions() ? NOTHING + clause : "in " + share(some) + ", " + clause;
+    }
+}

@@ -1,0 +1,32 @@
+package dev.heddle.runner.obligation;
+
+import dev.heddle.harness.inject.command.RequestResults;
+
+/** The obligation that a kind of request succeeded at least once. */
+record RequestServed(String subject) implements Obligation {
+    @Override
+    public ObligationType type() {
+        return ObligationType.SERVED;
+    }
+
+    @Override
+    public Assessment assess(Observed observed) {
+        RequestResults.Best best = observed.requests().byKind().get(subject);
+        if (best == null) {
+            return missing("it was never sent; increase the time limit or the number of executions");
+        }
+        return switch (best.progress()) {
+            case SUCCEEDED, HANDLED -> Assessment.met(this);
+            case REJECTED -> missing("it got " + best.reply() + "; correct the request or, if that status is intended,"
+                    + " declare it with .expectsStatus(\"" + subject + "\", STATUS)");
+            case FAILED -> missing("it got only errors, such as " + best.reply()
+                    + "; correct the request, or add Property.staysAvailable to see why");
+            case SENT -> missing("it was not handled, or got no reply; check that its receiver is running and accepts"
+                    + " it, or add Property.repliesToEachCommand to see why");
+        };
+    }
+
+    private Assessment missing(String clause) {
+        return Assessment.missing(this, "the request '" + subject + "' never succeeded: " + clause);
+    }
+}

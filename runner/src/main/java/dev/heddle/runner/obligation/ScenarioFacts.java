@@ -1,0 +1,66 @@
+package dev.heddle.runner.obligation;
+
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.run.Declarations;
+import dev.heddle.harness.run.Target;
+import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The facts about a scenario and its settings from which the obligations of a search follow.
+ *
+ * @param selected the invariants that were to be checked
+ */
+public record ScenarioFacts(List<Check> selected, Demands demands, Activity activity, Waivers waivers) {
+    /**
+     * The facts about an {@link Invariant}, whose methods describe them.
+     *
+     * @param dueInEachRecovery true for a property with a deadline, if each execution is to have a recovery phase
+     */
+    public record Check(String id, String needs, boolean builtIn, boolean isSituation, boolean appliesToEachExecution,
+            boolean dueInEachRecovery) {
+        static Check of(Invariant invariant, boolean alwaysRecovers) {
+            return new Check(invariant.id(), invariant.needs(), invariant.builtIn(), invariant.isSituation(),
+                    invariant.appliesToEachExecution(), alwaysRecovers && invariant.within() != null);
+        }
+    }
+
+    /** The names of the processes, clients, kinds of command and faults that take part in the search. */
+    public record Demands(List<String> processes, List<String> clients, List<String> requests, List<String> faults) {
+        static Demands of(Declarations declared, FuzzSettings settings) {
+            List<String> faults = Faults.ids(settings.faults().stream()
+                    .filter(kind -> kind.weightNames().stream().anyMatch(settings::allows)).toList());
+            if (!settings.sendsCommands()) {
+                return new Demands(declared.processes(), List.of(), List.of(), faults);
+            }
+            return new Demands(declared.processes(), declared.clients(), settings.workload().catalog().kinds(), faults);
+        }
+    }
+
+    /**
+     * The facts that tell whether a search had anything to do.
+     *
+     * @param hasProperties true if the scenario declares a property, even one that is skipped
+     */
+    public record Activity(int nodes, boolean hasWorkload, boolean needsCommands, boolean hasProperties) {}
+
+    public static ScenarioFacts of(Target target, SearchOptions options, Waivers waivers) {
+        boolean hasProperties = Stream.concat(target.invariants().stream(), target.optionalInvariants().stream())
+                .anyMatch(invariant -> !invariant.builtIn());
+        boolean alwaysRecovers = target.preferences().recoveryShare() >= 1;
+        List<Check> selected =
+                target.invariants(options.invariants()).stream().map(one -> Check.of(one, alwaysRecovers)).toList();
+        Activity activity = new Activity(
+                target.nodes().size(), target.workload() != Workload.NONE, !target.needsNoCommands(), hasProperties);
+        return new ScenarioFacts(selected, Demands.of(target.declarations(), options.settings()), activity, waivers);
+    }
+
+    /** Returns the scenario's own invariants, excluding {@code sometimes} conditions. */
+    List<Check> properties() {
+        return selected.stream().filter(invariant -> !invariant.builtIn() && !invariant.isSituation()).toList();
+    }
+}

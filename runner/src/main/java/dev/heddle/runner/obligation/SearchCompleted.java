@@ -1,0 +1,38 @@
+package dev.heddle.runner.obligation;
+
+import dev.heddle.harness.run.ExecutionEnd;
+import java.util.Optional;
+
+/**
+ * The obligation that the executions ran, and reached their checks.
+ *
+ * @param lost a sentence about executions that no process reported
+ */
+record SearchCompleted(Optional<String> lost) implements Obligation {
+    @Override
+    public ObligationType type() {
+        return ObligationType.COMPLETED;
+    }
+
+    @Override
+    public Assessment assess(Observed observed) {
+        if (lost.isPresent()) {
+            return Assessment.refuted(this, lost.get());
+        }
+        if (observed.executions() == 0) {
+            return Assessment.missing(
+                    this, Observed.NOTHING + "it ended before its first execution; increase the time limit");
+        }
+        // Any violation that did not end the search was accepted.
+        if (observed.count(ExecutionEnd.FAILURE) == observed.executions()) {
+            return Assessment.missing(
+                    this, Observed.NOTHING + "every execution ended at an accepted failure; fix that bug first");
+        }
+        long abandoned = observed.count(ExecutionEnd.ABANDONED);
+        if (observed.isAtLeastHalf(abandoned)) {
+            return Assessment.refuted(this, "in " + observed.share(abandoned) + ", a thread blocked on a JDK lock that"
+                    + " Heddle does not simulate; guard the shared object with a separate lock");
+        }
+        return Assessment.met(this);
+    }
+}

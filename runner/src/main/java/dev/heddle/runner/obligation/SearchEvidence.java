@@ -1,0 +1,104 @@
+package dev.heddle.runner.obligation;
+
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.search.MissingEvidence;
+import dev.heddle.harness.search.Tally;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The obligations of a search, and its evidence for them. A search without a failure passes if none is unmet. */
+public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness completeness) {
+    /** The obligations that an execution without faults is the most likely to meet. */
+    private static final Set<ObligationType> WITHOUT_FAULTS = EnumSet.of(ObligationType.STARTED,
+            ObligationType.SESSIONS, ObligationType.SERVED, ObligationType.CONNECTED, ObligationType.DECIDED);
+
+    /** The parts of a search that a tally can cover. */
+    public enum Scope {
+        WHOLE,
+        /** The shard with the first execution, and so with those that are run for the sake of obligations. */
+        FIRST_SHARD,
+        /** Any other shard. It may be empty. */
+        LATER_SHARD
+    }
+
+    /** @param lost a sentence about executions that no process reported */
+    public record Completeness(Scope scope, Optional<String> lost) {
+        public static final Completeness COMPLETE = new Completeness(Scope.WHOLE, Optional.empty());
+    }
+
+    /** Returns the obligations. Some subjects, such as calls, are known only from the executions. */
+    private List<Obligation> obligations(Observed observed) {
+        ScenarioFacts.Demands demands = scenario.demands();
+        List<Obligation> all = new ArrayList<>();
+        all.add(new SearchCompleted(completeness.lost));
+        all.add(new SystemReady());
+        Stream.concat(demands.processes().stream(), observed.failedStarts().stream().map(Remark::subject)).distinct()
+                .map(ProcessStarted::new).forEach(all::add);
+        demands.clients().stream().map(SessionsCompleted::new).forEach(all::add);
+        Stream.concat(demands.requests().stream(), observed.requests().calls().keySet().stream()).distinct()
+                .map(RequestServed::new).forEach(all::add);
+        observed.texts(Remark.Topic.DATABASE).stream().map(DatabaseConnected::new).forEach(all::add);
+        all.add(new SystemExercised(scenario));
+        scenario.properties().stream().map(PropertyDecided::new).forEach(all::add);
+        if (!demands.faults().isEmpty()) {
+            all.add(new FaultActed(demands.faults()));
+            all.add(new CallsSurveyed());
+            all.addAll(CallSwept.allOf(observed));
+        }
+        return all;
+    }
+
+    /** Returns the state of each obligation. */
+    public List<Assessment> assessments() {
+        Observed observed = new Observed(tally);
+        return obligations(observed).stream().map(obligation -> assess(obligation, observed)).toList();
+    }
+
+    private Assessment assess(Obligation obligation, Observed observed) {
+        Assessment found = obligation.assess(observed);
+        if (found.preventsPass() && scenario.waivers().cover(found.type(), found.subject())) {
+            return found.in(Assessment.State.WAIVED);
+        }
+        if (found.state() == Assessment.State.MISSING && !owes(obligation)) {
+            return found.in(Assessment.State.DEFERRED);
+        }
+        return found;
+    }
+
+    private boolean owes(Obligation obligation) {
+        return switch (completeness.scope) {
+            case WHOLE -> true;
+            case FIRST_SHARD -> !(obligation instanceof CallSwept);
+            case LATER_SHARD -> false;
+        };
+    }
+
+    /** Returns the obligations that prevent a pass, without those that merely follow from a failed start. */
+    public List<Assessment> unmet() {
+        List<Assessment> unmet = assessments().stream().filter(Assessment::preventsPass).toList();
+        List<Assessment> causes = unmet.stream().filter(one -> one.type().isPrecondition()).toList();
+        return causes.isEmpty() ? unmet : causes;
+    }
+
+    /** Returns the evidence that the search should look for next. */
+    public MissingEvidence missing() {
+        if (unmet().stream().anyMatch(one -> one.type().isPrecondition() && one.state() == Assessment.State.REFUTED)) {
+            return MissingEvidence.NONE;
+        }
+        List<Assessment> open = assessments().stream().filter(one -> one.state() == Assessment.State.MISSING).toList();
+        List<String> requests = open.stream().filter(one -> one.type() == ObligationType.SERVED)
+                .map(Assessment::subject).filter(scenario.demands().requests()::contains).toList();
+        long withoutFaults = open.stream().map(Assessment::type).filter(WITHOUT_FAULTS::contains).count();
+        boolean fault = open.stream().anyMatch(one -> one.type() == ObligationType.FAULT_ACTED);
+        return new MissingEvidence((int) withoutFaults, requests, fault);
+    }
+
+    /** Returns a clause describing each property and each behavior that the search never exercised. */
+    public List<String> gaps() {
+        return new SystemExercised(scenario).gaps(new Observed(tally));
+    }
+}

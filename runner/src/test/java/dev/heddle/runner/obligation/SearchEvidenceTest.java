@@ -1,0 +1,155 @@
+package dev.heddle.runner.obligation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.heddle.harness.inject.command.RequestResults;
+import dev.heddle.harness.inject.fault.CallFault;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.run.ExecutionEnd;
+import dev.heddle.harness.search.MissingEvidence;
+import dev.heddle.harness.search.SearchCoverage;
+import dev.heddle.harness.search.SearchStatistics;
+import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.world.call.CallPurpose;
+import dev.heddle.harness.world.call.CallSite;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The obligations of a service with one request, one call and one property. Each test takes some evidence away. */
+class SearchEvidenceTest {
+    private static final long EXECUTIONS = 10;
+    private static final String TRANSFER = "POST /transfers";
+
+    private final SortedMap<Remark, Long> remarks = new TreeMap<>(Map.of(
+            new Remark(Remark.Topic.CAME_UP, "n1", ""), EXECUTIONS,
+            new Remark(Remark.Topic.CHECKED, "balanced"), EXECUTIONS,
+            new Remark(Remark.Topic.FAULT, "crash"), 1L,
+            new Remark(Remark.Topic.SURVEYED, ""), 1L));
+    private RequestResults.Progress transfer = RequestResults.Progress.SUCCEEDED;
+    private Matrix.CellStatus trial = Matrix.CellStatus.PASSED;
+    private List<String> faults = List.of("crash");
+    private Waivers waivers = Waivers.NONE;
+    private SearchEvidence.Scope scope = SearchEvidence.Scope.WHOLE;
+
+    private SearchEvidence evidence() {
+        ScenarioFacts scenario = new ScenarioFacts(
+                List.of(new ScenarioFacts.Check("balanced", "a recovery phase", false, false, false, true)),
+                new ScenarioFacts.Demands(List.of("n1"), List.of(), List.of("GET /health", TRANSFER), faults),
+                new ScenarioFacts.Activity(1, true, true, true), waivers);
+        RequestResults requests = new RequestResults(new TreeMap<>(Map.of(
+                "GET /health", new RequestResults.Best(RequestResults.Progress.SUCCEEDED, ""),
+                TRANSFER, new RequestResults.Best(transfer, "401"))), new TreeMap<>());
+        SearchStatistics statistics = new SearchStatistics(0, 0, 0,
+                new TreeMap<>(Map.of(ExecutionEnd.RECOVERY_PHASE, EXECUTIONS)), 1, remarks, new TreeMap<>(), sweep(),
+                new SearchCoverage(remarks.keySet(), requests));
+        return new SearchEvidence(scenario, new Tally(EXECUTIONS, 1_000, 50, 50, statistics, 0),
+                new SearchEvidence.Completeness(scope, Optional.empty()));
+    }
+
+    private Matrix sweep() {
+        return new Matrix(
+                List.of(cell(Matrix.Stage.REQUEST, trial), cell(Matrix.Stage.STARTUP, Matrix.CellStatus.NOT_TRIED)));
+    }
+
+    private static Matrix.Cell cell(Matrix.Stage stage, Matrix.CellStatus status) {
+        var row = new Matrix.Row(stage, 1, new CallSite("n*", "db", CallPurpose.of("get"), "A.java:1"), "");
+        return new Matrix.Cell(new Matrix.CellId(row, CallFault.SLOW, ""), status, "");
+    }
+
+    private List<ObligationType> unmet() {
+        return evidence().unmet().stream().map(Assessment::type).toList();
+    }
+
+    private void forget(Remark.Topic topic) {
+        remarks.keySet().removeIf(remark -> remark.topic() == topic);
+    }
+
+    @Test
+    void aPassShowsItsEvidence() {
+        assertEquals(List.of(), unmet());
+        assertEquals(MissingEvidence.NONE, evidence().missing());
+        assertEquals(List.of("evidence: n1 came up; GET /health, POST /transfers succeeded; balanced held;"
+                + " 1 of 1 call from requests got a fault"), new EvidenceLines(evidence()).ofPass());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CAME_UP, STARTED", "CHECKED, DECIDED", "FAULT, FAULT_ACTED", "SURVEYED, SWEPT"})
+    void silenceIsNoEvidence(Remark.Topic absent, ObligationType type) {
+        forget(absent);
+
+        assertEquals(List.of(type), unmet());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SENT", "FAILED", "REJECTED"})
+    void aHealthCheckDoesNotEarnThePass(RequestResults.Progress best) {
+        transfer = best;
+
+        assertEquals(List.of(ObligationType.SERVED), unmet());
+        assertEquals(new MissingEvidence(1, List.of(TRANSFER), false), evidence().missing());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOT_TRIED, false", "NOT_REACHED, false", "UNDECIDED, false", "NO_EFFECT, true", "FAILED, true"})
+    void eachCallThatAFaultCanHitMustHaveFailed(Matrix.CellStatus status, boolean passes) {
+        trial = status;
+
+        assertEquals(passes, unmet().isEmpty());
+    }
+
+    @Test
+    void noFaultIsOwedIfNoneIsEnabled() {
+        forget(Remark.Topic.FAULT);
+        faults = List.of();
+
+        assertEquals(List.of(), unmet());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"served, true", "served:POST /transfers, true", "served:GET /health, false", "swept, false"})
+    void aWaiverNamesATypeOrOneObligation(String name, boolean passes) {
+        transfer = RequestResults.Progress.REJECTED;
+        waivers = new Waivers(List.of(name));
+
+        assertEquals(passes, unmet().isEmpty());
+        assertEquals(passes, new EvidenceLines(evidence()).ofPass().contains("waived: served:POST /transfers"));
+    }
+
+    @Test
+    void anUnknownTypeCannotBeWaived() {
+        assertThrows(IllegalArgumentException.class, () -> new Waivers(List.of("serve:GET /")));
+    }
+
+    @Test
+    void aShardOwesOnlyItsShare() {
+        transfer = RequestResults.Progress.FAILED;
+        trial = Matrix.CellStatus.NOT_TRIED;
+
+        assertEquals(List.of(ObligationType.SERVED, ObligationType.SWEPT), unmet());
+        scope = SearchEvidence.Scope.FIRST_SHARD;
+        assertEquals(List.of(ObligationType.SERVED), unmet());
+        scope = SearchEvidence.Scope.LATER_SHARD;
+        assertEquals(List.of(), unmet());
+    }
+
+    @Test
+    void aFailedStartCountsInAnyShardAndHidesItsConsequences() {
+        forget(Remark.Topic.CAME_UP);
+        remarks.put(new Remark(Remark.Topic.NOT_UP, "n1", "it exited"), EXECUTIONS);
+        transfer = RequestResults.Progress.SENT;
+
+        for (SearchEvidence.Scope any : SearchEvidence.Scope.values()) {
+            scope = any;
+            assertEquals(List.of("n1 did not come up in 10 of 10 executions: it exited"),
+                    new EvidenceLines(evidence()).ofInconclusive());
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package dev.heddle.cases;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.heddle.api.Fault;
+import dev.heddle.api.HttpReply;
+import dev.heddle.api.ProcessScenario;
+import dev.heddle.api.Property;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.http.HttpService;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+
+/** Scenarios for a service whose routes succeed, refuse or call a partner, depending on their names. */
+public final class Routes {
+    private static final List<String> NAMES = List.of("a b c d e f g h i j k l".split(" "));
+    private static boolean broken;
+
+    private Routes() {}
+
+    private static ProcessScenario service() {
+        return Scenario.processes(1, Routes::serve).runsFor(Duration.ofSeconds(30));
+    }
+
+    static ProcessScenario refused() {
+        return service().clientsSend(rng -> rng.oneOf("GET /health", "POST /private/" + rng.number()));
+    }
+
+    static Scenario declared() {
+        return refused().expectsStatus("POST /private/*", 401);
+    }
+
+    static Scenario waived() {
+        return refused().waives("served:POST /private/*");
+    }
+
+    static Scenario refusedInSession() {
+        return service().client("ann", session -> {
+            session.http().get("/health").expect(200);
+            session.http().post("/private");
+        });
+    }
+
+    static Scenario expectedInSession() {
+        return service().client("ann", session -> session.http().post("/private").expect(401));
+    }
+
+    /** A single random execution sends few of these kinds. */
+    static Scenario manyKinds() {
+        return service().clientsSend(rng -> "GET /" + NAMES.get(rng.between(0, NAMES.size() - 1))).maxCommands(3)
+                .tolerates(Fault.CRASH);
+    }
+
+    static Scenario idleFault() {
+        return service().clientsSend(rng -> "GET /health").tolerates(Fault.SERVICE);
+    }
+
+    static Scenario skewed() {
+        return service().clientsSend(rng -> "GET /health").tolerates(Fault.SKEW);
+    }
+
+    /** One failed call breaks the service for good, but only a rare request makes that call. */
+    static Scenario rareCall() {
+        return service().uses(HttpService.of("http://rates:80", request -> new HttpReply(200, "1")))
+                .clientsSend(rng -> rng.between(1, 40) == 1 ? "GET /rate" : "GET /health")
+                .check(Property.staysAvailable(Duration.ofMinutes(1))).tolerates(Fault.HTTP_ERROR);
+    }
+
+    private static void serve() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(status(exchange.getRequestURI().getPath()), -1);
+            exchange.close();
+        });
+        server.start();
+    }
+
+    private static int status(String path) throws IOException {
+        if (path.startsWith("/private")) {
+            return 401;
+        }
+        if (path.equals("/rate")) {
+            var call = (HttpURLConnection) URI.create("http://rates/eur").toURL().openConnection();
+            broken |= call.getResponseCode() != 200;
+        }
+        return broken ? 500 : 200;
+    }
+}
