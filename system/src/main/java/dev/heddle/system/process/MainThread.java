@@ -108,7 +108,8 @@ final class MainThread {
         } catch (ProcessEnded | HookError known) {
             throw known;
         } catch (Throwable thrown) {
-            if (host.isStopping() || InjectedException.causes(thrown) || port.excusesOutage(thrown)
+            boolean wasStopped = host.isStopping() && !host.mainOutlivesCluster();
+            if (wasStopped || InjectedException.causes(thrown) || port.excusesOutage(thrown)
                     || excusesLostContact(thrown)) {
                 remarkIfLingering();
                 host.restart();
@@ -116,11 +117,11 @@ final class MainThread {
             }
             String failure = "threw " + StableText.of((Object) thrown);
             host.health.failed(failure);
-            if (isFirstStart()) {
+            if (isFirstStart() && !host.health.hasServed()) {
                 rejectIfRefused(failure, thrown);
                 blameScenarioIfStarting(thrown);
             }
-            if (!host.plugin.isActive() && !host.process().hasThreads()) {
+            if (host.mainOutlivesCluster() || !host.plugin.isActive() && !host.process().hasThreads()) {
                 host.restart();
             }
             throw MainThread.<RuntimeException>unchecked(thrown);
@@ -240,8 +241,9 @@ final class MainThread {
             // Libraries probe their machine, and continue if they cannot. The failure may have another cause.
             boolean proven = thrown != null && UncontrolledBehavior.isRefusal(thrown);
             String causes = thrown == null ? "" : CauseChain.causes(thrown, StableText::of);
+            String output = proven ? "" : recentOutput(port, "; ");
             port.uncontrolled(new UncontrolledBehavior(
-                    last.what() + ", which was blocked; then its startup " + failure + causes,
+                    last.what() + ", which was blocked; then its startup " + failure + causes + output,
                     proven ? last.remedy()
                             : "correct the startup or, if the blocked call made it fail, " + last.remedy(),
                     thrown == null ? last.culprit() : thrown));

@@ -96,7 +96,15 @@ public final class ProcessHost implements NodeProcess {
         return process.jvm().tcp().portsOf(process.node()).stream().filter(one -> !plugin.usesPort(one)).toList();
     }
 
+    /** Returns true if the application has shut its cluster member down, and its main method has yet to return. */
+    boolean mainOutlivesCluster() {
+        return starting && !signaled && plugin.wasStoppedByApplication();
+    }
+
     boolean hasEnded() {
+        if (mainOutlivesCluster()) {
+            return false;
+        }
         boolean idle = !starting && !process.hasThreads();
         return plugin.isActive() ? plugin.hasEnded(signaled || idle) : idle;
     }

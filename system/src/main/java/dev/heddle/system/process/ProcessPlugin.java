@@ -27,6 +27,11 @@ public interface ProcessPlugin {
         return false;
     }
 
+    /** Returns true if the application's own code has shut the library down, and not its group or a signal. */
+    default boolean wasStoppedByApplication() {
+        return false;
+    }
+
     /**
      * Returns true if the library has terminated, and the process with it.
      *

@@ -6,7 +6,6 @@ import akka.actor.AbstractActor;
 import akka.actor.ActorSystem;
 import akka.actor.Props;
 import akka.japi.pf.PFBuilder;
-import com.typesafe.config.ConfigFactory;
 import dev.heddle.api.ApplicationMain;
 import dev.heddle.api.EventKind;
 import dev.heddle.api.Fault;
@@ -302,6 +301,18 @@ final class Starts {
             }
             Files.createFile(Path.of("migrated"));
             LoggerFactory.getLogger("app").error("the schema was missing");
+        });
+    }
+
+    Scenario exitsAfterAProbe() {
+        return of(() -> {
+            try {
+                System.loadLibrary("optional");
+            } catch (UnsatisfiedLinkError absent) {
+                System.out.println("using the Java implementation");
+            }
+            System.err.println("the key is missing");
+            System.exit(3);
         });
     }
 

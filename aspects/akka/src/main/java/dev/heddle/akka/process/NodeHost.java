@@ -186,6 +186,17 @@ final class NodeHost extends RemotingHost
         return systems.clustered() != null && MemberList.hasLeft(systems.clustered());
     }
 
+    @Override
+    public boolean wasStoppedByApplication() {
+        return systems.clustered() != null && CoordinatedShutdown.get(systems.clustered()).getShutdownReason()
+                .filter(reason -> !isImposed(reason)).isPresent();
+    }
+
+    private static boolean isImposed(CoordinatedShutdown.Reason reason) {
+        return List.of(CoordinatedShutdown.clusterDowningReason(), CoordinatedShutdown.clusterJoinUnsuccessfulReason(),
+                CoordinatedShutdown.jvmExitReason()).contains(reason);
+    }
+
     /**
      * Returns true if the clustered system has terminated, or if all systems have terminated and the process is idle.
      */

@@ -67,6 +67,11 @@ class EarnedPassTest {
     }
 
     @Test
+    void aBlockedCallDoesNotHideTheReasonForAnExit() {
+        expect("Starts#exitsAfterAProbe", "--executions 1", 13, "the key is missing");
+    }
+
+    @Test
     void aBlockedCallIsNotBlamedForAnUnrelatedError() {
         CliRun run = CliRun.fuzzCase("Starts#probesItsMachineAndLacksASetting", out, "--executions 1");
 
