@@ -102,6 +102,18 @@ class TcpTest {
     }
 
     @Test
+    void aFailedConnectClosesItsSocket() {
+        assertOnBoth("closed", () -> {
+            ServerSocket gone = listen();
+            gone.close();
+            try (Socket client = new Socket()) {
+                outcome(() -> TcpPrograms.done(() -> client.connect(gone.getLocalSocketAddress())));
+                return outcome(client::getReceiveBufferSize).replaceAll(".* ", "");
+            }
+        });
+    }
+
+    @Test
     void aPortIsBoundOnce() {
         assertOnBoth("BindException: Address already in use", () -> {
             try (ServerSocket first = listen(); ServerSocket second = new ServerSocket()) {

@@ -76,9 +76,16 @@ final class SimulatedSocketImpl extends SocketImpl {
         if (target.isUnresolved()) {
             throw new UnknownHostException(target.getHostName());
         }
+        state.requireOpen();
         state.connect(target);
-        state.awaitUninterruptibly(state.connection::isSettled, millis, "Connect");
-        state.requireEstablished();
+        try {
+            state.awaitUninterruptibly(state.connection::isSettled, millis, "Connect");
+            state.requireEstablished();
+        } catch (IOException failed) {
+            // The JDK releases the descriptor too, and clients such as HttpURLConnection rely on that.
+            close();
+            throw failed;
+        }
     }
 
     @Override
