@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -18,6 +19,10 @@ import java.util.function.Supplier;
  * and thread names.
  */
 public final class StaticState {
+    /** Replacements for the system properties that reveal the real kernel, or the compiler flags of Heddle's JVM. */
+    private static final Map<String, String> FIXED_PROPERTIES =
+            new TreeMap<>(Map.of("os.version", "6.1.0-heddle", "java.vm.info", "mixed mode"));
+
     /** The parent state in which the scenario was defined, or null for the parent itself. */
     final StaticState defined;
     final Map<ClassStatics, Initialization> classes = new HashMap<>();
@@ -115,6 +120,7 @@ public final class StaticState {
         if (properties == null) {
             properties = (Properties) (defined == null ? real : defined.properties(real, loader)).clone();
             if (defined == null) {
+                properties.putAll(FIXED_PROPERTIES);
                 properties.putAll(region.properties());
             }
             if (loader instanceof RewriterOwner owner) {

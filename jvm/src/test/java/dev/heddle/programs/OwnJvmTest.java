@@ -379,4 +379,10 @@ class OwnJvmTest {
                     .isRegistered(ManagementFactory.getClassLoadingMXBean().getObjectName()));
         }));
     }
+
+    @Test
+    void theRealKernelIsHidden() {
+        assertEquals("6.1.0-heddle 6.1.0-heddle", transcript(() -> note(
+                System.getProperty("os.version") + " " + ManagementFactory.getOperatingSystemMXBean().getVersion())));
+    }
 }
