@@ -12,6 +12,7 @@
 #include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <pwd.h>
 #include <semaphore.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -177,6 +178,24 @@ __attribute__((constructor)) static void begin(void) {
     tree->random = strtoll(getenv("LOCKSTEP_SEED"), NULL, 10);
     tree->real_pids[tree->last_pid = ROOT_PID] = REAL(getpid)();
     await_turn();
+}
+
+// ---- the user ----
+
+// Containers often run under a user id without a name, which a server may refuse. Here, every id has the same name.
+int getpwuid_r(uid_t id, struct passwd *entry, char *buffer, size_t length, struct passwd **result) {
+    *entry = (struct passwd) {.pw_name = "heddle", .pw_passwd = "x", .pw_uid = id, .pw_gid = getegid(),
+                              .pw_gecos = "", .pw_dir = "/nonexistent", .pw_shell = "/bin/sh"};
+    *result = entry;
+    return 0;
+}
+
+struct passwd *getpwuid(uid_t id) {
+    static struct passwd entry;
+    struct passwd *result;
+    char unused;
+    getpwuid_r(id, &entry, &unused, sizeof unused, &result);
+    return result;
 }
 
 // ---- waiting ----
