@@ -16,7 +16,17 @@ package object scaladsl {
   implicit def seqToJava[A](seq: Seq[A]): java.util.List[A] = seq.asJava
 
   /** Lets rows, records and replies be read as a `Seq`. */
-  implicit def listToScala[A](list: java.util.List[A]): Seq[A] = list.asScala.toSeq
+  implicit def listToScala[A](list: java.util.List[A]): Seq[A] =
+    if (list.getClass.getName.startsWith("dev.heddle.")) new ListView(list) else list.asScala.toSeq
+
+  // Heddle's own lists notice whether a property asserts their emptiness or reads them. A copy would hide that.
+  private final class ListView[A](list: java.util.List[A]) extends scala.collection.immutable.AbstractSeq[A] {
+    override def apply(index: Int): A = list.get(index)
+    override def length: Int = list.size
+    override def iterator: Iterator[A] = list.iterator.asScala
+    override def isEmpty: Boolean = list.isEmpty
+    override def toString: String = list.toString
+  }
 
   implicit final class ScenarioOps(scenario: ProcessScenario) {
 
