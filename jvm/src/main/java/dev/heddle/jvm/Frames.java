@@ -6,7 +6,6 @@ import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.jvm.lines.Literals;
-import dev.heddle.jvm.rewriting.EnumConstants;
 import dev.heddle.jvm.rewriting.StaticFields;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
@@ -67,8 +66,7 @@ final class Frames {
     static List<String> ofApplication(Thread thread) {
         return elementsOfApplication(thread)
                 .map(frame -> frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
-                        + frame.getMethodName().replace(StaticFields.INITIALIZE, "<clinit>")
-                                .replace(EnumConstants.CONSTRUCT, "<init>")
+                        + OriginalStack.originalName(frame.getMethodName())
                         + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
                 .toList();
     }
@@ -87,11 +85,15 @@ final class Frames {
     /** Returns the frames of the application and its libraries. */
     static Stream<StackTraceElement> own(StackTraceElement[] stack) {
         return Stream.of(stack)
-                .takeWhile(frame -> !frame.getClassName().equals(Workers.class.getName())
-                        && !(frame.getClassName().equals(SimulatedJvm.class.getName())
-                                && frame.getMethodName().equals("observe")))
+                .takeWhile(frame -> !beginsEngine(frame))
                 .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getFileName() != null
                         && !StaticFields.isAccessor(frame.getMethodName()));
+    }
+
+    /** Returns true if a frame and its callers belong to the engine, and not to the simulated thread above them. */
+    static boolean beginsEngine(StackTraceElement frame) {
+        return frame.getClassName().equals(Workers.class.getName())
+                || frame.getClassName().equals(SimulatedJvm.class.getName()) && frame.getMethodName().equals("observe");
     }
 
     /** Describes the access of a running or suspended thread, as one side of a data race. */

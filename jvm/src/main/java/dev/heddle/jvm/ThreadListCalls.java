@@ -54,7 +54,7 @@ public final class ThreadListCalls {
     }
 
     private static StackTraceElement[] stackTrace(Thread thread, int depth) {
-        return Frames.elementsOfApplication(thread).limit(depth).toArray(StackTraceElement[]::new);
+        return Frames.own(StackCalls.stackTrace(thread)).limit(depth).toArray(StackTraceElement[]::new);
     }
 
     // ---- thread groups ----

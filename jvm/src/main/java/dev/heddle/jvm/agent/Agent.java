@@ -12,6 +12,7 @@ import dev.heddle.jvm.PoolCalls;
 import dev.heddle.jvm.ReflectiveAccess;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.StackCalls;
 import dev.heddle.jvm.ThreadCalls;
 import dev.heddle.jvm.ThreadListCalls;
 import dev.heddle.jvm.WaitCalls;
@@ -65,7 +66,7 @@ public final class Agent {
             ClockCalls.class, CollectorCalls.class, FutureCalls.class, GeneratedClasses.class, IdentityHashes.class,
             ConditionCalls.class, IndirectCalls.class, InterfaceCalls.class, LoadingCalls.class, LoggingCalls.class,
             MetricCalls.class, NativeLibraries.class, OutsideCalls.class, PoolCalls.class,
-            RandomCalls.class, ReflectiveAccess.class, SettingCalls.class, SocketCalls.class,
+            RandomCalls.class, ReflectiveAccess.class, SettingCalls.class, SocketCalls.class, StackCalls.class,
             StaticCalls.class, ThreadCalls.class, ThreadListCalls.class, TlsCalls.class, WaitCalls.class)).toList());
 
     private static Instrumentation jvm;

@@ -20,6 +20,11 @@ public enum SpecialCase {
     LINKED_BY_HEDDLE("dev.heddle.api.akka.", "dev.heddle.akka.", "dev.heddle.api.pekko.", "dev.heddle.pekko.",
             "dev.heddle.aspects.", "dev.heddle.libraries.", "dev.heddle.frameworks."),
 
+    /** The classes that only pass a call on to an interception, or from advice back to the advised code. */
+    GENERATED_FORWARDER("java.lang.HeddleBridge;", "*$AjcClosure"),
+    /** The class that calls a process's main method, which would be the bottom frame without Heddle. */
+    CALLER_OF_MAIN("dev.heddle.system.process.MainThread;"),
+
     /** Heddle's objects that an application keeps in its fields. They are not part of its state. */
     HANDLE("dev.heddle.harness.world.disk.", "dev.heddle.akka.timer.", "dev.heddle.pekko.timer."),
 
