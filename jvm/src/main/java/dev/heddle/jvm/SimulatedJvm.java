@@ -38,6 +38,7 @@ public final class SimulatedJvm {
     final IntrinsicLocks locks = new IntrinsicLocks();
     final DeadlockDetector deadlocks = new DeadlockDetector(this);
     final SharedAccesses accesses;
+    final DirectMemory.Orphaned orphanedMemory = new DirectMemory.Orphaned();
     /** The threads that are waiting or preempted, in the order in which they were suspended. */
     final List<SimulatedThread> suspended = new ArrayList<>();
     /** The process whose clock and static fields the scenario's functions see. */
@@ -349,6 +350,7 @@ public final class SimulatedJvm {
         for (SimulatedProcess process : processes) {
             if (dead.test(process)) {
                 process.end();
+                orphanedMemory.add(process.directMemory);
             }
         }
         processes.removeIf(dead);
@@ -375,6 +377,7 @@ public final class SimulatedJvm {
      */
     public void reset(StaticState statics) {
         backlog.clear();
+        orphanedMemory.clear();
         tcp.reset();
         background.releaseResources();
         machines.forEach(SimulatedMachine::reset);

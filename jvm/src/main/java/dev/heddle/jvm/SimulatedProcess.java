@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 public final class SimulatedProcess {
     final SimulatedJvm jvm;
     final ApplicationThreads threads;
+    final DirectMemory directMemory = new DirectMemory();
     private final List<Runnable> resources = new ArrayList<>();
     private final List<Runnable> onKill = new ArrayList<>();
     /** The suspended threads that may be busy-waiting, and have already observed all writes by other threads. */

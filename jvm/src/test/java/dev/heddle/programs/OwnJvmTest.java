@@ -39,6 +39,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.nio.ByteBuffer;
 import java.security.Provider;
 import java.security.Security;
 import java.time.Duration;
@@ -384,5 +385,13 @@ class OwnJvmTest {
     void theRealKernelIsHidden() {
         assertEquals("6.1.0-heddle 6.1.0-heddle", transcript(() -> note(
                 System.getProperty("os.version") + " " + ManagementFactory.getOperatingSystemMXBean().getVersion())));
+    }
+
+    @Test
+    void crashedProcessesGiveUpTheirDirectMemory() {
+        List<ByteBuffer> reachable = new ArrayList<>();
+        new Simulation(() -> reachable.add(ByteBuffer.allocateDirect(130 << 20)))
+                .with("at 1s crash n1", "at 2s recover n1").transcripts(1);
+        assertEquals(List.of(0, 130 << 20), reachable.stream().map(ByteBuffer::capacity).toList());
     }
 }

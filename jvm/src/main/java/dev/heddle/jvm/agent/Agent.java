@@ -5,6 +5,7 @@ import dev.heddle.harness.support.text.BareHashes;
 import dev.heddle.harness.world.log.ApplicationLog;
 import dev.heddle.jvm.AccessInstructions;
 import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.DirectMemory;
 import dev.heddle.jvm.FutureCalls;
 import dev.heddle.jvm.IdentityHashes;
 import dev.heddle.jvm.Instructions;
@@ -65,7 +66,7 @@ public final class Agent {
     public static final Handlers HANDLERS = new Handlers(INSTRUCTIONS, Stream.concat(FILES.stream(), Stream.of(
             ClockCalls.class, CollectorCalls.class, FutureCalls.class, GeneratedClasses.class, IdentityHashes.class,
             ConditionCalls.class, IndirectCalls.class, InterfaceCalls.class, LoadingCalls.class, LoggingCalls.class,
-            MetricCalls.class, NativeLibraries.class, OutsideCalls.class, PoolCalls.class,
+            DirectMemory.class, MetricCalls.class, NativeLibraries.class, OutsideCalls.class, PoolCalls.class,
             RandomCalls.class, ReflectiveAccess.class, SettingCalls.class, SocketCalls.class, StackCalls.class,
             StaticCalls.class, ThreadCalls.class, ThreadListCalls.class, TlsCalls.class, WaitCalls.class)).toList());
 

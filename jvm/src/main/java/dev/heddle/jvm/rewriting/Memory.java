@@ -2,6 +2,7 @@ package dev.heddle.jvm.rewriting;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
 
 /** The methods of the JDK's internal {@code Unsafe} that Heddle needs. Available once the agent is installed. */
 public interface Memory {
@@ -47,6 +48,12 @@ public interface Memory {
     void putLong(Object object, long offset, long value);
 
     long allocateMemory(long bytes);
+
+    long reallocateMemory(long address, long bytes);
+
+    void freeMemory(long address);
+
+    void invokeCleaner(ByteBuffer buffer);
 
     int getInt(Object object, long offset);
     void park(boolean absolute, long time);
