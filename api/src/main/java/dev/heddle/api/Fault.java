@@ -48,7 +48,7 @@ public enum Fault {
      * Disk}.
      */
     STORAGE,
-    /** A node's clocks jump; see {@link Scenario#maxClockSkew}. */
+    /** A node's wall clock jumps, or its clocks and timers drift; see {@link Scenario#maxClockSkew}. */
     SKEW,
     /** A call to a {@link Service} or to the journal fails, perhaps after it has taken effect. */
     SERVICE,

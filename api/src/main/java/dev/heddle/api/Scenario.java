@@ -208,7 +208,7 @@ public sealed interface Scenario permits ScenarioBuilder {
      */
     Scenario weight(EventKind kind, double value);
 
-    /** Sets how far a node's clocks may be ahead or behind, up to a day; half a second by default. */
+    /** Sets how far a node's wall clock may be ahead or behind, up to a day; half a second by default. */
     Scenario maxClockSkew(Duration value);
 
     /**

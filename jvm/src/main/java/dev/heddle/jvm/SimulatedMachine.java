@@ -3,6 +3,7 @@ package dev.heddle.jvm;
 import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.NodeClock;
 import dev.heddle.harness.world.disk.NodeDisk;
 import dev.heddle.harness.world.log.LogLine;
 import dev.heddle.jvm.files.SimulatedFileSystem;
@@ -40,7 +41,21 @@ public final class SimulatedMachine {
 
     /** Returns the wall-clock time, in nanoseconds since 1970-01-01T00:00:00Z. */
     public long wallNanos() {
-        return jvm.dateOffsetNanos + (node == null ? jvm.port.nowNanos() : node.wallNanos(jvm.port.nowNanos()));
+        return jvm.dateOffsetNanos + clock().wallNanos(jvm.port.nowNanos());
+    }
+
+    /** Returns the reading of the clock that measures sleeps and timeouts. */
+    public long monotonicNanos() {
+        return clock().monotonicNanos(jvm.port.nowNanos());
+    }
+
+    /** Returns the true time at which the monotonic clock will have advanced by the given time. */
+    long trueNanosAfter(long nanos) {
+        return clock().trueNanos(monotonicNanos() + nanos);
+    }
+
+    private NodeClock clock() {
+        return node == null ? NodeClock.EXACT : node.clock();
     }
 
     public SimulatedFileSystem files() {

@@ -76,7 +76,7 @@ public final class SimulatedProcess {
         this.statics = statics;
         threads = new ApplicationThreads(this);
         loader = jvm.loader;
-        startNanos = jvm.port.nowNanos();
+        startNanos = jvm.machine(node).monotonicNanos();
         incarnation = node == null ? 0 : node.incarnation();
     }
 
@@ -387,7 +387,7 @@ public final class SimulatedProcess {
 
     /** Returns the simulated time since the process started, or 0 for the background process. */
     public long uptimeNanos() {
-        return node == null ? 0 : jvm.port.nowNanos() - startNanos;
+        return node == null ? 0 : machine().monotonicNanos() - startNanos;
     }
 
     /** Adds one nanosecond to the monotonic clock, so that two readings by the application differ. */
@@ -397,7 +397,7 @@ public final class SimulatedProcess {
 
     /** Returns the value of {@link System#nanoTime}. */
     public long monotonicNanos() {
-        return node == null ? jvm.port.nowNanos() : node.monotonicNanos(jvm.port.nowNanos()) + ticks;
+        return node == null ? jvm.port.nowNanos() : machine().monotonicNanos() + ticks;
     }
 
     /** Returns 64 random bits that are the same in every execution. Does not advance the node's generator. */

@@ -291,7 +291,7 @@ public final class SimulatedThread {
     }
 
     private void armTimeout(long nanos) {
-        timeout = new WakeUp(owner, process.jvm.port.nowNanos() + nanos, spinning.isPausing(), this::timedOut);
+        timeout = new WakeUp(owner, process.machine().trueNanosAfter(nanos), spinning.isPausing(), this::timedOut);
         process.jvm.port.arm(timeout);
     }
 

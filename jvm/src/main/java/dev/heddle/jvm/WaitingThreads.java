@@ -1,6 +1,5 @@
 package dev.heddle.jvm;
 
-import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.net.WaitQueue;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,13 +13,13 @@ public final class WaitingThreads implements WaitQueue {
     @Override
     public boolean await(BooleanSupplier condition, long nanos) {
         SimulatedThread thread = SimulatedThread.current();
-        Port port = thread.process.jvm.port;
+        SimulatedMachine machine = thread.process.machine();
         if (nanos == 0 && !condition.getAsBoolean()) {
             thread.spinning.countEmptySelect();
         }
-        long start = port.nowNanos();
+        long start = machine.monotonicNanos();
         while (!condition.getAsBoolean()) {
-            long left = nanos == FOREVER ? FOREVER : nanos - (port.nowNanos() - start);
+            long left = nanos == FOREVER ? FOREVER : nanos - (machine.monotonicNanos() - start);
             if (left <= 0 || Thread.currentThread().isInterrupted()) {
                 return false;
             }

@@ -394,4 +394,25 @@ class OwnJvmTest {
                 .with("at 1s crash n1", "at 2s recover n1").transcripts(1);
         assertEquals(List.of(0, 130 << 20), reachable.stream().map(ByteBuffer::capacity).toList());
     }
+
+    @Test
+    void aStepOfTheWallClockMovesNeitherSleepNorNanoTime() {
+        assertEquals("monotonic 60, wall 57 at 60s", timedSleep("at 1s skew n1 -3000ms"));
+    }
+
+    @Test
+    void driftMovesSleepAndBothClocks() {
+        assertEquals("monotonic 60, wall 60 at 63s", timedSleep("at 1s drift n1 -3000ms"));
+        assertEquals("monotonic 60, wall 60 at 57s", timedSleep("at 1s drift n1 +3000ms"));
+    }
+
+    private static String timedSleep(String fault) {
+        return new Simulation(() -> {
+            long nanos = System.nanoTime();
+            long millis = System.currentTimeMillis();
+            Thread.sleep(60_000);
+            noteTime("monotonic " + (System.nanoTime() - nanos) / 1_000_000_000 + ", wall "
+                    + (System.currentTimeMillis() - millis) / 1000);
+        }).with(fault).transcript();
+    }
 }

@@ -91,7 +91,7 @@ class FaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"wall, 500", "monotonic, 500000000"})
+    @CsvSource({"wall, 500", "monotonic, 0"})
     void eachNodeHasItsOwnClocks(String clock, long ahead) {
         Script script = Script.start().follow("skew n2 +500ms").command("n1", clock).command("n2", clock);
         try (Rig rig = run("clock", script)) {

@@ -3,6 +3,7 @@ package dev.heddle.harness.world;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.NodeClock;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.disk.DiskPoint;
 import java.util.function.Consumer;
@@ -82,6 +83,11 @@ public final class Operator {
         node.handle(null);
     }
 
+    /** Changes a node's clocks. Its armed timers follow them. */
+    public void setClock(Node node, NodeClock clock) {
+        world.pendingEvents.setClock(node, clock);
+    }
+
     /** Ends the startup. */
     public void becomeReady() {
         world.phases.becomeReady();
@@ -91,7 +97,7 @@ public final class Operator {
     public void beginRecovery(long lengthNanos) {
         world.network().healAll();
         for (Node node : world.nodes()) {
-            node.skewNanos(0);
+            setClock(node, node.clock().steppedTo(0, world.nowNanos()));
             node.disk().clearErrors();
         }
         world.model().stopFaults(world.nodes());

@@ -99,7 +99,7 @@ class RecoveryPhaseTest {
                         """,
                 String.join("\n", trace.subList(trace.indexOf("recovery-phase 1s"), trace.size())) + "\n");
         assertEquals(0, world.network().cuts());
-        assertEquals(0, world.node("n1").skewNanos());
+        assertEquals(0, world.node("n1").clock().finalOffsetNanos());
         assertFalse(world.node("n1").disk().isDue(DiskError.WRITE));
     }
 

@@ -83,7 +83,8 @@ final class ToyNode implements NodeView {
             broken = e instanceof DiskException;
             port.failed(new Failure(node.index(), node.name(), new IllegalStateException(e)));
         }
-        seen = new TreeSet<>(List.of(node.wallNanos(port.nowNanos()), node.monotonicNanos(port.nowNanos())));
+        seen = new TreeSet<>(
+                List.of(node.clock().wallNanos(port.nowNanos()), node.clock().monotonicNanos(port.nowNanos())));
     }
 
     private void armClaim() {
@@ -186,7 +187,7 @@ final class ToyNode implements NodeView {
         if (broken) {
             field.accept("broken", true);
         }
-        if (node.skewNanos() != 0) {
+        if (node.clock().finalOffsetNanos() != 0) {
             field.accept("clocks", seen);
         }
     }

@@ -30,9 +30,7 @@ public final class ClockCalls {
         }
         carrier.dependsOnProcess();
         SimulatedProcess process = carrier.process();
-        return ThreadCalls.runsNode() || process.node() == null
-                ? process.monotonicNanos()
-                : process.node().wallNanos(process.jvm().port().nowNanos());
+        return ThreadCalls.runsNode() ? process.monotonicNanos() : process.machine().monotonicNanos();
     }
 
     @Intercept.Call("java.lang.System.currentTimeMillis")

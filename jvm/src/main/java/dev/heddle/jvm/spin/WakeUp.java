@@ -22,6 +22,11 @@ public final class WakeUp extends Timer {
     }
 
     @Override
+    protected boolean followsNodeClock() {
+        return true;
+    }
+
+    @Override
     protected void perform() {
         timeOut.run();
     }

@@ -28,7 +28,7 @@ record RaftOptions(
     /** The maximum clock skew if leases are enabled; small enough that a lease outlasts the heartbeat interval. */
     private static final Duration CLOCK_SKEW_WITH_LEASES = Duration.ofMillis(20);
 
-    /** The lease settings. They allow four times the maximum skew, because two clocks are each read twice. */
+    /** The lease settings. Each of two clocks may drift from one bound of the skew to the other. */
     private static final RaftFeatures.Lease LEASE = RaftFeatures.Lease.allowing(CLOCK_SKEW_WITH_LEASES.multipliedBy(4));
     /** The maximum number of entries before a snapshot; low because executions are short. */
     private static final int MOST_ENTRIES_KEPT = 4;

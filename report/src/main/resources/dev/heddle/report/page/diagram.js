@@ -385,6 +385,7 @@ function mark(kind, x, y, relation, layer) {
     case "throw":
     case "storage-error":
     case "skew":
+    case "drift":
       svg("path", {d: `M${x} ${y - 7} L${x + 7} ${y + 6} H${x - 7} Z`, class: "open"}, group);
       svg("path", {d: `M${x} ${y - 2} v4 m0 2 v0.5`, class: "stroke"}, group);
       break;

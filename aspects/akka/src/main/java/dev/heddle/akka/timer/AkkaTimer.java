@@ -39,8 +39,9 @@ final class AkkaTimer extends Timer implements Cancellable {
      */
     record Plan(SimulatedProcess process, TimerJob job, ExecutionContext executor, BooleanSupplier open) {}
 
+    /** @param deadlineNanos a reading of the node's monotonic clock */
     AkkaTimer(Plan plan, Endpoint owner, long deadlineNanos, Runnable rearm) {
-        super(owner, deadlineNanos);
+        super(owner, owner.node().clock().trueNanos(deadlineNanos));
         this.plan = plan;
         this.rearm = rearm;
         pool = plan.executor instanceof ControlledDispatcher own ? own.threads().pool(plan.process) : null;
@@ -53,6 +54,11 @@ final class AkkaTimer extends Timer implements Cancellable {
     @Override
     protected boolean isExact() {
         return pool == null || pool.kind().size() == 1;
+    }
+
+    @Override
+    protected boolean followsNodeClock() {
+        return true;
     }
 
     @Override

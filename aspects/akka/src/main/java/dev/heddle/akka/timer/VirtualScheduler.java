@@ -44,7 +44,8 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         this.tickNanos = tickNanos;
         port = host.jvm().port();
         // A shared actor system is reused by many executions, so its ticks count from the start of each execution.
-        startNanos = SimulatedThread.currentOwner() == null ? World.EPOCH_NANOS : port.nowNanos();
+        Endpoint owner = SimulatedThread.currentOwner();
+        startNanos = owner == null ? World.EPOCH_NANOS : owner.node().clock().monotonicNanos(port.nowNanos());
     }
 
     /**
@@ -70,7 +71,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         if (plan == null) {
             return Cancellable.alreadyCancelled();
         }
-        AkkaTimer timer = new AkkaTimer(plan, SimulatedThread.currentOwner(), deadline(delayNanos), null);
+        AkkaTimer timer = new AkkaTimer(plan, SimulatedThread.currentOwner(), deadline(plan, delayNanos), null);
         timer.origin = port.log().notes().site();
         port.arm(timer);
         if (delayNanos >= LEAKING_DELAY_NANOS) {
@@ -93,10 +94,10 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         if (plan == null) {
             return Cancellable.alreadyCancelled();
         }
-        long first = deadline(delayNanos);
-        long due = port.nowNanos() + Math.max(0, delayNanos);
+        long first = deadline(plan, delayNanos);
+        long due = nowNanos(plan) + Math.max(0, delayNanos);
         PeriodicTimer timer = new PeriodicTimer(plan, firings -> firings == 0 ? first
-                : fixedRate ? tickAfter(due + firings * periodNanos) : deadline(periodNanos));
+                : fixedRate ? tickAfter(due + firings * periodNanos) : deadline(plan, periodNanos));
         timer.arm(SimulatedThread.currentOwner(), 0);
         plan.process().track("periodic timers", timer::isRunning);
         return timer;
@@ -112,14 +113,18 @@ public final class VirtualScheduler implements Scheduler, Closeable {
     }
 
     /** Rounds a delay up to whole ticks, as Akka does. */
-    private long deadline(long nanos) {
+    private long deadline(AkkaTimer.Plan plan, long nanos) {
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nanos);
         if (nanos / tickNanos > Integer.MAX_VALUE) {
             long mostSeconds = TimeUnit.NANOSECONDS.toSeconds(tickNanos * Integer.MAX_VALUE);
             throw new IllegalArgumentException("Task scheduled with [" + seconds + "] seconds delay, which is too far"
                     + " in future, maximum delay is [" + (mostSeconds - 1) + "] seconds");
         }
-        return nanos <= 0 ? port.nowNanos() : tickAfter(port.nowNanos() + wholeTicks(nanos));
+        return nanos <= 0 ? nowNanos(plan) : tickAfter(nowNanos(plan) + wholeTicks(nanos));
+    }
+
+    private static long nowNanos(AkkaTimer.Plan plan) {
+        return plan.process().machine().monotonicNanos();
     }
 
     private long tickAfter(long nanos) {

@@ -38,8 +38,7 @@ public final class Node {
     long busySinceNanos;
     long busyUntilNanos;
     private int failingCall;
-    private long skewNanos;
-    private long monotonicNanos;
+    NodeClock clock = NodeClock.EXACT;
 
     Node(String name, int index) {
         this.name = name;
@@ -240,25 +239,9 @@ public final class Node {
         return failingCall > 0 && --failingCall == 0;
     }
 
-    /** Returns the offset of the node's clocks from the true time; negative if they are behind. */
-    public long skewNanos() {
-        return skewNanos;
-    }
-
-    /** Sets the offset of the node's clocks, which survives crashes. */
-    public void skewNanos(long ahead) {
-        skewNanos = ahead;
-    }
-
-    /** Returns the node's wall-clock reading at the given true time. */
-    public long wallNanos(long trueNanos) {
-        return trueNanos + skewNanos;
-    }
-
-    /** Returns the node's monotonic clock reading at the given true time. It never decreases within an incarnation. */
-    public long monotonicNanos(long trueNanos) {
-        monotonicNanos = Math.max(monotonicNanos, trueNanos + skewNanos);
-        return monotonicNanos;
+    /** Returns the node's clocks, which survive crashes. */
+    public NodeClock clock() {
+        return clock;
     }
 
     void wipe(Endpoint fresh, long seed) {
@@ -279,7 +262,7 @@ public final class Node {
         slowCallNanos = 0;
         failingCall = 0;
         busyUntilNanos = 0;
-        skewNanos = 0;
+        clock = NodeClock.EXACT;
         disk.wipe();
         host.wipe();
         random.reset(seed, index, 0);
@@ -292,7 +275,6 @@ public final class Node {
         version = deployed;
         lostPower = false;
         fullUntilNanos = 0;
-        monotonicNanos = Long.MIN_VALUE;
         pausedUntilNanos = 0;
         wasPaused = false;
         wasSlow = false;

@@ -100,6 +100,22 @@ public final class PendingEvents {
         time.arm(timer);
     }
 
+    /** Changes a node's clocks, and moves its timers so that each still expires at the same monotonic reading. */
+    public void setClock(Node node, NodeClock changed) {
+        NodeClock old = node.clock;
+        node.clock = changed;
+        if (old.driftNanos() == 0 && changed.driftNanos() == 0) {
+            return;
+        }
+        for (Timer timer : timers.all()) {
+            if (timer.owner().node() == node && timer.followsNodeClock() && timer.deadlineNanos > context.nowNanos()) {
+                long shiftNanos = changed.trueNanos(old.monotonicNanos(timer.deadlineNanos)) - timer.deadlineNanos;
+                timer.deadlineNanos += shiftNanos;
+                time.shift(timer, shiftNanos);
+            }
+        }
+    }
+
     /** Records that a new or arriving message, a timer or a task is waiting inside its node. */
     public void queue(Pending pending) {
         pending.queuedIn = pending.receiver().node().incarnation();

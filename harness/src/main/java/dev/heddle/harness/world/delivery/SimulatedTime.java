@@ -323,6 +323,14 @@ public final class SimulatedTime extends TimeModel {
         }
     }
 
+    @Override
+    void shift(Timer timer, long nanos) {
+        timer.usualNanos += nanos;
+        timers.reschedule(timer, timer.dueNanos + nanos);
+        firstTimer = null;
+        known = false;
+    }
+
     private void findNext() {
         if (known) {
             return;

@@ -66,6 +66,9 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
     /** Sets the time at which a timer fires. */
     void arm(Timer timer) {}
 
+    /** Moves the time at which an armed timer fires. */
+    void shift(Timer timer, long nanos) {}
+
     /** Sets the time at which a ready message, timer or task runs. */
     void ready(Pending pending) {}
 

@@ -5,7 +5,7 @@ import dev.heddle.harness.schedule.event.Fire;
 
 /** An actor's armed timer. The adapter re-arms a periodic timer each time it fires. */
 public abstract non-sealed class Timer extends Pending {
-    private final long deadlineNanos;
+    long deadlineNanos;
     int index = -1;
     boolean ofApplication;
 
@@ -27,6 +27,11 @@ public abstract non-sealed class Timer extends Pending {
 
     /** Returns true if the timer sends a message that is handled even if the timer is cancelled after it expires. */
     public boolean outlivesCancelling() {
+        return false;
+    }
+
+    /** Returns true if the node's monotonic clock measures the delay, so that drift moves the deadline. */
+    protected boolean followsNodeClock() {
         return false;
     }
 

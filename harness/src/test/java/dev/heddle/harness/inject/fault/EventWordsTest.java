@@ -39,6 +39,7 @@ class EventWordsTest {
         "reset n1 -> n2; the connection from n1 to n2 is reset",
         "skew n1 -20ms; the clock on n1 is now 20 ms behind",
         "skew n1 +500ms; the clock on n1 is now 500 ms ahead",
+        "drift n1 -20ms; the clock on n1 drifts until it is 20 ms behind",
         "skew n1 +0ms; the clock on n1 is now correct",
         "storage-error n1 read; the next disk read on n1 will fail",
         "storage-error n1 write; the next disk write or sync on n1 will fail",

@@ -15,6 +15,7 @@ import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.toy.ToyMessage;
 import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.NodeClock;
 import dev.heddle.harness.world.disk.DiskError;
 import dev.heddle.harness.world.disk.DiskException;
 import java.util.ArrayList;
@@ -91,30 +92,39 @@ class NodeFaultsTest {
         Node node = bench.node("n2");
         assertTrue(bench.follow("skew n2 +500ms"));
         assertFalse(bench.follow("skew n2 +500ms"));
-        assertEquals(500_000_000L, node.wallNanos(0));
-        assertEquals(500_000_000L, node.monotonicNanos(0));
-        assertEquals(0, bench.node("n1").wallNanos(0));
+        assertEquals(500_000_000L, node.clock().wallNanos(0));
+        assertEquals(0, node.clock().monotonicNanos(0));
+        assertEquals(0, bench.node("n1").clock().wallNanos(0));
         assertTrue(bench.follow("skew n2 -20ms"));
-        assertEquals(-20_000_000L, node.wallNanos(0));
-        assertEquals(500_000_000L, node.monotonicNanos(7), "it does not run back");
-        assertEquals(600_000_000L, node.monotonicNanos(620_000_000L));
+        assertEquals(-20_000_000L, node.clock().wallNanos(0));
+        assertEquals(7, node.clock().monotonicNanos(7));
         assertTrue(bench.follow("skew n2 +0ms"));
         assertFalse(bench.follow("skew n2 +0ms"));
-        assertEquals(3, node.wallNanos(3));
+        assertEquals(3, node.clock().wallNanos(3));
     }
 
     @Test
-    void crashKeepsTheWallClockAndResetsTheMonotonicClock() {
+    void clocksSurviveACrash() {
         Node node = bench.node("n2");
-        bench.follow("skew n2 +500ms");
-        assertEquals(500_000_000L, node.monotonicNanos(0));
         bench.follow("skew n2 +100ms");
         bench.crash("n2");
         bench.recover("n2");
-        assertEquals(100_000_000L, node.wallNanos(0));
-        assertEquals(100_000_000L, node.monotonicNanos(0));
+        assertEquals(100_000_000L, node.clock().wallNanos(0));
         bench.world.reset(1);
-        assertEquals(0, node.wallNanos(0));
+        assertEquals(0, node.clock().wallNanos(0));
+    }
+
+    @Test
+    void driftMovesBothClocksUntilItsOffsetIsReached() {
+        for (int sign : List.of(1, -1)) {
+            NodeClock clock = NodeClock.EXACT.steppedTo(7, 0).driftingTo(7 + sign * 10, 0);
+            assertEquals(60 + sign * 5, clock.monotonicNanos(60));
+            assertEquals(1007 + sign * 10, clock.wallNanos(1000));
+            for (long reading = 0; reading < 200; reading++) {
+                long lateNanos = clock.monotonicNanos(clock.trueNanos(reading)) - reading;
+                assertTrue(lateNanos == 0 || lateNanos == 1, "at " + reading);
+            }
+        }
     }
 
     @Test
