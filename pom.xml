@@ -156,9 +156,9 @@
         <version>${logback.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.grack</groupId>
-        <artifactId>nanojson</artifactId>
-        <version>1.10</version>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>2.13.2</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

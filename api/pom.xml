@@ -18,8 +18,11 @@
       <artifactId>heddle-harness</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.grack</groupId>
-      <artifactId>nanojson</artifactId>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <exclusions>
+        <exclusion><groupId>com.google.errorprone</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -39,16 +42,16 @@
           <execution>
             <goals><goal>shade</goal></goals>
             <configuration>
-              <artifactSet><includes><include>com.grack</include></includes></artifactSet>
+              <artifactSet><includes><include>com.google.code.gson</include></includes></artifactSet>
               <relocations>
                 <relocation>
-                  <pattern>com.grack.nanojson</pattern>
+                  <pattern>com.google.gson</pattern>
                   <shadedPattern>dev.heddle.shaded.json</shadedPattern>
                 </relocation>
               </relocations>
               <filters>
                 <filter>
-                  <artifact>com.grack:*</artifact>
+                  <artifact>com.google.code.gson:*</artifact>
                   <includes><include>com/**</include></includes>
                 </filter>
               </filters>

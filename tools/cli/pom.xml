@@ -193,7 +193,7 @@
                 <excludes>
                   <!-- Heddle's own jars contain relocated copies. -->
                   <exclude>org.ow2.asm</exclude>
-                  <exclude>com.grack</exclude>
+                  <exclude>com.google.code.gson</exclude>
                 </excludes>
               </artifactSet>
               <filters>
@@ -212,7 +212,7 @@
                 <filter>
                   <!-- heddle-api has the same file. -->
                   <artifact>dev.heddle:heddle-report</artifact>
-                  <excludes><exclude>META-INF/licenses/nanojson.txt</exclude></excludes>
+                  <excludes><exclude>META-INF/licenses/gson.txt</exclude></excludes>
                 </filter>
                 <filter>
                   <artifact>org.slf4j:slf4j-api</artifact>

@@ -69,8 +69,8 @@
       <artifactId>org.jacoco.core</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.grack</groupId>
-      <artifactId>nanojson</artifactId>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.maven.resolver</groupId>

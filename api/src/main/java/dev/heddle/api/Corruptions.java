@@ -49,7 +49,7 @@ public final class Corruptions {
         return type == boolean.class ? List.of(!(boolean) value) : List.of();
     }
 
-    static Object value(RecordComponent component, Object message) {
+    private static Object value(RecordComponent component, Object message) {
         try {
             Method accessor = component.getAccessor();
             accessor.setAccessible(true);

@@ -20,7 +20,7 @@ public interface HttpSession {
      * Sends a request, and waits for its response.
      *
      * @param path starts with a slash, and may include a query string
-     * @param body a string, which is sent as is; a map, a list or a record, which is sent as JSON; or null for none
+     * @param body a string, which is sent as is; any other object, which is sent as JSON; or null for none
      * @throws IOException if the connection fails or times out
      */
     default HttpReply send(String method, String path, @Nullable Object body) throws IOException {

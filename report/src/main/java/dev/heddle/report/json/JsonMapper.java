@@ -1,8 +1,10 @@
 package dev.heddle.report.json;
 
-import com.grack.nanojson.JsonParser;
-import com.grack.nanojson.JsonParserException;
-import com.grack.nanojson.JsonWriter;
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonParseException;
+import com.google.gson.Strictness;
+import dev.heddle.harness.support.text.Numerals;
 import java.io.File;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -38,17 +40,17 @@ public record JsonMapper(Path directory) {
     /** The member that says which record of a sealed interface an object is. */
     private static final String VARIANT = "@type";
 
-    /**
-     * The characters to escape. The library puts a backslash between {@code <} and a slash, which is then redundant.
-     */
-    private static final Pattern UNSAFE = Pattern.compile("<(\\\\(?=/))?|[^ -~]");
+    /** The characters to escape. */
+    private static final Pattern UNSAFE = Pattern.compile("<|[^ -~]");
+    private static final Gson GSON = new GsonBuilder().setStrictness(Strictness.STRICT).serializeNulls()
+            .disableHtmlEscaping().setObjectToNumberStrategy(reader -> Numerals.parse(reader.nextString())).create();
 
     /**
      * Returns a value as JSON. Infinite numbers and NaN become null, paths have forward slashes, and values of other
      * types become strings. A map whose keys are records becomes a list of pairs.
      */
     public String write(Object value) {
-        return UNSAFE.matcher(JsonWriter.string(toTree(value))).replaceAll(match -> escaped(match.group()));
+        return UNSAFE.matcher(GSON.toJson(toTree(value))).replaceAll(match -> escaped(match.group()));
     }
 
     /** Returns the escape sequence of a code point, quoted for use as a replacement. */
@@ -81,6 +83,8 @@ public record JsonMapper(Path directory) {
         } else if (value instanceof Path path) {
             Path shown = directory == null ? path : directory.toAbsolutePath().relativize(path.toAbsolutePath());
             return shown.toString().replace(File.separatorChar, '/');
+        } else if (value instanceof Number number && !Double.isFinite(number.doubleValue())) {
+            return null;
         }
         return value == null || value instanceof Number || value instanceof Boolean ? value : value.toString();
     }
@@ -107,11 +111,15 @@ public record JsonMapper(Path directory) {
      *
      * @throws IllegalArgumentException if the text is not a JSON object
      */
+    @SuppressWarnings("unchecked")
     public static Map<String, Object> parse(String text) {
         try {
-            return JsonParser.object().from(text);
-        } catch (JsonParserException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
+            if (GSON.fromJson(text, Object.class) instanceof Map<?, ?> members) {
+                return (Map<String, Object>) members;
+            }
+            throw new IllegalArgumentException("not a JSON object");
+        } catch (JsonParseException e) {
+            throw new IllegalArgumentException("malformed JSON", e);
         }
     }
 

@@ -97,7 +97,7 @@ class DependencyTest {
         for (String module : List.of("dev.heddle.report..", "dev.heddle.debugger..")) {
             classes().that().resideInAPackage(module)
                     .should().onlyDependOnClassesThat(resideInAnyPackage(
-                            module, "dev.heddle.minimizer..", "dev.heddle.harness..", "com.grack.nanojson", "java.."))
+                            module, "dev.heddle.minimizer..", "dev.heddle.harness..", "com.google.gson..", "java.."))
                     .check(CLASSES);
         }
     }
