@@ -7,7 +7,6 @@ import dev.heddle.system.http.HttpMessage;
 import dev.heddle.system.http.HttpParser;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.HttpCookie;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -16,8 +15,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -30,8 +27,7 @@ final class SessionHttpClient implements HttpSession {
     private final RunningSession session;
     private final RunningSession.Call<URI, IOException> servers;
     private final Map<String, String> headers = HttpMessage.newHeaders();
-    /** The cookies, which are sent to all nodes, as if the nodes were behind one load balancer. */
-    private final Map<String, String> cookies = new TreeMap<>();
+    private final CookieJar cookies = new CookieJar();
     private int timeoutMillis = 30_000;
 
     /** @param servers returns the server for each request */
@@ -63,7 +59,7 @@ final class SessionHttpClient implements HttpSession {
         reader.timeoutMillis = timeoutMillis;
         return session.record((method + " " + path + " " + text).strip(), reader, () -> {
             HttpReply reply = exchange(method, path, text);
-            reader.cookies.putAll(cookies);
+            reader.cookies.preserve(cookies);
             return reply;
         });
     }
@@ -72,18 +68,13 @@ final class SessionHttpClient implements HttpSession {
         URI server = servers.run();
         Map<String, String> all = HttpMessage.newHeaders();
         all.put("Host", server.getAuthority());
-        if (!cookies.isEmpty()) {
-            all.put("Cookie", cookies.keySet().stream().map(name -> name + "=" + cookies.get(name))
-                    .collect(Collectors.joining("; ")));
-        }
+        cookies.headerFor(path).ifPresent(header -> all.put("Cookie", header));
         all.putAll(headers);
         try (Socket socket = new Socket()) {
             Socket stream = connect(socket, server);
             stream.getOutputStream().write(HttpMessage.of(method + " " + path + " HTTP/1.1", all, body).bytes());
             HttpMessage response = receive(stream, new HttpParser(method.equals("HEAD")));
-            response.headers().getOrDefault("Set-Cookie", "").lines().flatMap(line -> HttpCookie.parse(line).stream())
-                    .forEach(cookie -> cookies.compute(
-                            cookie.getName(), (name, old) -> cookie.getMaxAge() == 0 ? null : cookie.getValue()));
+            cookies.store(path, response.headers().getOrDefault("Set-Cookie", "").lines().toList());
             return new HttpReply(Integer.parseInt(response.word(1)), response.text(), response.headers());
         }
     }
