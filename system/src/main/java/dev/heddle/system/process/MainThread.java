@@ -165,7 +165,8 @@ final class MainThread {
         boolean idle = !host.plugin.isActive() && !host.process().hasThreads();
         // An immediate exit is a mistake in the scenario. If time has passed, the process is a batch job that has done
         // its work.
-        if (idle && port.nowNanos() == begunNanos && port.faultFree() && scenario.spec.identicalNodes) {
+        if (idle && port.nowNanos() == begunNanos && port.faultFree() && scenario.spec.identicalNodes
+                && !host.health.isLoneJob()) {
             throw HookError.wrong("the application on " + node.name(), "exited immediately; start its actor system or a"
                     + " non-daemon thread" + recentOutput(port, "; "));
         }

@@ -220,6 +220,11 @@ final class ProcessHealth {
                 && lostException().isEmpty();
     }
 
+    /** Returns true if no peer, client or property needs the process to keep running. */
+    boolean isLoneJob() {
+        return world.size() == 1 && !getsCommands() && !hasProperties();
+    }
+
     private boolean hasProperties() {
         return !scenario.invariants.stream().allMatch(Invariant::builtIn);
     }

@@ -304,6 +304,10 @@ final class Starts {
         });
     }
 
+    Scenario onlyComputes() {
+        return Scenario.processes(1, () -> System.out.println(6 * 7));
+    }
+
     Scenario exitsAfterAProbe() {
         return of(() -> {
             try {

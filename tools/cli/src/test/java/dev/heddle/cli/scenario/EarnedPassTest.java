@@ -67,6 +67,11 @@ class EarnedPassTest {
     }
 
     @Test
+    void aLoneJobMayEndAtOnce() {
+        expect("Starts#onlyComputes", "--executions 1", ExitCode.OK, "whether n1 completed its work");
+    }
+
+    @Test
     void aBlockedCallDoesNotHideTheReasonForAnExit() {
         expect("Starts#exitsAfterAProbe", "--executions 1", 13, "the key is missing");
     }
