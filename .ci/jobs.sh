@@ -15,6 +15,7 @@ pekko            nightly  the adapter's long tests on Pekko
 kafka            nightly  the Kafka broker, and the order service
 examples         nightly  the long tests of the other examples
 libraries        nightly  the other tests in checks/: drivers, pools, caches and HTTP clients
+newest-releases  nightly  a round trip through the newest release of each of twenty libraries
 reported-bugs    nightly  the tests of bugs in Akka, OpenDaylight and other projects
 known-bugs       nightly  the searches for Akka's known bugs, in affected and fixed versions
 maven-plugin     nightly  the Maven plugin's nested builds
@@ -133,6 +134,14 @@ job_examples() {
 job_libraries() {
     build
     run_suites libraries "$ALL_TESTS"
+}
+
+job_newest_releases() {
+    local libraries
+    build
+    step "the round trips; checks/newest-releases/run --raise raises their versions"
+    mapfile -t libraries < <(checks/newest-releases/run --list)
+    in_parallel "${libraries[@]/#/checks/newest-releases/run }"
 }
 
 job_reported_bugs() {
