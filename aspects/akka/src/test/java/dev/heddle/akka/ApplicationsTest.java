@@ -88,6 +88,7 @@ class ApplicationsTest {
             service | | /eur 5
             service | 1s fail-call n1 #2 | failed
             webSocket | | echo
+            job | | threw java.lang.IllegalStateException
             """)
     @Tag("long")
     void applicationWithModules(String caseName, String events, String expected) throws ScheduleException {

@@ -64,6 +64,7 @@ final class Networked {
             case "service" -> callsService(
                     HttpService.of("http://rates", call -> new HttpReply(200, call.path() + " " + call.body())));
             case "webSocket" -> Scenario.processes(2, Networked::usesWebSocket);
+            case "job" -> Scenario.processes(1, Networked::throwsAfterItsCluster);
             case "queries" -> Scenario.processes(1, Networked::queries).config(JOURNAL);
             default -> throw new IllegalArgumentException("no such case");
         };
@@ -165,5 +166,13 @@ final class Networked {
 
     private static <T> void print(String name, Source<T, ?> source, ActorSystem system) throws Exception {
         System.out.println(name + " " + source.runWith(Sink.seq(), system).toCompletableFuture().get());
+    }
+
+    private static void throwsAfterItsCluster() throws InterruptedException {
+        ActorSystem system = ActorSystem.create("job", ConfigFactory.parseString("akka { actor.provider = cluster }"));
+        Thread.sleep(10_000);
+        system.terminate();
+        Thread.sleep(20_000);
+        throw new IllegalStateException("the totals differ");
     }
 }
