@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.DataRace.Side.Context;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.library.SpecialCase;
+import dev.heddle.harness.world.call.CallStack;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.jvm.lines.Literals;
 import dev.heddle.jvm.rewriting.StaticFields;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Utilities for inspecting a thread's stack. */
@@ -48,6 +50,9 @@ final class Frames {
     /** The methods in which the threads of the JDK's pools and timers wait for a task. */
     private static final List<String> IDLE = List.of("java.util.concurrent.ThreadPoolExecutor.getTask",
             "java.util.concurrent.ForkJoinPool.awaitWork", "java.util.TimerThread.mainLoop");
+    /** The methods in which an application's own loop waits for its next piece of work. */
+    private static final Set<String> TAKES_WORK = Set.of("take", "takeFirst", "poll", "accept", "select", "run");
+
     /** The number of stack frames needed to distinguish the callers of a helper method. */
     private static final int INNERMOST_CALLS = 4;
 
@@ -182,6 +187,25 @@ final class Frames {
                             calleeOf(stack[List.of(stack).indexOf(frame) - 1])))
                     .orElse(Note.Site.NONE);
         });
+    }
+
+    /** Captures the calling thread's stack, and returns the much slower code that finds the application's frames. */
+    static Supplier<CallStack> capture(Predicate<String> isApplication) {
+        Throwable captured = SimulatedJvm.outside(Throwable::new);
+        return () -> SimulatedJvm.outside(() -> {
+            StackTraceElement[] stack = captured.getStackTrace();
+            List<StackTraceElement> frames =
+                    own(stack).filter(frame -> frame.getLineNumber() > 0 && isApplication.test(frame.getClassName()))
+                            .toList();
+            return frames.isEmpty() ? CallStack.EMPTY
+                    : CallStack.of(frames, calleeOf(stack[List.of(stack).indexOf(frames.get(0)) - 1]));
+        });
+    }
+
+    /** Returns true if the calling thread waits in the middle of the application's work, and not for more work. */
+    static boolean waitsWithinWork(Predicate<String> isApplication) {
+        CallStack stack = capture(isApplication).get();
+        return !stack.methods().isEmpty() && !TAKES_WORK.contains(stack.callee());
     }
 
     /** Returns true if the application itself has called the intercepted JDK method, and not a library. */

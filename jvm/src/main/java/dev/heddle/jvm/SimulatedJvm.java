@@ -8,6 +8,7 @@ import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
+import dev.heddle.harness.world.call.CallStack;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.error.HookError;
@@ -90,7 +91,15 @@ public final class SimulatedJvm {
                 Frames::siteOfLiteral,
                 thrown -> Frames.siteOf(thrown,
                         Objects.requireNonNullElse(SimulatedProcess.current(), background)::isApplication));
-        port.calls().locateBy(SimulatedJvm::site);
+        port.calls().locateBy(SimulatedJvm::captureStack);
+    }
+
+    private static Supplier<CallStack> captureStack() {
+        Endpoint owner = SimulatedThread.currentOwner();
+        if (owner == null || owner.isInBlackBox()) {
+            return () -> CallStack.EMPTY;
+        }
+        return Frames.capture(SimulatedProcess.current()::isApplication);
     }
 
     private static Note.Site site() {

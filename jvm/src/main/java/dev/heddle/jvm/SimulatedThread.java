@@ -4,6 +4,8 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.call.CallLog;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.delivery.Deviations;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.NamedTask;
@@ -325,6 +327,7 @@ public final class SimulatedThread {
 
     private void suspend() {
         SimulatedJvm jvm = process.jvm;
+        ClientRequest request = jvm.port.calls().request();
         // Leave the simulation first, so that the JDK's own locking below is not intercepted.
         carrier.jvm = null;
         carrier.running = null;
@@ -350,6 +353,21 @@ public final class SimulatedThread {
         }
         real.restoreInterrupt();
         requireAlive();
+        returnTo(request);
+    }
+
+    /**
+     * Restores the request that this thread worked for before it waited. Another request may have woken it by releasing
+     * a lock or a pooled connection. An idle thread, however, works for the request that has woken it.
+     */
+    private void returnTo(ClientRequest request) {
+        CallLog calls = process.jvm.port.calls();
+        if (!request.isOpen() || request == calls.request()) {
+            return;
+        }
+        if (!isApplicationThread() || Frames.waitsWithinWork(process::isApplication)) {
+            calls.workFor(request);
+        }
     }
 
     /** Hands the current step to this thread, unless it still needs a lock. */

@@ -113,7 +113,8 @@ public final class Neighborhood {
     }
 
     private Stream<Neighbor> milder(int index) {
-        return events.get(index).milderForms().stream()
+        // A lost call has no degrees. Its simpler form merely hits another call.
+        return events.get(index).milderForms().stream().filter(form -> !(At.plain(form) instanceof ServiceFault))
                 .filter(form -> At.plain(form).getClass() == At.plain(events.get(index)).getClass())
                 .map(form -> neighbor(Change.MILDER, index, Edits.replacing(events, index, form)));
     }

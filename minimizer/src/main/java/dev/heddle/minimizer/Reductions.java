@@ -139,7 +139,7 @@ final class Reductions {
     }
 
     /**
-     * Moves a fault that waits for a call to the start of the last session. It then hits one of the first calls
+     * Moves a fault that waits for a packet to the start of the last session. It then hits one of the first packets
      * regardless of timing, so that the events that only align the timing can be removed.
      */
     static Stream<Candidate> earlier(Execution current, int index) {

@@ -1,7 +1,9 @@
 package dev.heddle.minimizer;
 
+import dev.heddle.harness.inject.fault.ServiceFault;
 import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.At;
 import java.util.Comparator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +17,7 @@ final class Size {
     /** The full ordering. Shorter and alphabetically earlier text favors round numbers and low-numbered nodes. */
     static final Comparator<Execution> ORDER = BY_COUNT
             .thenComparingInt(execution -> execution.nodes().size())
+            .thenComparingLong(Size::countingFaults)
             .thenComparingInt(Size::distance)
             .thenComparing(Size::text, Size::compareText);
 
@@ -24,6 +27,12 @@ final class Size {
     static int total(Execution execution) {
         return Stream.concat(execution.events().stream(), execution.recoveryPhaseEvents().stream())
                 .mapToInt(EventShape::weight).sum();
+    }
+
+    /** Returns the number of faults that let some messages pass first, which is hard to follow. */
+    private static long countingFaults(Execution execution) {
+        return execution.events().stream()
+                .filter(event -> At.plain(event) instanceof ServiceFault fault && fault.call() > 1).count();
     }
 
     static int compareText(String one, String other) {
@@ -41,6 +50,6 @@ final class Size {
     }
 
     private static String text(Execution execution) {
-        return execution.events().stream().map(Event::line).collect(Collectors.joining("\n"));
+        return execution.events().stream().map(At::withoutCall).map(Event::line).collect(Collectors.joining("\n"));
     }
 }

@@ -6,9 +6,12 @@ import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.replay.Replayer;
+import dev.heddle.harness.run.replay.Retiming;
 import dev.heddle.harness.run.trace.ExecutionRecord;
 import dev.heddle.harness.run.trace.ExecutionRecorder;
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.search.watchdog.Heartbeat;
 import dev.heddle.harness.world.World;
@@ -127,12 +130,28 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
     }
 
     private Result once(Replayer replayer, ExecutionRecorder recorder) {
-        StepListener listener = recorded ? recorder : StepListener.NONE;
-        Replayer.Result result = lenient ? replayer.lenient(schedule, listener) : replayer.strict(schedule, listener);
+        StepListener listener = listener(recorder);
+        Replayer.Result byTime = lenient ? replayer.lenient(schedule, listener) : replayer.strict(schedule, listener);
+        if (!Replayer.mayHaveMissedCalls(schedule, byTime.outcome())) {
+            return resultOf(replayer, byTime, recorder);
+        }
+        ExecutionRecorder second = new ExecutionRecorder();
+        return resultOf(replayer, replayer.followingCalls(schedule, lenient, listener(second)), second);
+    }
+
+    private StepListener listener(ExecutionRecorder recorder) {
+        return recorded ? recorder : StepListener.NONE;
+    }
+
+    private Result resultOf(Replayer replayer, Replayer.Result result, ExecutionRecorder recorder) {
         World world = replayer.coordinator().world();
+        List<Event> executed = replayer.coordinator().events();
+        if (Retiming.namedFaults(schedule).isEmpty()) {
+            // A schedule that goes by time alone is reported as it was written.
+            executed = executed.stream().map(At::withoutCall).toList();
+        }
         return new Result(result.outcome(), result.skippedEvents(), world.deliveries(),
-                recorded ? recorder.record() : null,
-                new Schedule(schedule.header(), replayer.coordinator().events()), 0,
+                recorded ? recorder.record() : null, new Schedule(schedule.header(), executed), 0,
                 new Caveats(world.port().takeRemarks()));
     }
 

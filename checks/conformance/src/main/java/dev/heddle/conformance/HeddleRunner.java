@@ -152,7 +152,7 @@ final class HeddleRunner implements AutoCloseable {
                 counts.add(reported ? violated.violation().detail() : violated.violation().headline(), 1);
             } else {
                 counts.add((failing.outcome() instanceof Outcome.Unsupported ? "unsupported: " : "error: ")
-                        + failing.signature(),
+                        + failing.kind(),
                         1);
             }
         }

@@ -1,6 +1,7 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.inject.command.WorkloadSample;
+import dev.heddle.harness.inject.fault.HitCalls;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitors;
 import dev.heddle.harness.invariant.Violation;
@@ -17,6 +18,7 @@ import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * The loop that chooses a step, applies it and checks the invariants. It runs the executions of one target, one after
@@ -47,6 +49,7 @@ public final class Coordinator implements AutoCloseable {
         world = new World(new WorldOptions(target.nodes(), options.network(), options.timing(),
                 target.preferences().maxClockSkew(), target.serverFaults()));
         world.operator().secrets().sampleBy(() -> WorkloadSample.of(target.workload()));
+        world.port().calls().classifyBy(command -> target.workload().catalog().kindOf(command));
         world.census().enable(invariants.stream().map(Invariant::id).anyMatch(Census.INVARIANT::equals));
         monitors = new Monitors(invariants, new MonitoredWorld(world));
         driver = new PhaseDriver(target, options, world, monitors);
@@ -212,11 +215,16 @@ public final class Coordinator implements AutoCloseable {
      * can hang like a handler.
      */
     public List<Event> events() {
+        return observe(() -> new ArrayList<>(recordedEvents()));
+    }
+
+    /** Runs code that formats the messages of the current execution; see {@link #events}. */
+    public <T> T observe(Supplier<T> code) {
         heartbeat.setOpaque(++totalSteps);
         try {
-            List<Event> events = new ArrayList<>();
-            system.observe(() -> events.addAll(recordedEvents()));
-            return events;
+            List<T> result = new ArrayList<>();
+            system.observe(() -> result.add(code.get()));
+            return result.get(0);
         } finally {
             heartbeat.setOpaque(0L);
         }
@@ -234,7 +242,8 @@ public final class Coordinator implements AutoCloseable {
             return world.history().events();
         }
         long elapsedNanos = world.nowNanos() - World.EPOCH_NANOS;
-        return RecordedEvents.inSimulatedTime(world.history(), world.phases().current(), elapsedNanos);
+        return new HitCalls(world)
+                .addTo(RecordedEvents.inSimulatedTime(world.history(), world.phases().current(), elapsedNanos));
     }
 
     /** Returns the {@linkplain TargetSystem#diagnose cause} of the current execution's hang. */

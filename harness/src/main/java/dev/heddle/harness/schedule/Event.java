@@ -3,6 +3,7 @@ package dev.heddle.harness.schedule;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.Escapes;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -29,6 +30,11 @@ public interface Event {
      * @param shown shortens the text of a message, timer, task or command
      */
     String words(UnaryOperator<String> shown);
+
+    /** Returns a sentence for this fault if it hits the described message, or empty if it hits more than that. */
+    default Optional<String> wordsAbout(String message) {
+        return Optional.empty();
+    }
 
     /** Returns the names of all nodes that the event needs. */
     List<String> nodes();
@@ -89,8 +95,8 @@ public interface Event {
     }
 
     /**
-     * Returns variants of this event that may hit the same call when scheduled earlier. Empty unless this is a fault
-     * that waits for a call or a packet.
+     * Returns variants of this event that may hit the same packet when scheduled earlier. Empty unless this is a fault
+     * that waits for a packet.
      */
     default List<Event> earlierForms() {
         return List.of();

@@ -20,6 +20,11 @@ public interface ExecutionQueue {
         return true;
     }
 
+    /** Returns true if a worker may take further numbers before it has run the random execution of an earlier one. */
+    default boolean allowsPostponing() {
+        return false;
+    }
+
     /** Stops handing out executions to this process. */
     void stop();
 }

@@ -22,7 +22,7 @@ public record FailingExecution(
     }
 
     /** Returns a string that is identical for failures of the same kind. */
-    public String signature() {
+    public String kind() {
         if (outcome instanceof Outcome.Violated v) {
             return v.violation().signature();
         }

@@ -5,6 +5,9 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.CallId;
+import dev.heddle.harness.schedule.event.CallPoint;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,7 +20,7 @@ import java.util.stream.Stream;
  * @param kind the property, or the class of the exception
  * @param locations the source locations, or the kind of step that broke the property
  * @param values the application's names and values that characterize the failure
- * @param faults the kinds of fault that preceded the failure
+ * @param faults the kinds of fault that preceded the failure, each with the call that it hit
  */
 public record FailureSignature(String kind, List<String> locations, List<String> values, List<String> faults) {
     /**
@@ -63,10 +66,42 @@ public record FailureSignature(String kind, List<String> locations, List<String>
         return shorter.equals(text) ? text.strip().replaceAll("#+", "#") : withoutValues(shorter);
     }
 
-    /** Returns the kinds of fault in a schedule. */
-    static List<String> faults(Schedule schedule) {
-        return schedule.events().stream().filter(FailureSignature::isFault).map(At::plain)
-                .filter(event -> !event.isRepair()).map(Event::keyword).distinct().sorted().toList();
+    /**
+     * Returns the signatures that this failure would have if at most two of its faults mattered. A random execution
+     * hits many calls that have nothing to do with its failure, so no list could hold all their combinations.
+     */
+    Stream<FailureSignature> withFewerFaults() {
+        List<List<String>> subsets = new ArrayList<>();
+        for (int i = 0; i < faults.size(); i++) {
+            subsets.add(List.of(faults.get(i)));
+            for (int j = i + 1; j < faults.size(); j++) {
+                subsets.add(List.of(faults.get(i), faults.get(j)));
+            }
+        }
+        subsets.add(List.of());
+        return subsets.stream().map(subset -> new FailureSignature(kind, locations, values, subset));
+    }
+
+    /** Returns the kinds of fault in a schedule, without their calls. */
+    static List<String> kindsOfFault(Schedule schedule) {
+        return faultsIn(schedule).map(fault -> At.plain(fault).keyword()).distinct().sorted().toList();
+    }
+
+    private static List<String> faults(Schedule schedule) {
+        return faultsIn(schedule)
+                .map(fault -> At.plain(fault).keyword() + At.pointOf(fault).map(FailureSignature::callOf).orElse(""))
+                .distinct().sorted().toList();
+    }
+
+    private static String callOf(CallPoint point) {
+        CallId call = point.call().onAnyReplica();
+        // The number of a background call depends on the time.
+        CallId stable = call.request().isEmpty() ? call.withoutRequest(1) : call;
+        return " (" + stable.words() + (call.methods().isEmpty() ? "" : " in " + call.methods().get(0)) + ")";
+    }
+
+    private static Stream<Event> faultsIn(Schedule schedule) {
+        return schedule.events().stream().filter(event -> isFault(event) && !At.plain(event).isRepair());
     }
 
     /** Returns true for a fault. A schedule lists a fault within a delivery only if that fault actually occurred. */

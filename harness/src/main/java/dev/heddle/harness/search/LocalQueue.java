@@ -65,6 +65,12 @@ public final class LocalQueue implements ExecutionQueue {
         return number < bound && nanosLeft() >= 0;
     }
 
+    /** Returns true if only the time limits the search. Otherwise, all executions run anyway. */
+    @Override
+    public boolean allowsPostponing() {
+        return range.end == Long.MAX_VALUE;
+    }
+
     @Override
     public synchronized void stop() {
         bound = 0;

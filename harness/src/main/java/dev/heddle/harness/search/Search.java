@@ -25,7 +25,8 @@ import java.util.function.Supplier;
  * <p>Execution <i>i</i> depends only on the seed, <i>i</i> and the options. The reported failure is the one with the
  * lowest <i>i</i>: workers take numbers in order and finish all executions numbered below a failure. The result
  * therefore does not depend on the number of workers. Batch <i>i</i> of the {@link Sweep} runs just before execution
- * <i>i</i>, and its failures have that number.
+ * <i>i</i>, and its failures have that number. If the budget is a time, the executions wait for the batches that a pass
+ * needs.
  */
 public final class Search {
     private final Supplier<Target> targets;
@@ -116,12 +117,13 @@ public final class Search {
     private boolean runWorker() {
         Worker worker = new Worker(options, profiler, findings, new Worker.Supervisor(
                 number -> !pool.isStopped() && queue.needs(number), this::isSuperseded, this::found, missing));
+        worker.accept(accepted);
         workers.add(worker);
         String name = Thread.currentThread().getName();
         Callable<Object> executions = Executors.callable(() -> {
             // A queue shared by several processes identifies workers by name.
             Thread.currentThread().setName(name);
-            worker.run(targets.get(), this::take);
+            worker.run(targets.get(), this::take, queue.allowsPostponing());
         });
         try {
             HangGuard.call(executions, List.of(worker.progress()), () -> false, sampler);

@@ -52,6 +52,6 @@ public record SearchOptions(
     public String kindOf(FailingExecution failing) {
         boolean byFaults = run.limits().timed() && failing.outcome() instanceof Outcome.Violated violated
                 && violated.violation().kind().isEmpty();
-        return byFaults ? failing.signature() + " " + FailureSignature.faults(failing.schedule()) : failing.signature();
+        return byFaults ? failing.kind() + " " + FailureSignature.kindsOfFault(failing.schedule()) : failing.kind();
     }
 }

@@ -9,6 +9,7 @@ import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.replay.ReplayCost;
+import dev.heddle.harness.run.replay.Retiming;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.event.At;
@@ -23,6 +24,7 @@ import dev.heddle.harness.search.watchdog.Heartbeat;
 import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,11 +33,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A worker that runs one search thread's executions, with its own coordinator and target. */
 final class Worker {
     private static final SearchCoverage SURVEYED =
             new SearchCoverage(Set.of(new Remark(Remark.Topic.SURVEYED, "")), RequestResults.NONE);
+
+    private static final Tally ONE_STARTED = new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0);
 
     private final SearchOptions options;
     private final ExecutionProfiler profiler;
@@ -44,6 +50,8 @@ final class Worker {
     private final Heartbeat heartbeat = new Heartbeat();
     /** The settings with the workload of the worker's own target, since workers may have separate class loaders. */
     private FuzzSettings settings;
+    private Predicate<String> accepted = signature -> false;
+    private boolean sweeping;
     private volatile Coordinator coordinator;
     private volatile long current = -1;
     private volatile Tally tally = Tally.NONE;
@@ -66,8 +74,17 @@ final class Worker {
         this.supervisor = supervisor;
     }
 
-    /** Runs executions until the supplier returns a negative number. */
-    void run(Target target, LongSupplier numbers) {
+    /** Sets the test for the signatures of the failures that the user has accepted. */
+    void accept(Predicate<String> signatures) {
+        accepted = signatures;
+    }
+
+    /**
+     * Runs executions until the supplier returns a negative number.
+     *
+     * @param mayPostpone true if random executions may wait for the trials that a pass needs
+     */
+    void run(Target target, LongSupplier numbers, boolean mayPostpone) {
         settings = options.settings().withWorkload(target.workload());
         List<Invariant> invariants = target.invariants(options.invariants());
         try (Coordinator own = new Coordinator(target, invariants, options.run())) {
@@ -76,23 +93,24 @@ final class Worker {
             Optional<Sweep> sweep = Optional.of(new SweepContext(own, settings, options.header().seed()))
                     .filter(context -> Sweep.appliesTo(own.world(), settings))
                     .map(context -> new Sweep(context, findings, new SweepListener()));
+            List<Long> waiting = new ArrayList<>();
             for (long i = numbers.getAsLong(); i >= 0; i = numbers.getAsLong()) {
                 current = i;
-                tally = tally.plus(new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0));
-                boolean surveyed = sweep.isEmpty() || profiler.profile(own.world(), () -> sweep.get().prepare(current));
-                if (surveyed && i == 0) {
-                    addUncounted(Matrix.EMPTY, Map.of(), SURVEYED);
+                if (waiting.isEmpty()) {
+                    tally = tally.plus(ONE_STARTED);
                 }
-                if (surveyed && sweep.isPresent()) {
-                    sweep.get().run(i);
-                }
-                if (sweep.isEmpty() || !supervisor.superseded.test(i)) {
-                    execute(i).ifPresent(supervisor.failures);
+                waiting.add(i);
+                runBatch(sweep);
+                // The first execution decides which others a pass needs, so it cannot wait.
+                boolean postpones = mayPostpone && i > 0 && sweep.isPresent() && sweep.get().owesTrialsAfter(i);
+                if (!postpones) {
+                    executeAll(waiting);
                 }
                 if (i == 0) {
                     new OwedExecutions(settings, options.header().seed(), this::missing, this::execute).run();
                 }
             }
+            executeAll(waiting);
         }
     }
 
@@ -106,6 +124,39 @@ final class Worker {
 
     private void addUncounted(Matrix cells, Map<String, Long> signatures, SearchCoverage coverage) {
         tally = tally.plus(new Tally(0, 0, 0, 0, SearchStatistics.uncounted(cells, signatures, coverage), 0));
+    }
+
+    private void runBatch(Optional<Sweep> sweep) {
+        sweeping = true;
+        boolean surveyed = sweep.isEmpty() || profiler.profile(coordinator.world(), () -> sweep.get().prepare(current));
+        if (surveyed && current == 0) {
+            addUncounted(Matrix.EMPTY, Map.of(), SURVEYED);
+        }
+        if (surveyed && sweep.isPresent()) {
+            sweep.get().run(current);
+        }
+        sweeping = false;
+    }
+
+    /**
+     * Runs and removes the random executions whose batches are over. The first has been counted already. It runs even
+     * if the time is up, so that every search has an execution.
+     */
+    private void executeAll(List<Long> waiting) {
+        for (int i = 0; i < waiting.size(); i++) {
+            current = waiting.get(i);
+            boolean superseded = supervisor.superseded.test(current);
+            if (i > 0 && !superseded && !supervisor.needed.test(current)) {
+                continue;
+            }
+            if (i > 0) {
+                tally = tally.plus(ONE_STARTED);
+            }
+            if (!superseded) {
+                execute(current).ifPresent(supervisor.failures);
+            }
+        }
+        waiting.clear();
     }
 
     private final class SweepListener implements Sweep.Listener {
@@ -187,10 +238,19 @@ final class Worker {
             String step = violated.liveness() ? "" : coordinator.lastStep();
             FailureSignature signature = FailureSignature.of(violated.violation(), step, schedule);
             return new FailingExecution(
-                    number, outcome, schedule, signature.toString(), ReplayCost.of(coordinator), trial);
+                    number, outcome, schedule, asListed(signature, schedule), ReplayCost.of(coordinator), trial);
         } catch (HookError unwritable) {
             return new FailingExecution(number, new Outcome.Faulty(unwritable), new Schedule(h, List.of()));
         }
+    }
+
+    /** Returns the accepted signature that explains a failure, or else its own. A trial has no irrelevant faults. */
+    private String asListed(FailureSignature signature, Schedule schedule) {
+        if (sweeping || Retiming.namedFaults(schedule).isEmpty()) {
+            return signature.toString();
+        }
+        return Stream.concat(Stream.of(signature), signature.withFewerFaults()).map(FailureSignature::toString)
+                .filter(accepted).findFirst().orElse(signature.toString());
     }
 
     /**

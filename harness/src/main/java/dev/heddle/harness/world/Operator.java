@@ -135,7 +135,9 @@ public final class Operator {
         if (!node.up()) {
             world.failures.commandLost();
         }
-        world.pendingEvents.add(world.clients.invoked(client, node, secrets.restore(text), world.system));
+        Message command = world.clients.invoked(client, node, secrets.restore(text), world.system);
+        world.port().calls().requested(command.operation(), text);
+        world.pendingEvents.add(command);
     }
 
     /** Duplicates a message, even if its sender has crashed. */

@@ -61,7 +61,7 @@ public final class Port {
         this.failures = failures;
         this.context = context;
         this.log = log;
-        calls = new CallLog(context, pendingEvents.history());
+        calls = new CallLog(context, pendingEvents.history(), pendingEvents.time().isSimulated());
     }
 
     /**
@@ -214,6 +214,9 @@ public final class Port {
         Node node = response.from().node();
         if (node == null || node.up()) {
             clients.replied(response);
+            if (node != null) {
+                calls.replied(node, response.operation());
+            }
             log.notes().add(Note.Kind.LINE, Clause.NONE, Note.REPLY);
         }
     }
@@ -225,12 +228,15 @@ public final class Port {
      * @param machine the node on which the session runs
      */
     public int called(String session, Node machine, String text) {
-        return clients.called(session, machine, text);
+        int operation = clients.called(session, machine, text);
+        calls.requested(operation, text);
+        return operation;
     }
 
     /** Reports the result of a {@linkplain #called call}. */
     public void returned(int operation, String session, Node machine, Reply reply) {
         clients.returned(new ClientEvent.Replied(operation, session, machine.index(), reply));
+        calls.replied(machine, operation);
     }
 
     /** Reports that a handler in the target is about to run. Throws the injected exception, if there is one. */

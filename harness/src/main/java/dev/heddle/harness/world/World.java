@@ -124,6 +124,7 @@ public final class World {
         preemptions.clear();
         census.clear();
         port.servers.clear();
+        port.calls().reset(nodes.all());
         operator.startedFirst = 0;
         viewed = null;
     }
@@ -147,6 +148,9 @@ public final class World {
         assert !(action instanceof Pending pending) || isPending(pending) : "the chosen step is not pending";
         assert !(action instanceof Pending pending) || model().allows(pending) : "the chosen step is not due";
         history.performed(action, simulated() ? action instanceof Intervention : phases.isBeforeRecovery());
+        if (port.calls().isWanted()) {
+            port.calls().faults().nextStep(action, time());
+        }
         phases.countStep();
         context.nextStep();
         log.nextStep();

@@ -90,4 +90,12 @@ class FailureSignatureTest {
     void aSignatureIsOneLine() {
         assertEquals("no-uncaught-exception Oops@Bank.pay on two lines", signature(thrown("two\n  lines"), "Pay"));
     }
+
+    @Test
+    void theCallMattersButNotItsReplicaOrItsTime() {
+        String second = signature(OVERDRAWN, "", "at 1s fail-call n1 -> db update wallets #2 for POST /pay");
+
+        assertEquals(second, signature(OVERDRAWN, "", "at 2s fail-call n2 -> db update wallets #2 for POST /pay"));
+        assertNotEquals(second, signature(OVERDRAWN, "", "at 1s fail-call n1 -> db update wallets #1 for POST /pay"));
+    }
 }

@@ -141,7 +141,7 @@ class SearchTest {
         assertEquals(200, one.tally().executions());
         assertEquals(
                 List.of("nothing-thrown IllegalStateException", "one-leader"),
-                one.failures().stream().map(FailingExecution::signature).sorted().toList());
+                one.failures().stream().map(FailingExecution::kind).sorted().toList());
         assertEquals(bytes(one), bytes(setup.jobs(4).run()));
     }
 

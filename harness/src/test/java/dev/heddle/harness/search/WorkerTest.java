@@ -47,7 +47,7 @@ class WorkerTest {
         Target target = new Checked(toy, toy.nodes(), List.of(new Silent(invariant)));
         new Worker(SearchSetup.of(Bug.NONE, 1).options(), ExecutionProfiler.silent(), new Sweep.Findings(),
                 new Worker.Supervisor(number -> true, number -> false, failure -> {}, tally -> MissingEvidence.NONE))
-                .run(target, LongStream.of(execution, -1).iterator()::nextLong);
+                .run(target, LongStream.of(execution, -1).iterator()::nextLong, false);
         assertEquals(Set.of(counted), seen);
     }
 }

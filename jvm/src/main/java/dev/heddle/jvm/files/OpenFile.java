@@ -3,7 +3,6 @@ package dev.heddle.jvm.files;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.Excerpt;
-import dev.heddle.harness.world.disk.DiskError;
 import dev.heddle.harness.world.disk.DiskPoint;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -51,7 +50,7 @@ public final class OpenFile {
     public int read(long at, ByteBuffer into) throws ErrnoException {
         Errno.EBADF.raiseIf(!options.contains(StandardOpenOption.READ));
         RegularFile file = regular();
-        Errno.EIO.raiseIf(files.host.disk().fails(DiskError.READ));
+        Errno.EIO.raiseIf(files.host.disk().failsRead());
         int before = into.position();
         file.content().read(at, into);
         return into.position() == before && into.hasRemaining() ? -1 : into.position() - before;
@@ -86,13 +85,14 @@ public final class OpenFile {
     private void change(Function<String, Clause> words, boolean needsSpace, Consumer<FileContent> change)
             throws ErrnoException {
         RegularFile file = regular();
-        files.beforeWrite(needsSpace);
+        String name = needsSpace ? "write to a file" : "resize a file";
+        files.beforeWrite(name, needsSpace);
         files.writeBack.beforeChange(file);
         change.accept(file.content());
         file.modifiedNanos = files.host.clock().getAsLong();
         location.modified();
         location.note(words);
-        files.host.disk().done(DiskPoint.Operation.WRITE, needsSpace ? "write to a file" : "resize a file");
+        files.host.disk().done(DiskPoint.Operation.WRITE, name);
         if (options.contains(StandardOpenOption.SYNC)) {
             force();
         }

@@ -30,6 +30,11 @@ import java.util.stream.Stream;
 public final class SimulatedFileSystem {
     /** The size of the disk. */
     public static final long TOTAL_BYTES = 500L << 30;
+    /** The names of changes, as calls. */
+    private static final String CREATE = "create a file";
+    private static final String DELETE = "delete a file";
+    private static final String RENAME = "rename a file";
+    private static final String FORCE = "force a file";
 
     /** The permission bits that are cleared for new files. */
     private static final int UMASK = 022;
@@ -205,9 +210,9 @@ public final class SimulatedFileSystem {
         }
         Errno.EEXIST.raiseIf(at.inode() != null);
         at.requireChangeable();
-        beforeWrite(true);
+        beforeWrite(CREATE, true);
         at.note(inode instanceof Directory ? "creates the directory %s" : "creates %s");
-        changeNames(null, at, inode);
+        changeNames(CREATE, null, at, inode);
     }
 
     /** Removes a directory entry. */
@@ -215,9 +220,9 @@ public final class SimulatedFileSystem {
         Inode inode = at.existing();
         at.requireChangeable();
         requireRemovable(inode, isDirectory);
-        beforeWrite(false);
+        beforeWrite(DELETE, false);
         at.note("deletes %s");
-        changeNames(at, null, inode);
+        changeNames(DELETE, at, null, inode);
     }
 
     private static void requireRemovable(Inode inode, boolean asDirectory) throws ErrnoException {
@@ -240,14 +245,14 @@ public final class SimulatedFileSystem {
             if (to.inode() != null) {
                 requireRemovable(to.inode(), inode instanceof Directory);
             }
-            beforeWrite(false);
+            beforeWrite(RENAME, false);
             to.note(path -> Clause.of("renames %s to %s", from.shownPath(), path));
-            changeNames(from, to, inode);
+            changeNames(RENAME, from, to, inode);
         }
     }
 
     /** Atomically removes one of a file's names and adds another. Either name may be null. */
-    private void changeNames(Location from, Location to, Inode inode) {
+    private void changeNames(String name, Location from, Location to, Inode inode) {
         List<Location> locations = Stream.of(from, to).filter(Objects::nonNull).toList();
         List<Inode> concerned = new ArrayList<>(List.of(inode));
         for (Location location : locations) {
@@ -262,15 +267,14 @@ public final class SimulatedFileSystem {
             directory.tellWatchers(StandardWatchEventKinds.ENTRY_DELETE, ".");
         }
         writeBack.namesChanged(concerned, from, to);
-        host.disk().done(DiskPoint.Operation.WRITE,
-                from == null ? "create a file" : to == null ? "delete a file" : "rename a file");
+        host.disk().done(DiskPoint.Operation.WRITE, name);
     }
 
     /** Throws if a fault makes the next change fail. */
-    void beforeWrite(boolean needsSpace) throws ErrnoException {
+    void beforeWrite(String name, boolean needsSpace) throws ErrnoException {
         host.disk().changesFiles();
         Errno.ENOSPC.raiseIf(needsSpace && freeBytes() == 0);
-        Errno.EIO.raiseIf(host.disk().fails(DiskError.WRITE));
+        Errno.EIO.raiseIf(host.disk().failsWrite(name));
     }
 
     /** Returns the free space. It is constant unless a fault is injected. */
@@ -308,11 +312,11 @@ public final class SimulatedFileSystem {
     // ---- durability ----
 
     void force(Inode inode) throws ErrnoException {
-        beforeWrite(false);
+        beforeWrite(FORCE, false);
         writeBack.force(inode);
         StepNotes.note(Note.Kind.ACTION, () -> inode.links > 0 ? Clause.of("forces %s", shown(inode.path()))
                 : Clause.of("forces a deleted file"));
-        host.disk().done(DiskPoint.Operation.SYNC, "force a file");
+        host.disk().done(DiskPoint.Operation.SYNC, FORCE);
     }
 
     /** Removes the mappings of a killed process. Their pages reach the disk like ordinary writes. */

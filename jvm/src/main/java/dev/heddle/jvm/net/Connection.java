@@ -228,6 +228,9 @@ public final class Connection implements Impairments.Flow {
         } else if (reset && received.isEmpty()) {
             throw reportReset("Connection reset");
         }
+        if (!received.isEmpty()) {
+            transmitter.reads();
+        }
         return notes.read(received.read(into), into);
     }
 
@@ -289,6 +292,7 @@ public final class Connection implements Impairments.Flow {
                 tap.sent(data);
             }
             notes.sends(data);
+            transmitter.writes();
             peer.received.reserve(data.length);
             Runnable arrives = () -> peer.receive(data);
             String name = tap == null ? reply : tap.request();

@@ -115,6 +115,11 @@ final class Segment extends Packet {
         };
     }
 
+    @Override
+    public boolean sharesConnectionWith(Packet other) {
+        return other instanceof Segment segment && (segment.sender == sender || segment.sender == sender.peer());
+    }
+
     private boolean isEnd() {
         return kind == Kind.CLOSE || kind == Kind.RESET;
     }

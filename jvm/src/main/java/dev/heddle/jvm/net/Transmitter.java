@@ -3,6 +3,7 @@ package dev.heddle.jvm.net;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.call.ConnectionCalls;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.host.Impairment;
@@ -26,6 +27,8 @@ final class Transmitter {
     private final Node peerNode;
     /** The time at which this end last sent or received anything. */
     private long usedNanos;
+    /** The request for which this end last wrote. */
+    private ClientRequest request = ClientRequest.NONE;
 
     Transmitter(Connection connection) {
         this.connection = connection;
@@ -33,6 +36,22 @@ final class Transmitter {
         path = connection.path;
         node = connection.node();
         peerNode = connection.peerNode;
+    }
+
+    /** Records that the running code writes to this end. */
+    void writes() {
+        request = port.calls().request();
+    }
+
+    /**
+     * Makes the code that reads from this end work for the request for which the client last wrote. A thread that
+     * serves many connections is not woken for each, and a database may reply because of another client's commit.
+     */
+    void reads() {
+        ClientRequest ofClient = connection.isClient() ? request : connection.peer().transmitter.request;
+        if (ofClient.isOpen()) {
+            port.calls().workFor(ofClient);
+        }
     }
 
     /** Restarts the idle time. */

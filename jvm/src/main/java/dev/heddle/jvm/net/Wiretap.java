@@ -21,11 +21,11 @@ public interface Wiretap {
     /** A call that the client has sent, and the code that keeps it until its reply. */
     record SentCall(CallPurpose purpose, Consumer<Call> keeper) {}
 
-    /** Returns the calls that the last bytes sent complete. Called only for the sweep. */
+    /** Returns the calls that the last bytes sent complete. Called only if calls are logged. */
     default List<SentCall> takeCalls() {
         return List.of();
     }
 
-    /** Reports the replies in bytes that the server has just sent. Called only for the sweep. */
+    /** Reports the replies in bytes that the server has just sent. Called only if calls are logged. */
     default void reportReplies(byte[] bytes, Packet reply, CallLog calls) {}
 }

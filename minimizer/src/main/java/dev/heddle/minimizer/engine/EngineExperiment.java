@@ -9,15 +9,19 @@ import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.run.replay.ReplayCost;
+import dev.heddle.harness.run.replay.Retiming;
 import dev.heddle.harness.run.replay.ScheduleReplay;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.harness.search.watchdog.Heartbeat;
 import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.call.Call;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.error.UncontrolledException;
@@ -39,6 +43,10 @@ import java.util.stream.Stream;
 
 /** An experiment that replays candidates on a target. It opens one system per cluster size, and reuses it. */
 public final class EngineExperiment implements Experiment {
+    /** The limits on moving faults to their calls, which takes an execution for each fault, and then one more. */
+    private static final int MAX_MOVED_FAULTS = 2;
+    private static final int MAX_RETIMINGS = 16;
+
     private final IntFunction<Target> targets;
     private final Set<String> invariants;
     private final RunOptions options;
@@ -50,6 +58,7 @@ public final class EngineExperiment implements Experiment {
     private final FreshExecutions fresh;
     private GuidedReplay replay;
     private long passingSteps;
+    private int retimings;
     private Predicate<Command> plausible = command -> true;
 
     /**
@@ -112,10 +121,44 @@ public final class EngineExperiment implements Experiment {
             // A candidate that ends at a fixed time may merely fail later.
             boolean recovers = !events.isEmpty() && At.plain(events.get(events.size() - 1)) instanceof BeginRecovery;
             passingSteps = recovers && coordinator != null && timed.passed(coordinator) ? causes.size() : 0;
-            return result;
+            return result == null && coordinator != null ? runAtCalls(candidate.schedule(), coordinator) : result;
         }
         Strategy skipping = recoveryPhases.skippingKnown(replay, header);
         return recoveryPhases.result(run(header, any -> skipping));
+    }
+
+    /**
+     * Runs a candidate again if it may have passed only because a fault missed its call. Removing any event changes the
+     * later latencies. Returns null if there is no violation.
+     */
+    private Execution runAtCalls(Schedule candidate, Coordinator coordinator) {
+        List<At> faults = Retiming.namedFaults(candidate);
+        if (faults.isEmpty() || faults.size() > MAX_MOVED_FAULTS || retimings == MAX_RETIMINGS) {
+            return null;
+        }
+        try {
+            List<Event> executed = coordinator.events();
+            if (faults.stream().allMatch(fault -> Retiming.hitItsCall(fault, executed))
+                    || !faults.stream().allMatch(fault -> mayCome(fault.point().orElseThrow().call(), coordinator))) {
+                return null;
+            }
+            retimings++;
+            Retiming retiming = Retiming.afterReplay(coordinator, candidate);
+            return retiming.missing().isEmpty()
+                    ? run(candidate.header(), any -> ScheduleReplay.lenient(retiming.schedule().events())) : null;
+        } catch (HookError unfit) {
+            return null;
+        }
+    }
+
+    /** Returns false if the last execution has no trace of a call, usually because its command was removed. */
+    private static boolean mayCome(CallId wanted, Coordinator coordinator) {
+        List<Call> calls = coordinator.world().port().calls().all();
+        if (wanted.request().isEmpty()) {
+            return calls.stream().map(Call::route).anyMatch(wanted.route()::matches);
+        }
+        return calls.stream().map(Call::cause).distinct().map(ClientRequest::kind)
+                .anyMatch(wanted.request()::equals);
     }
 
     @Override

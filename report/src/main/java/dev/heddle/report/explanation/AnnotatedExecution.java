@@ -16,7 +16,10 @@ import dev.heddle.harness.run.trace.ExecutionRecorder;
 import dev.heddle.harness.run.trace.NodeChange;
 import dev.heddle.harness.run.trace.StepRecord;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.CallPoint;
 import dev.heddle.harness.schedule.event.Deliver;
 import dev.heddle.harness.schedule.event.Fire;
 import dev.heddle.harness.schedule.event.Handover;
@@ -41,6 +44,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -56,6 +60,8 @@ final class AnnotatedExecution implements StepListener {
 
     private final ExecutionRecorder recorder = new ExecutionRecorder();
     private final Monitor monitor;
+    /** The calls that the faults of the schedule name. */
+    private final Map<Event, CallPoint> calls = new HashMap<>();
     private final List<List<Note>> notes = new ArrayList<>();
     private final List<StepId> ids = new ArrayList<>();
     private final Map<ReadValue, String> readings = new HashMap<>();
@@ -93,8 +99,10 @@ final class AnnotatedExecution implements StepListener {
     record Traits(boolean periodic, boolean internal, boolean service, boolean protocol) {}
 
     /** @param monitor a monitor of the violated property that is used for nothing else */
-    AnnotatedExecution(Monitor monitor) {
+    AnnotatedExecution(Monitor monitor, Schedule schedule) {
         this.monitor = monitor;
+        schedule.events()
+                .forEach(event -> At.pointOf(event).ifPresent(point -> calls.put(At.withoutCall(event), point)));
     }
 
     @Override
@@ -212,7 +220,12 @@ final class AnnotatedExecution implements StepListener {
     /** Returns the last step with the given event, or -1. */
     int indexOf(Event event) {
         return IntStream.range(0, size()).filter(step -> event(step).equals(event) || step(step).scheduled()
-                .equals(event)).max().orElse(-1);
+                .equals(At.withoutCall(event))).max().orElse(-1);
+    }
+
+    /** Returns the call that the fault in a step hits, if the schedule names it. */
+    Optional<CallPoint> callOf(int step) {
+        return Optional.ofNullable(calls.get(step(step).scheduled()));
     }
 
     List<Note> notes(int step) {

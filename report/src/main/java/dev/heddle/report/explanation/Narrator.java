@@ -81,7 +81,7 @@ public final class Narrator {
     public static Narration tell(Replays replays, Replays withoutBugs, Schedule schedule, Violation violation,
             Map<Schedule, Long> passed) {
         try {
-            AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()));
+            AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()), schedule);
             Outcome outcome = replays.run(schedule, execution);
             return outcome instanceof Outcome.Violated end && end.violation().sameSignature(violation)
                     ? new Narration(new Narrator(replays, schedule, end, execution).explanation(withoutBugs, passed),
@@ -116,7 +116,7 @@ public final class Narrator {
     }
 
     private Sentences record(Replays on, Schedule variant) {
-        AnnotatedExecution recorded = new AnnotatedExecution(on.monitor(end.violation().invariant()));
+        AnnotatedExecution recorded = new AnnotatedExecution(on.monitor(end.violation().invariant()), variant);
         if (on.run(variant, recorded) instanceof Outcome.Unsupported || recorded.size() == 0) {
             throw new CancellationException("a variant of the schedule cannot be controlled");
         }

@@ -174,7 +174,7 @@ final class Sentences {
         if (ofNode && done.size() == 1 && done.get(0).kind() == Kind.CHANGE && !done.get(0).about().isEmpty()) {
             continueBurst(step, actor, done);
         }
-        String opening = handover == null ? happening(event) : ofNode ? "" : occasion(handover, actor);
+        String opening = handover == null ? happeningIn(step) : ofNode ? "" : occasion(handover, actor);
         if (handover instanceof Run run && execution.has(step, Kind.FAILED_CALL)) {
             opening = '"' + (run.kind() == TaskKind.CALLBACK ? run.kind().subject(run.task()) : run.task())
                     + "\" fails in transit";
@@ -296,6 +296,12 @@ final class Sentences {
     private boolean onlyPolls(int step, List<Note> done) {
         return execution.has(step, Kind.WAIT) && done.stream().allMatch(effect -> effect.kind() == Kind.WAIT)
                 && visits.getOrDefault(rarestLocation(step), 0L) > POLLING_VISITS;
+    }
+
+    /** Describes the event of a step that no actor handles, with the call that it hits. */
+    private String happeningIn(int step) {
+        Event event = execution.event(step);
+        return execution.callOf(step).map(call -> call.words(event, happening(event))).orElse(happening(event));
     }
 
     /** Describes a command, a fault or another event that no actor handles. */

@@ -55,7 +55,9 @@ public record SweepTable(Matrix matrix) implements Section {
 
     /** Returns a call's source. Only the surveys locate the calls of a library, so a retry takes theirs. */
     private String source(Row row) {
-        return Stream.concat(Stream.of(row), matrix.rows().stream().filter(other -> other.site().equals(row.site())))
+        return Stream
+                .concat(Stream.of(row),
+                        matrix.rows().stream().filter(other -> other.site().general().equals(row.site().general())))
                 .map(Row::source).filter(source -> !source.isEmpty()).findFirst().orElse("a library");
     }
 

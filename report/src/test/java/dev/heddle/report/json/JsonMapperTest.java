@@ -8,6 +8,7 @@ import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionEnd;
+import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.search.SearchCoverage;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
@@ -30,7 +31,9 @@ class JsonMapperTest {
 
     @Test
     void aTallyIsReadAsItWasWritten() {
-        var row = new Matrix.Row(Matrix.Stage.POLL, 1, new CallSite("n*", "db", CallPurpose.of("get"), "A.java:1"), "");
+        CallId call = new CallId(new CallId.Route("n*", "db", "get"), 2, "GET /", List.of("A.run"));
+        var row = new Matrix.Row(Matrix.Stage.POLL, 1, new CallSite(call, CallPurpose.Consequence.NONE, "A.java:1", 7),
+                "");
         SearchStatistics extent = new SearchStatistics(3, 1, 2, new TreeMap<>(Map.of(ExecutionEnd.values()[0], 2L)), 1,
                 new TreeMap<>(Map.of(new Remark(Remark.Topic.NOT_UP, "n1", "a\tb"), 2L)),
                 new TreeMap<>(Map.of("a cause", 1L)),

@@ -4,6 +4,8 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.CallPoint;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Recordings;
@@ -62,6 +64,12 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
         CaseResult result = judged(lenient, observer,
                 " (" + where + "; " + Quantity.of(lenient.skipped(), "event was", "events were") + " skipped)")
                 .with(lenient.otherServers());
+        Optional<CallPoint> missing = lenient.skippedEvents().stream()
+                .flatMap(number -> At.pointOf(saved.schedule().events().get(number - 1)).stream()).findFirst();
+        if (result.kind() == CaseResult.Kind.PASSED && missing.isPresent()) {
+            return CaseResult.skipped("is stale: the call '" + missing.get().call().words() + "' never comes",
+                    List.of(expected)).with(lenient.otherServers());
+        }
         return result.kind() != CaseResult.Kind.PASSED ? result : CaseResult.skipped(
                 "shows no violation, but no longer replays exactly: " + where,
                 List.of(expected, "  This is normal once the bug is fixed. If messages have changed, record the"

@@ -7,6 +7,7 @@ import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionEnd;
+import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.search.MissingEvidence;
 import dev.heddle.harness.search.SearchCoverage;
 import dev.heddle.harness.search.SearchStatistics;
@@ -60,7 +61,8 @@ class SearchEvidenceTest {
     }
 
     private static Matrix.Cell cell(Matrix.Stage stage, Matrix.CellStatus status) {
-        var row = new Matrix.Row(stage, 1, new CallSite("n*", "db", CallPurpose.of("get"), "A.java:1"), "");
+        CallId call = new CallId(new CallId.Route("n*", "db", "get"), 1, "", List.of());
+        var row = new Matrix.Row(stage, 1, new CallSite(call, CallPurpose.Consequence.NONE, "A.java:1", 0), "");
         return new Matrix.Cell(new Matrix.CellId(row, CallFault.SLOW, ""), status, "");
     }
 

@@ -61,7 +61,7 @@ public final class ServiceCalls implements ServiceContext {
         return jvm.port().calls().add(step.caller(), null, purpose);
     }
 
-    /** @param reporter receives the step that delivers the message, if the sweep is recording calls */
+    /** @param reporter receives the step that delivers the message, if calls are logged */
     public CompletionStage<Void> transmit(String text, Consumer<Pending> reporter) {
         CompletableFuture<Void> arrived = new CompletableFuture<>();
         Endpoint caller = SimulatedThread.currentOwner();

@@ -24,7 +24,7 @@ public final class ServiceExchange extends Task {
         this.fails = fails;
     }
 
-    /** Sends this message, and passes it to the reporter if the sweep is recording calls. */
+    /** Sends this message, and passes it to the reporter if calls are logged. */
     public void submit(Consumer<Pending> reporter) {
         process.jvm().port().submit(this);
         if (process.jvm().port().calls().isWanted()) {

@@ -47,6 +47,8 @@ class TextIsOutputTest {
     private static final Map<String, String> READERS = Map.ofEntries(
             entry("ApplicationLog", "the application's output"),
             entry("Aspects", "the weaver's XML"),
+            entry("CallId", "schedules"),
+            entry("CallPoint", "schedules"),
             entry("FailureReports", "the exceptions of Akka"),
             entry("HttpNotes", "HTTP"),
             entry("LibraryLog", "the log lines of Akka and Kafka"),

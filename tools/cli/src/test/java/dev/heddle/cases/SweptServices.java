@@ -87,6 +87,40 @@ public final class SweptServices {
         });
     }
 
+    /** Makes a hundred calls in a loop, and as many in a recursion. */
+    static Scenario manyCalls() {
+        return booking(ledger -> id -> {
+            for (int i = 0; i < 100; i++) {
+                ledger.book(id);
+            }
+            bookRepeatedly(ledger, 100);
+        });
+    }
+
+    private static void bookRepeatedly(Ledger ledger, int times) {
+        if (times > 0) {
+            ledger.book("again");
+            bookRepeatedly(ledger, times - 1);
+        }
+    }
+
+    /** Makes the same call on a pool for every request, but mishandles its failure only for a rare kind. */
+    static Scenario rareRequest() {
+        var ledger = Scenario.fake(Ledger.class, () -> new MemoryLedger(new ArrayList<>()));
+        Consumer<String> handler = path -> CompletableFuture.runAsync(() -> ledger.client().book(path)
+                .exceptionallyCompose(lost -> ledger.client().book(path.substring(1))));
+        return Scenario.processes(1, () -> serve(handler)).uses(ledger).tolerates(Fault.SERVICE)
+                .clientsSend(rng -> rng.chance(0.02) ? "POST /wrong" : "POST /usual")
+                .never("wrong-entry", s -> s.of(ledger).entries().contains("wrong"));
+    }
+
+    /** Reads after it has written. All faults at the write rank above those at the read. */
+    static Scenario writeThenRead() {
+        return booking(ledger -> id -> ledger.book(id)
+                .thenRun(() -> ledger.entries().add(get("http://rates.example.com/") ? id : "wrong")))
+                .uses(HttpService.of("http://rates.example.com", call -> new HttpReply(200, "1.08")));
+    }
+
     static Scenario staysBroken() {
         return booking(ledger -> {
             AtomicInteger failures = new AtomicInteger();

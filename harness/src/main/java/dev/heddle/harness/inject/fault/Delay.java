@@ -8,6 +8,7 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.host.Impairment;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -91,5 +92,7 @@ public record Delay(String from, String to, long micros) implements ExternalActi
     @Override
     public void applyTo(World world) {
         world.time().delayNext(world.node(from), world.node(to), micros * NANOS);
+        world.port().calls().faults().hitsNextSent(step -> step instanceof Message message
+                && message.from().node() == world.node(from) && message.to().node() == world.node(to));
     }
 }

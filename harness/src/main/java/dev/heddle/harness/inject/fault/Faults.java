@@ -19,6 +19,7 @@ import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.schedule.event.Run;
 import dev.heddle.harness.schedule.event.SpuriousWakeup;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.call.FaultLog;
 import dev.heddle.harness.world.host.Impairment;
 import java.util.Collection;
 import java.util.Collections;
@@ -45,7 +46,9 @@ public final class Faults {
             "the next message between %s and a database or service takes %s longer", Victims.CALLERS,
             (world, node, nanos) -> {
                 node.host().loseContact();
-                world.time().slowNextCall(node, nanos);
+                FaultLog log = world.port().calls().faults();
+                world.time().slowNextCall(node, nanos).ifPresentOrElse(log::hits,
+                        () -> log.hitsNextSent(step -> step.isServiceExchange() && step.caller() == node));
             });
 
     private static final FaultKind SLOW_SERVICE = SLOW_CALL

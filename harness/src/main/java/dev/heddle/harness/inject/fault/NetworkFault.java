@@ -166,7 +166,9 @@ public record NetworkFault(Impairment impairment, String from, String to, long a
                     .filter(flow -> flow.client() == world.node(from) && flow.server() == world.node(to))
                     .forEach(flow -> flow.suffer(impairment));
         } else {
-            impairments.add(new Impairments.Hit(impairment, amount), world.node(from), world.node(to), packet);
+            Impairments.Hit hit = new Impairments.Hit(impairment, amount);
+            world.port().calls().faults()
+                    .hitsNextArrival(impairments.add(hit, world.node(from), world.node(to), packet));
         }
     }
 }

@@ -17,8 +17,8 @@ import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.TimeModel;
 import dev.heddle.harness.world.host.Impairment;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 /**
  * Failure of a call to an external service or a database. A service may have carried out the call; a database has
@@ -129,8 +129,13 @@ public record ServiceFault(String node, int call) implements NodeAction {
     }
 
     @Override
-    public List<Event> earlierForms() {
-        return IntStream.rangeClosed(1, MAX_CALL).<Event>mapToObj(number -> new ServiceFault(node, number)).toList();
+    public Optional<String> wordsAbout(String message) {
+        return Optional.of(message + " will be lost");
+    }
+
+    @Override
+    public List<Event> milderForms() {
+        return call == 1 ? List.of() : List.of(new ServiceFault(node, 1));
     }
 
     @Override
@@ -141,5 +146,7 @@ public record ServiceFault(String node, int call) implements NodeAction {
     @Override
     public void applyTo(World world, Node own) {
         own.failingCall(call);
+        world.port().calls().faults()
+                .hitsNextArrival(step -> step.isServiceExchange() && step.caller() == own && own.failingCall() == 1);
     }
 }

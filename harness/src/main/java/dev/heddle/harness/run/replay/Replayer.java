@@ -2,6 +2,7 @@ package dev.heddle.harness.run.replay;
 
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
@@ -11,6 +12,8 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Similarity;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** A runner that replays schedules of one target. */
 public final class Replayer implements AutoCloseable {
@@ -70,6 +73,44 @@ public final class Replayer implements AutoCloseable {
     /** Replays a schedule and skips events that are not possible. Stops at the first violation. */
     public Result lenient(Schedule schedule, StepListener listener) {
         return run(schedule, ScheduleReplay.lenient(schedule.events()), listener);
+    }
+
+    /** Returns true if a replay's result may be due to changed timing, so that {@link #followingCalls} must decide. */
+    public static boolean mayHaveMissedCalls(Schedule schedule, Outcome outcome) {
+        boolean silent = outcome instanceof Outcome.Passed || outcome instanceof Outcome.Diverged;
+        return silent && !Retiming.namedFaults(schedule).isEmpty();
+    }
+
+    /**
+     * Repeats the last replay, with its faults {@linkplain Retiming moved} to the calls that they name. A fault whose
+     * call never comes counts as an event that is not possible.
+     */
+    public Result followingCalls(Schedule schedule, boolean lenient, StepListener listener) {
+        Retiming retiming = Retiming.afterReplay(coordinator, schedule);
+        // The remarks must describe the execution that is judged.
+        coordinator.world().port().takeRemarks();
+        Result result = lenient ? lenient(retiming.schedule(), listener) : strict(retiming.schedule(), listener);
+        SortedSet<Integer> missed = new TreeSet<>(retiming.missing());
+        if (result.outcome instanceof Outcome.Passed) {
+            missed.addAll(retiming.missedIn(coordinator.events()));
+        }
+        if (lenient) {
+            result.skippedEvents.forEach(number -> missed.add(retiming.originalNumber(number)));
+            return new Result(result.outcome, List.copyOf(missed));
+        }
+        if (!missed.isEmpty()) {
+            return diverged(schedule, missed.first(), "its call never comes");
+        }
+        if (result.outcome instanceof Outcome.Diverged diverged) {
+            Divergence divergence = diverged.divergence();
+            return diverged(schedule, retiming.originalNumber(divergence.event()), divergence.blockedReason());
+        }
+        return result;
+    }
+
+    private static Result diverged(Schedule schedule, int number, String reason) {
+        Divergence divergence = new Divergence(number, schedule.events().get(number - 1).line(), reason, List.of());
+        return new Result(new Outcome.Diverged(divergence), List.of());
     }
 
     private Result run(Schedule schedule, ScheduleReplay replay, StepListener listener) {

@@ -138,7 +138,7 @@ public final class ScheduleReplay implements Strategy {
 
     /** Records a divergence if the last action's fault did not happen. */
     private void confirm() {
-        if (unconfirmed != null && !unconfirmed.toEvent().equals(events.get(next - 1))) {
+        if (unconfirmed != null && !unconfirmed.toEvent().equals(At.withoutCall(events.get(next - 1)))) {
             divergence = new Divergence(next, events.get(next - 1).line(), "the step ended before the fault",
                     unconfirmed instanceof Intervention ? List.of() : List.of(unconfirmed.toEvent().line()));
         }

@@ -6,6 +6,7 @@ import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.schedule.Vocabulary;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -13,8 +14,14 @@ import java.util.function.UnaryOperator;
  * before that time happens first.
  *
  * @param nanos the time since the beginning of the execution
+ * @param point the call that a fault hits. If that call has moved, a replay moves the fault with it.
  */
-public record At(long nanos, Event event) implements Event.External {
+public record At(long nanos, Event event, Optional<CallPoint> point) implements Event.External {
+    /** Creates an event that names no call. */
+    public At(long nanos, Event event) {
+        this(nanos, event, Optional.empty());
+    }
+
     /**
      * Returns the parser for such events.
      *
@@ -26,7 +33,8 @@ public record At(long nanos, Event event) implements Event.External {
             if (space < 0) {
                 throw form.mismatch();
             }
-            return new At(form.nanos(rest.substring(0, space)), events.parse(rest.substring(space + 1)));
+            CallPoint.DividedLine line = CallPoint.divide(rest.substring(space + 1));
+            return new At(form.nanos(rest.substring(0, space)), events.parse(line.event()), line.point());
         });
     }
 
@@ -35,14 +43,29 @@ public record At(long nanos, Event event) implements Event.External {
         return event instanceof At at ? at.event : event;
     }
 
-    /** Returns the given event with this event's time. */
+    /** Returns the call that an event names, if any. */
+    public static Optional<CallPoint> pointOf(Event event) {
+        return event instanceof At at ? at.point : Optional.empty();
+    }
+
+    /** Returns the event without the call that it names. */
+    public static Event withoutCall(Event event) {
+        return event instanceof At at ? new At(at.nanos, at.event) : event;
+    }
+
+    /** Returns this event at a later time. */
+    public At delayed(long delayNanos) {
+        return new At(nanos + delayNanos, event, point);
+    }
+
+    /** Returns the given event with this event's time and call. */
     public At with(Event other) {
-        return new At(nanos, other);
+        return new At(nanos, other, point);
     }
 
     @Override
     public String line() {
-        return "at " + Form.seconds(nanos) + " " + event.line();
+        return "at " + Form.seconds(nanos) + " " + point.map(named -> named.line(event)).orElseGet(event::line);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,6 +25,7 @@ final class Baseline {
     /** The calls that get no reply, even without a fault. */
     final Set<CallSite> unanswered = new HashSet<>();
 
+    private final DistinctCalls rows = new DistinctCalls();
     private final Set<CallSite> steadyCalls = new HashSet<>();
     private final Set<CallSite> startupCalls = new HashSet<>();
 
@@ -55,18 +57,34 @@ final class Baseline {
         long previousNanos = survey.lastRequestNanos;
         for (Sighting seen : survey.calls) {
             boolean poll = polls.contains(seen.site());
-            boolean started = seen.requests() > 0 || poll && survey.requests == 0;
-            if (started ? steadyCalls.add(seen.site()) : !poll && startupCalls.add(seen.site())) {
-                Stage stage = poll ? Stage.POLL : started ? Stage.REQUEST : Stage.STARTUP;
-                Row row = new Row(stage, trials.size(), seen.site(), poll ? "" : seen.call().trigger());
-                trials.addAll(FaultTrial.withoutFaults(seen.requests()).extendedAt(row, seen, context));
-            }
+            stageOf(seen, survey).ifPresent(stage -> addTrials(stage, seen, context));
             if (!poll && seen.nanos() > previousNanos) {
                 longestGapNanos = Math.max(longestGapNanos, seen.nanos() - previousNanos);
                 longestReactionNanos = Math.max(longestReactionNanos, seen.nanos() - survey.lastRequestNanos);
                 previousNanos = seen.nanos();
             }
         }
+    }
+
+    /** Returns the reason for a call, or empty for a poll that is better hit once there has been a request. */
+    private Optional<Stage> stageOf(Sighting seen, Observations survey) {
+        if (!polls.contains(seen.site())) {
+            return Optional.of(seen.requests() > 0 ? Stage.REQUEST : Stage.STARTUP);
+        }
+        if (seen.call().precededReply()) {
+            // A request and a poll look alike if a library's thread makes the calls of both.
+            return Optional.of(Stage.REQUEST);
+        }
+        return seen.requests() > 0 || survey.requests == 0 ? Optional.of(Stage.POLL) : Optional.empty();
+    }
+
+    private void addTrials(Stage stage, Sighting seen, SweepContext context) {
+        Set<CallSite> sites = stage == Stage.STARTUP ? startupCalls : steadyCalls;
+        sites.add(seen.site());
+        rows.add(stage, seen).ifPresent(site -> {
+            Row row = new Row(stage, trials.size(), site, stage == Stage.POLL ? "" : seen.call().trigger());
+            trials.addAll(FaultTrial.withoutFaults(seen.requests()).extendedAt(row, seen, context));
+        });
     }
 
     private void addIfPoll(List<Sighting> calls, long idleNanos, SweepContext context) {

@@ -9,9 +9,8 @@ import dev.heddle.harness.search.sweep.Matrix.Row;
 import dev.heddle.harness.search.sweep.Matrix.Stage;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.call.Call;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,10 +60,16 @@ record FaultTrial(int requests, List<PlannedFault> faults) {
 
     /** Returns the trials that add a second fault at each distinct call of this trial's recovery. */
     List<FaultTrial> secondFaults(List<Sighting> calls, SweepContext context) {
-        Map<Row, Sighting> rows = new LinkedHashMap<>();
-        calls.stream().filter(call -> call.recovery() != null)
-                .forEach(call -> rows.putIfAbsent(new Row(call.recovery(), 0, call.site(), ""), call));
-        return rows.keySet().stream().flatMap(row -> extendedAt(row, rows.get(row), context).stream()).toList();
+        DistinctCalls rows = new DistinctCalls();
+        List<FaultTrial> trials = new ArrayList<>();
+        for (Sighting seen : calls) {
+            if (seen.recovery() != null) {
+                rows.add(seen.recovery(), seen)
+                        .ifPresent(site -> trials
+                                .addAll(extendedAt(new Row(seen.recovery(), 0, site, ""), seen, context)));
+            }
+        }
+        return trials;
     }
 
     /**
@@ -104,7 +109,7 @@ record FaultTrial(int requests, List<PlannedFault> faults) {
         Row row = last().row;
         // A second restart takes long, and erases the state that the first fault has left.
         int stage = !row.stage().isRecovery() ? row.stage().ordinal() : last().fault.restartsNode() ? 2 : 0;
-        return last().fault.rank() + 2 * (row.site().purpose().consequence().ordinal() + stage);
+        return last().fault.rank() + 2 * (row.site().consequence().ordinal() + stage);
     }
 
     Cell untried() {

@@ -11,6 +11,7 @@ import dev.heddle.harness.search.sweep.SweepContext.Deadline;
 import dev.heddle.harness.search.sweep.SweepContext.Span;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.call.Call;
+import dev.heddle.harness.world.call.CallSite;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Packet;
 import dev.heddle.harness.world.delivery.Pending;
@@ -44,7 +45,7 @@ final class Injector {
 
     void see(Sighting seen) {
         Stage stage = plan.row().stage();
-        if (seen.site().equals(plan.row().site()) && (!stage.isRecovery() || stage == seen.recovery())) {
+        if (seen.siteIn(stage).equals(plan.row().site()) && (!stage.isRecovery() || stage == seen.recovery())) {
             calls.add(seen.call());
         }
     }
@@ -133,11 +134,12 @@ final class Injector {
             return plan.parties().write() != null && plan.fault().isError() ? Stage.RETRY : null;
         }
         boolean repeatsAnyway = plan.row().stage() == Stage.POLL || plan.isOvertaken();
-        boolean retry = call.site().equals(plan.row().site()) && !repeatsAnyway && !calls.isEmpty();
+        CallSite site = call.site().general();
+        boolean retry = site.equals(plan.row().site().general()) && !repeatsAnyway && !calls.isEmpty();
         // Other nodes may be about to make the same calls anyway.
-        boolean concurrent = baseline.knows(call.site()) && !call.parties().caller().equals(caller)
+        boolean concurrent = baseline.knows(site) && !call.parties().caller().equals(caller)
                 && world.nowNanos() < injectedNanos + context.nanos(Span.GAP);
-        if (injected == null || concurrent || !retry && !baseline.isUnusual(call.site())) {
+        if (injected == null || concurrent || !retry && !baseline.isUnusual(site)) {
             return null;
         }
         return !victim.up() ? Stage.FAILOVER : victim.incarnation() > incarnation ? Stage.RESTART : Stage.RETRY;

@@ -6,13 +6,14 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.call.CallSite;
 import dev.heddle.harness.world.delivery.Endpoint;
-import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.Timer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The calls, timers and replies of one phase, and the rule that tells from them when the system is quiet. */
@@ -34,7 +35,7 @@ final class Observations {
     private final SweepContext context;
     final Baseline baseline;
     private final Map<CallSite, Long> lastCallNanos = new HashMap<>();
-    private final Map<Integer, String> unanswered = new HashMap<>();
+    private final Set<Integer> unanswered = new HashSet<>();
     private int createdRead;
     private int clientEventsRead;
     private long activeNanos;
@@ -90,18 +91,11 @@ final class Observations {
         for (; clientEventsRead < world.clients().size(); clientEventsRead++) {
             ClientEvent event = world.clients().get(clientEventsRead);
             if (event instanceof ClientEvent.Replied) {
-                replied(world.nodes().get(event.node()), unanswered.remove(event.operation()));
+                unanswered.remove(event.operation());
             } else {
-                unanswered.put(event.operation(), event.text());
+                unanswered.add(event.operation());
             }
             openRequests = unanswered.size();
-        }
-    }
-
-    /** @param command null for a further reply to the same command */
-    private void replied(Node node, String command) {
-        if (command != null) {
-            context.world().port().calls().replied(node, command);
         }
     }
 

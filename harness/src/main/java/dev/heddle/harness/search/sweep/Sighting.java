@@ -12,7 +12,21 @@ import dev.heddle.harness.world.call.CallSite;
  * @param recovery the stage of recovery that caused the call, or null if the call needs no fault
  */
 record Sighting(Call call, long nanos, long step, int requests, Matrix.Stage recovery) {
+    /** Returns the site that the call shares with its repetitions, in any request. */
     CallSite site() {
-        return call.site();
+        return call.site().general();
+    }
+
+    /**
+     * Returns the call's site in a row of the given stage. Outside of requests, repetitions count as one call, unless
+     * nothing but their order tells different calls apart.
+     */
+    CallSite siteIn(Matrix.Stage stage) {
+        CallSite exact = call.site();
+        if (stage == Matrix.Stage.REQUEST) {
+            return exact;
+        }
+        boolean opaque = call.isEncrypted() || call.parties().write() != null;
+        return opaque ? exact.withoutRequest(exact.id().occurrence()) : site();
     }
 }

@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * One worker's part of the sweep, which makes each distinct call fail once in each tolerated way. See Filibuster
  * (Meiklejohn et al., SoCC 2021) and Rainmaker (Chen et al., NSDI 2023).
  *
- * <p>Two surveys without faults record the calls. Their trials are sorted by rank and divided into numbered batches.
+ * <p>Two surveys without faults record the calls. Their trials are divided into numbered batches: first one at each
+ * call that a request causes, and then all others by rank.
  * The calls that a batch causes during recovery are the subject of later batches. Each batch depends only on the seed
  * and its number: a worker that lacks the result of a survey or an earlier batch runs it again.
  */
@@ -35,7 +35,8 @@ public final class Sweep {
     private final List<FaultTrial> unbatched = new ArrayList<>();
     private final Set<Matrix.CellId> planned = new HashSet<>();
     private Baseline baseline;
-
+    /** The trials that come first, because a pass needs one at each call that a request causes. */
+    private List<FaultTrial> owed = List.of();
     /** The number of batches whose second faults have been planned. */
     private int expanded;
 
@@ -80,6 +81,8 @@ public final class Sweep {
                 return false;
             }
             findings.baseline = baseline;
+            owed = firstTrials();
+            addTrials(owed);
             addTrials(baseline.trials);
         }
         return true;
@@ -95,15 +98,38 @@ public final class Sweep {
     /** Records the calls of one request, and then those of several. Returns null if the search ends first. */
     private Baseline survey() {
         Baseline recorded = new Baseline();
-        for (int requests : IntStream.of(1, SweepContext.SURVEY_REQUESTS)
-                .map(wanted -> Math.min(wanted, context.maxCommands())).distinct().toArray()) {
-            if (!listener.wantsMore()) {
-                return null;
-            }
-            runAlone(0, FaultTrial.withoutFaults(requests), recorded).ifPresent(seen -> recorded.add(seen, context));
-            listener.executed(new Matrix(recorded.trials.stream().map(FaultTrial::untried).toList()));
+        int few = Math.min(1, context.maxCommands());
+        if (!survey(few, recorded)) {
+            return null;
         }
-        return recorded;
+        int many = Math.min(new TrialRequests(context).surveySize(), context.maxCommands());
+        return many == few || survey(many, recorded) ? recorded : null;
+    }
+
+    /** Adds the calls of some requests to a baseline. Returns false if the search has ended. */
+    private boolean survey(int requests, Baseline recorded) {
+        if (!listener.wantsMore()) {
+            return false;
+        }
+        runAlone(0, FaultTrial.withoutFaults(requests), recorded).ifPresent(seen -> recorded.add(seen, context));
+        listener.executed(new Matrix(recorded.trials.stream().map(FaultTrial::untried).toList()));
+        return true;
+    }
+
+    /** Returns the likeliest trial at each call that a request causes. */
+    private List<FaultTrial> firstTrials() {
+        return baseline.trials.stream().map(trial -> trial.last().row()).filter(Matrix.Row::causedByRequest).distinct()
+                .map(row -> trialsAt(row).get(0)).toList();
+    }
+
+    private List<FaultTrial> trialsAt(Matrix.Row row) {
+        return baseline.trials.stream().filter(trial -> trial.last().row().equals(row))
+                .sorted(Comparator.comparingInt(FaultTrial::rank)).toList();
+    }
+
+    /** Returns true if a batch after the given one has a trial that a pass needs. */
+    public boolean owesTrialsAfter(long number) {
+        return (number + 1) * context.settings().trials() < owed.size();
     }
 
     private void addTrials(List<FaultTrial> trials) {
@@ -135,6 +161,9 @@ public final class Sweep {
         List<FaultTrial> waiting = new ArrayList<>(batches.get(number));
         while (!waiting.isEmpty() && listener.wantsMore()) {
             batch.execute(take(waiting, FaultTrial::needsFreshStart).orElseGet(() -> waiting.remove(0)), waiting);
+            if (waiting.isEmpty()) {
+                waiting.addAll(batch.substitutes());
+            }
         }
         if (waiting.isEmpty()) {
             findings.secondFaults.put(number, batch.secondFaults);
@@ -145,9 +174,19 @@ public final class Sweep {
     private final class Batch {
         private final int number;
         private final List<FaultTrial> secondFaults = new ArrayList<>();
+        private final Set<Matrix.CellId> tried = new HashSet<>();
+        private final Set<Matrix.Row> decided = new HashSet<>();
 
         Batch(int number) {
             this.number = number;
+        }
+
+        /** Returns another fault for each call at which this batch owes a result, but has none yet. */
+        List<FaultTrial> substitutes() {
+            return batches.get(number).stream().filter(owed::contains).map(trial -> trial.last().row())
+                    .filter(row -> !decided.contains(row))
+                    .flatMap(row -> trialsAt(row).stream().filter(trial -> !tried.contains(trial.id())).limit(1))
+                    .toList();
         }
 
         /**
@@ -176,6 +215,10 @@ public final class Sweep {
             List<FaultTrial> found = attempt.status != CellStatus.FAILED && attempt.trial.faults().size() == 1
                     ? attempt.trial.secondFaults(attempt.faults.seen.calls, context) : List.of();
             secondFaults.addAll(found);
+            tried.add(attempt.trial.id());
+            if (attempt.status == CellStatus.PASSED || attempt.status == CellStatus.FAILED) {
+                decided.add(attempt.trial.last().row());
+            }
             return Stream.concat(Stream.of(attempt.cell()), found.stream().map(FaultTrial::untried));
         }
 

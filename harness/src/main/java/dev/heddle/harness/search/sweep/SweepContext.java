@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * @param seed the search's seed
  */
 public record SweepContext(Coordinator coordinator, FuzzSettings settings, long seed) {
-    /** The number of requests in the larger survey, and after each trial. */
+    /** The number of random requests in the larger survey, and after each trial. */
     static final int SURVEY_REQUESTS = 8;
     private static final int CHECK_REQUESTS = 4;
 

@@ -105,15 +105,13 @@ final class TrialExecution implements Strategy {
             attempt.status = CellStatus.FAILED;
             return new Outcome.Faulty(error);
         } finally {
-            context.world().port().calls().clear();
+            context.world().port().calls().stopListening();
         }
     }
 
     @Override
     public Action choose(World world) {
         if (phase == null) {
-            world.nodes().stream().filter(node -> !node.isServer())
-                    .forEach(node -> node.disk().observe(world.port().calls().writesOf(node)));
             beginFaults();
         }
         if (world.phases().isBetweenRounds()) {
@@ -133,7 +131,8 @@ final class TrialExecution implements Strategy {
         // The requests that overtake a slow call begin with one of its own kind.
         int leading = attempt.trial.requests();
         phase = new TrialPhase(context, baseline, attempt.trial,
-                number -> requests.next(number < leading ? number : (number - 1) % SweepContext.SURVEY_REQUESTS));
+                number -> requests.next(
+                        number < leading ? number : (number - 1) % Math.max(leading, SweepContext.SURVEY_REQUESTS)));
         attempt.faults = phase;
     }
 

@@ -107,7 +107,7 @@ final class TrialPhase {
             return world.time().next();
         }
         seen.endNanos = soon(Math.max(nowNanos, overNanos), nextNanos);
-        world.port().calls().listen(call -> {}, false);
+        world.port().calls().stopListening();
         return null;
     }
 

@@ -1,11 +1,16 @@
 package dev.heddle.harness.world.call;
 
+import dev.heddle.harness.schedule.event.CallId;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.delivery.Packet;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.disk.DiskPoint;
 import dev.heddle.harness.world.host.Impairment;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -14,9 +19,15 @@ import java.util.stream.Stream;
  * The reply to a client's command counts as a call without either, because it is a promise that must survive faults.
  */
 public final class Call {
-    private final CallSite site;
     private final Parties parties;
+    private final CallPurpose purpose;
+    private final Circumstances circumstances;
+    private final Supplier<StepTime> clock;
     private final String trigger;
+    private Supplier<CallStack> stack;
+    /** The cached result of {@link #site()}. */
+    private CallSite site;
+    private int occurrence;
     private boolean replyToClient;
     private Leg request;
     private Leg reply;
@@ -33,33 +44,125 @@ public final class Call {
     /**
      * The position of a write or sync within its step.
      *
+     * @param point the completed operation, or null if it has failed
      * @param previous the step's previous write or sync, or null
      * @param attempt the 1-based position among the step's operations that a disk error can hit
      */
-    public record DiskWrite(DiskPoint point, DiskPoint previous, int attempt) {}
-
-    /** A request or a reply, with the impairments that could affect it when it was sent. */
-    public record Leg(Pending step, List<Impairment> impairments) {
-        private static Leg of(Pending step) {
-            return new Leg(step, Stream.of(Impairment.values())
-                    .filter(impairment -> step instanceof Packet packet && packet.isSubjectTo(impairment)).toList());
+    public record DiskWrite(DiskPoint point, DiskPoint previous, int attempt) {
+        public boolean hasFailed() {
+            return point == null;
         }
     }
 
-    Call(CallSite site, Parties parties, String trigger) {
-        this.site = site;
-        this.parties = parties;
-        this.trigger = trigger;
+    /**
+     * The state of the execution when a call was made.
+     *
+     * @param awaited true if the request that caused the call had no reply yet
+     * @param latest the last request that any client had sent
+     */
+    record Circumstances(StepTime step, ClientRequest cause, boolean awaited, ClientRequest latest) {}
+
+    /** A request or a reply. */
+    public static final class Leg {
+        private final Pending step;
+        private final List<Impairment> impairments;
+        private final StepTime sent;
+        private Optional<StepTime> arrival = Optional.empty();
+
+        private Leg(Pending step, Supplier<StepTime> clock) {
+            this.step = step;
+            impairments = step instanceof Packet packet
+                    ? Stream.of(Impairment.values()).filter(packet::isSubjectTo).toList() : List.of();
+            sent = clock.get();
+            step.onArrival(() -> arrival = Optional.of(clock.get()));
+        }
+
+        public Pending step() {
+            return step;
+        }
+
+        /** Returns the impairments that could affect this leg when it was sent. */
+        public List<Impairment> impairments() {
+            return impairments;
+        }
+
+        public StepTime sent() {
+            return sent;
+        }
+
+        public Optional<StepTime> arrival() {
+            return arrival;
+        }
     }
 
-    static Call replyToClient(CallSite site, String node, String trigger) {
-        Call call = new Call(site, new Parties(node, null, null), trigger);
-        call.replyToClient = true;
-        return call;
+    Call(Parties parties, CallPurpose purpose, Supplier<CallStack> stack, CallLog log) {
+        this.parties = parties;
+        this.purpose = purpose;
+        this.stack = stack;
+        clock = log.faults()::now;
+        circumstances = log.circumstances();
+        trigger = log.triggerOn(parties.caller);
+    }
+
+    /** Marks this call as the reply to a client's command, and returns it. */
+    Call asReplyToClient() {
+        replyToClient = true;
+        return this;
+    }
+
+    public CallId.Route route() {
+        String text = purpose.text().isBlank() ? "call" : purpose.text();
+        return new CallId.Route(parties.caller, Objects.toString(parties.peer, ""), text);
+    }
+
+    /** Returns the call's identity. This is slow, because it decodes the stack. */
+    public CallId id() {
+        return new CallId(route(), occurrence, cause().kind(), stack().methods());
     }
 
     public CallSite site() {
+        if (site == null) {
+            site = new CallSite(id().onAnyReplica(), purpose.consequence(), stack().location(),
+                    Objects.hash(purpose.fingerprint(), stack().locations()));
+        }
         return site;
+    }
+
+    CallStack stack() {
+        CallStack decoded = stack.get();
+        stack = () -> decoded;
+        return decoded;
+    }
+
+    void number(int position) {
+        occurrence = position;
+    }
+
+    int occurrence() {
+        return occurrence;
+    }
+
+    Circumstances circumstances() {
+        return circumstances;
+    }
+
+    /** Returns the step that made the call. */
+    public StepTime step() {
+        return circumstances.step;
+    }
+
+    /** Returns the client's request that caused the call, which may be {@link ClientRequest#NONE}. */
+    public ClientRequest cause() {
+        return circumstances.cause;
+    }
+
+    /** Returns true if the call was made between its client's request and the reply to it. */
+    public boolean precededReply() {
+        return circumstances.awaited && cause().isAnswered();
+    }
+
+    public boolean isEncrypted() {
+        return purpose.equals(CallPurpose.ENCRYPTED);
     }
 
     public Parties parties() {
@@ -83,7 +186,7 @@ public final class Call {
 
     /** Records the step that delivers the request, and returns this call. */
     public Call requestedBy(Pending step) {
-        request = Leg.of(step);
+        request = new Leg(step, clock);
         return this;
     }
 
@@ -104,6 +207,6 @@ public final class Call {
 
     /** Records the step that delivers the reply. */
     public void answeredBy(Pending step) {
-        reply = Leg.of(step);
+        reply = new Leg(step, clock);
     }
 }

@@ -15,7 +15,10 @@ public record CallPurpose(String text, Consequence consequence, int fingerprint)
     private static final Pattern READ =
             Pattern.compile("(?i)(\\w+\\.)?(get|head|query|read|replay|load|find|login)");
 
-    /** The purpose of a request that cannot be read. The log numbers these, counting from a client's last command. */
+    private static final CallPurpose REPLY_TO_READ = new CallPurpose("response", Consequence.NONE);
+    private static final CallPurpose REPLY_TO_WRITE = new CallPurpose("response", Consequence.VISIBLE);
+
+    /** The purpose of a request that cannot be read. Only their occurrences tell such requests apart. */
     static final CallPurpose ENCRYPTED = new CallPurpose("encrypted request", Consequence.VISIBLE);
 
     /** The effect that a call has on its peer. Faults at the first kind are the most likely to expose a bug. */
@@ -41,10 +44,9 @@ public record CallPurpose(String text, Consequence consequence, int fingerprint)
                 READ.matcher(request).lookingAt() ? Consequence.NONE : Consequence.VISIBLE);
     }
 
-    /** Returns the purpose of the reply to a client's command, such as {@code reply to POST /orders/*}. */
+    /** Returns the purpose of the reply to a client's command. */
     static CallPurpose ofReplyTo(String command) {
-        CallPurpose request = of(command.replaceFirst("(?s)\\s(?!/).*", ""));
-        return new CallPurpose("reply to " + request.text, request.consequence);
+        return READ.matcher(command).lookingAt() ? REPLY_TO_READ : REPLY_TO_WRITE;
     }
 
     /** Replaces each word that contains a digit with an asterisk. */

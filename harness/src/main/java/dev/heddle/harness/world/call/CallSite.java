@@ -1,20 +1,25 @@
 package dev.heddle.harness.world.call;
 
-import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.schedule.event.CallId;
 
 /**
- * The identity of a call across executions. Nodes whose names differ only in a trailing number count as one.
+ * A call as the sweep knows it: its identity on any replica, refined by facts that hold only for one build.
  *
- * @param peer the called node, or an empty string for a disk or a service without a node
  * @param location the application's innermost source line, or an empty string if a library makes the call by itself
+ * @param fingerprint a hash of the statement and of the lines on the stack. It tells the branches of a method apart.
  */
-public record CallSite(String caller, String peer, CallPurpose purpose, String location) {
-    static String roleOf(Node node) {
-        return node == null ? "" : node.name().replaceFirst("\\d+$", "*");
+public record CallSite(CallId id, CallPurpose.Consequence consequence, String location, int fingerprint) {
+    /** Returns the site that this call shares with its repetitions, in any request. */
+    public CallSite general() {
+        return withoutRequest(1);
+    }
+
+    public CallSite withoutRequest(int occurrence) {
+        return new CallSite(id.withoutRequest(occurrence), consequence, location, fingerprint);
     }
 
     /** Returns a description without the location, such as {@code billing* -> db: insert into invoices}. */
     public String words() {
-        return caller + (peer.isEmpty() ? "" : " -> " + peer) + ": " + purpose.text();
+        return id.words();
     }
 }

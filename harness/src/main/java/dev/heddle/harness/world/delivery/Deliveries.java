@@ -83,6 +83,7 @@ public final class Deliveries {
     private void run(Pending pending, Runnable turn) {
         if (!pending.delivered && pending.isRecorded()) {
             pending.delivered = true;
+            pending.arrivalListener.run();
             context.countDelivery(pending.isInternal());
             if (pending instanceof Message message) {
                 failures.delivers(message);
@@ -90,6 +91,9 @@ public final class Deliveries {
         }
         if (pending.isServiceExchange() && pending.caller().failsCall()) {
             failures.inject();
+        }
+        if (pending.isRecorded()) {
+            context.workFor(pending.request);
         }
         context.begin(pending.receiver(), pending);
         try {

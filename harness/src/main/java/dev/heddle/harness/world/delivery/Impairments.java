@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** The impairments that are waiting for a matching packet. Faults add them, and the simulated sockets apply them. */
 public final class Impairments {
@@ -101,13 +102,16 @@ public final class Impairments {
      * Adds an impairment for the first suitable packet from one node to another.
      *
      * @param packet the position of the first eligible packet, where 1 is the next packet
+     * @return a test for whether the impairment affects the step that is about to arrive
      */
-    public void add(Hit hit, Node from, Node to, int packet) {
+    public Predicate<Pending> add(Hit hit, Node from, Node to, int packet) {
         Waiting added = new Waiting();
         added.hit = hit;
         added.link = new Link(from, to);
         added.firstPacket = arrivals(from, to) + packet;
         waiting.add(added);
+        return step -> step instanceof Packet next && next.source() == from && next.destination() == to
+                && added.firstPacket <= arrivals(from, to) + 1 && fits(hit, next);
     }
 
     /** Returns true if an impairment has not affected any packet yet. */

@@ -19,6 +19,11 @@ public abstract class Packet extends Message {
     /** Returns true if an impairment can affect this packet. */
     public abstract boolean isSubjectTo(Impairment impairment);
 
+    /** Returns true if both packets belong to one connection, in either direction. */
+    public boolean sharesConnectionWith(Packet other) {
+        return false;
+    }
+
     /** Returns the node that sent the packet. */
     public final Node source() {
         return from().node();

@@ -31,6 +31,10 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     long dueNanos;
     /** The message, timer or task whose code created this one, or null. */
     Pending cause;
+    /** The request that the creating code worked for. */
+    ClientRequest request = ClientRequest.NONE;
+    /** The code that runs just before this event is first delivered. */
+    Runnable arrivalListener = () -> {};
     /** The incarnation of the receiver's node in which this event is queued, or 0 if it is not queued. */
     int queuedIn;
     /** The code that handles this event, or null unless the event is {@linkplain Port#ready ready}. */
@@ -96,6 +100,15 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** Returns the client's node if this is an exchange with a service, and otherwise the receiver's node. */
     public Node caller() {
         return receiver.node();
+    }
+
+    /** Adds code that runs just before this event is first delivered. */
+    public final void onArrival(Runnable listener) {
+        Runnable earlier = arrivalListener;
+        arrivalListener = () -> {
+            earlier.run();
+            listener.run();
+        };
     }
 
     /** Returns the position among all messages, timers and tasks created in the execution. */

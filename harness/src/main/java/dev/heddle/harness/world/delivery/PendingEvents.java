@@ -195,6 +195,7 @@ public final class PendingEvents {
         }
         pending.serial = history.size();
         pending.cause = context.handled();
+        pending.request = context.request();
         if (history.forgets()) {
             pending.forgetHistory();
         }

@@ -6,6 +6,7 @@ import dev.heddle.harness.schedule.event.Intervention;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -195,10 +196,11 @@ public final class SimulatedTime extends TimeModel {
         return latencies.usesServices();
     }
 
-    /** Delays the next request or reply between a node and a service, which may already be in flight. */
-    public void slowNextCall(Node node, long nanos) {
-        calls().filter(call -> call.caller() == node).reduce(SimulatedTime::earlier)
-                .ifPresentOrElse(call -> call.dueNanos += nanos, () -> node.slowCallNanos = nanos);
+    /** Delays the next request or reply between a node and a service. Returns it if it is already in flight. */
+    public Optional<Pending> slowNextCall(Node node, long nanos) {
+        Optional<Pending> inFlight = calls().filter(call -> call.caller() == node).reduce(SimulatedTime::earlier);
+        inFlight.ifPresentOrElse(call -> call.dueNanos += nanos, () -> node.slowCallNanos = nanos);
+        return inFlight;
     }
 
     /** Returns the service requests and replies that are in flight. */

@@ -31,6 +31,7 @@ public final class StepContext {
     private long internalSteps;
     private Endpoint running;
     private Pending handled;
+    private ClientRequest request = ClientRequest.NONE;
     private int acted;
     private boolean ranApplication;
 
@@ -55,6 +56,7 @@ public final class StepContext {
     public void nextStep() {
         acted = NOBODY;
         deliveriesBefore = deliveries;
+        request = ClientRequest.NONE;
         ranApplication = false;
     }
 
@@ -82,6 +84,15 @@ public final class StepContext {
     /** Returns the message, timer or task that the running code is handling, or null. */
     public Pending handled() {
         return handled;
+    }
+
+    /** Returns the request that the running code works for. */
+    public ClientRequest request() {
+        return request.hasExpired(nowNanos) ? ClientRequest.NONE : request;
+    }
+
+    public void workFor(ClientRequest cause) {
+        request = cause;
     }
 
     /** Sets the node that acts in this step. */

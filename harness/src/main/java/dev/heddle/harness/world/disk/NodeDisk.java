@@ -18,6 +18,10 @@ import java.util.Set;
  * if a {@link DiskError} has been injected.
  */
 public final class NodeDisk {
+    private static final String WRITE_RECORD = "write a record";
+    private static final String SYNC_DISK = "sync the disk";
+    private static final String TRUNCATE_RECORDS = "truncate the records";
+
     private final ArrayList<Object> journal = new ArrayList<>();
     private final Set<DiskError> due = EnumSet.noneOf(DiskError.class);
     private int synced;
@@ -36,7 +40,7 @@ public final class NodeDisk {
     /** A listener for writes and syncs. */
     public interface Observer {
         /** Called before an operation that a write error can hit. */
-        void attemptsWrite();
+        void attemptsWrite(String name, boolean fails);
 
         /** @param name a short description, such as {@code rename a file} */
         void completed(Operation operation, String name);
@@ -50,18 +54,18 @@ public final class NodeDisk {
     /** Appends a record to the unsynced tail. */
     public void write(Object immutableRecord) {
         if (mounted) {
-            fail(DiskError.WRITE, "the write failed");
+            failIf(failsWrite(WRITE_RECORD), "the write failed");
             journal.add(immutableRecord);
-            done(Operation.WRITE, "write a record");
+            done(Operation.WRITE, WRITE_RECORD);
         }
     }
 
     /** Makes everything written so far durable. */
     public void sync() {
         if (mounted) {
-            fail(DiskError.WRITE, "the sync failed");
+            failIf(failsWrite(SYNC_DISK), "the sync failed");
             synced = journal.size();
-            done(Operation.SYNC, "sync the disk");
+            done(Operation.SYNC, SYNC_DISK);
         }
     }
 
@@ -71,10 +75,10 @@ public final class NodeDisk {
      */
     public void truncate(int kept) {
         if (mounted) {
-            fail(DiskError.WRITE, "the truncation failed");
+            failIf(failsWrite(TRUNCATE_RECORDS), "the truncation failed");
             keep(kept);
             synced = Math.min(synced, kept);
-            done(Operation.WRITE, "truncate the records");
+            done(Operation.WRITE, TRUNCATE_RECORDS);
         }
     }
 
@@ -84,7 +88,7 @@ public final class NodeDisk {
      */
     public List<Object> records() {
         if (mounted) {
-            fail(DiskError.READ, "the read failed");
+            failIf(failsRead(), "the read failed");
         }
         return Collections.unmodifiableList(journal);
     }
@@ -104,20 +108,32 @@ public final class NodeDisk {
         return used;
     }
 
-    private void fail(DiskError error, String what) {
-        if (fails(error)) {
+    private static void failIf(boolean fails, String what) {
+        if (fails) {
             StepNotes.note(Note.Kind.SETBACK, () -> Clause.of("gets a disk error (%s)", what));
             throw new DiskException(what);
         }
     }
 
-    /** Called before an operation. Returns true if it fails because this error has been injected. */
-    public boolean fails(DiskError error) {
+    /** Called before a read. Returns true if an injected error makes it fail. */
+    public boolean failsRead() {
         used = true;
-        if (observer != null && error == DiskError.WRITE) {
-            observer.attemptsWrite();
+        return due.remove(DiskError.READ);
+    }
+
+    /** Called before a write or a sync, with its name as in {@link #done}. Returns true if it fails. */
+    public boolean failsWrite(String name) {
+        used = true;
+        boolean fails = due.contains(DiskError.WRITE) && writesToSkip == 0;
+        if (fails) {
+            due.remove(DiskError.WRITE);
+        } else if (due.contains(DiskError.WRITE)) {
+            writesToSkip--;
         }
-        return due.contains(error) && (error != DiskError.WRITE || writesToSkip-- == 0) && due.remove(error);
+        if (observer != null) {
+            observer.attemptsWrite(name, fails);
+        }
+        return fails;
     }
 
     /** Records that the node changes files. Unlike records, unsynced file changes are lost only on power loss. */

@@ -39,7 +39,7 @@ class EventRelationsTest {
             shutdown n1;;
             upgrade n1;;
             roll-back n1;;
-            fail-call n1 #2;;
+            fail-call n1 #2; fail-call n1 #1;
             reserve n3;;
             add n3;; reserve n3
             too-many-connections n1 6s; too-many-connections n1 1s, too-many-connections n1 0.1s;

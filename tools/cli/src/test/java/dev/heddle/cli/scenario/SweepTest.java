@@ -46,11 +46,16 @@ class SweepTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"lateRetry, command fail-call end", "lateCall, command fail-call end", "migration, fail-call end",
-        "twoCalls, command fail-call end", "staysBroken, command fail-call recovery-phase next command end"})
-    void aFailureIsFoundWithoutTheEarlierTrials(String scenario, String events) throws IOException {
+    @CsvSource(textBlock = """
+            lateRetry,   book for POST /*,    command fail-call end
+            lateCall,    book,                command fail-call end
+            migration,   book,                fail-call end
+            twoCalls,    book #2 for POST /*, command fail-call end
+            staysBroken, book for POST /*,    command fail-call recovery-phase next command end
+            """)
+    void aFailureIsFoundWithoutTheEarlierTrials(String scenario, String call, String events) throws IOException {
         String output = fuzz(scenario, ExitCode.VIOLATION, "--executions 1");
-        assertEquals("sweep, 'lost after' at n*: Ledger.book (_)", line(output, "search profile: "));
+        assertEquals("sweep, 'lost after' at n*: Ledger." + call + " (_)", line(output, "search profile: "));
         assertEquals(List.of(events.split(" ")), foundEvents());
     }
 
@@ -68,14 +73,35 @@ class SweepTest {
     }
 
     @Test
+    void aLoopAndARecursionCountAsAFewCalls() {
+        String summary = line(fuzz("manyCalls", ExitCode.OK, "--executions 1 --trials 7 --commands 2"), "sweep: ");
+
+        assertTrue(summary.startsWith("7 calls, failing in 1 way: all 7 trials passed"), summary);
+    }
+
+    @Test
+    void aCallIsSweptForEachKindOfRequestEvenARareOne() {
+        assertEquals("sweep, 'lost after' at n*: Ledger.book for POST /wrong (_)",
+                line(fuzz("rareRequest", ExitCode.VIOLATION, "--executions 1"), "search profile: "));
+    }
+
+    @Test
+    void eachCallOfARequestFailsOnceBeforeAnyFailsTwice() {
+        String output = fuzz("writeThenRead", ExitCode.VIOLATION,
+                "--executions 1 --trials 3 --faults crash,pause,http-error");
+
+        assertTrue(line(output, "search profile: ").startsWith("sweep, 'error before' at n* -> rates"), output);
+    }
+
+    @Test
     void otherRequestsOvertakeASlowCall() {
-        assertEquals("sweep, 'slow' at n*: Ledger.book (_)", line(
+        assertEquals("sweep, 'slow' at n*: Ledger.book for POST /* (_)", line(
                 fuzz("overtaken", ExitCode.VIOLATION, "--executions 1 --faults slow-service"), "search profile: "));
     }
 
     @Test
     void aCrashHitsTheMiddleOfAFileWrite() {
-        assertEquals("sweep, 'crash after' at n*: create a file (_)",
+        assertEquals("sweep, 'crash after' at n*: create a file for POST /* (_)",
                 line(fuzz("overwritesFile", ExitCode.VIOLATION, "--executions 1"), "search profile: "));
     }
 
@@ -84,12 +110,12 @@ class SweepTest {
         String output = fuzz("overwritesFile", ExitCode.VIOLATION,
                 "--executions 2 --trials 100 --faults storage,crash --weights crash-point=0,power-loss-point=0,"
                         + "power-loss=0");
-        assertTrue(line(output, "search profile: ").contains("then 'crash after' at n* -> a client: reply to"), output);
+        assertTrue(line(output, "search profile: ").contains("then 'crash after' at n*: response"), output);
     }
 
     @Test
     void eachEncryptedRequestIsACall() {
-        assertEquals("sweep, 'error before' at n* -> rates: encrypted request #3 (_)",
+        assertEquals("sweep, 'error before' at n* -> rates: encrypted request #3 for POST /* (_)",
                 line(fuzz("encrypted", ExitCode.VIOLATION, "--executions 1 --trials 6 --faults http-error"),
                         "search profile: "));
     }

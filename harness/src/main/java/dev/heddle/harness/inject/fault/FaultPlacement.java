@@ -1,0 +1,101 @@
+package dev.heddle.harness.inject.fault;
+
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.CallId;
+import dev.heddle.harness.schedule.event.CallPoint;
+import dev.heddle.harness.schedule.event.Handover;
+import dev.heddle.harness.world.call.Call;
+import dev.heddle.harness.world.call.StepTime;
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Pending;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The inverse of {@link HitCalls}: the place of a fault that names its call, in an execution that lacks the fault.
+ *
+ * @param calls the calls of that execution
+ */
+public record FaultPlacement(At fault, List<Call> calls) {
+    private record Place(CallId call, At fault) {}
+
+    /**
+     * Returns the fault at its call, or empty if that call did not come. Among matching calls, the methods decide, and
+     * then the distance from the fault's old time.
+     *
+     * @param earliestNanos the time from which faults are allowed
+     */
+    public Optional<At> find(long earliestNanos) {
+        CallId wanted = point().call();
+        return calls.stream().filter(call -> wanted.route().matches(call.route()) && wanted.matches(call.id()))
+                .flatMap(call -> placedAt(call).map(placed -> new Place(call.id(), placed)).stream())
+                .filter(place -> place.fault.nanos() >= earliestNanos)
+                .min(Comparator.comparingLong((Place place) -> wanted.methodsMissingFrom(place.call))
+                        .thenComparingLong(place -> Math.abs(place.fault.nanos() - fault.nanos())))
+                .map(Place::fault);
+    }
+
+    private CallPoint point() {
+        return fault.point().orElseThrow();
+    }
+
+    private Optional<At> placedAt(Call call) {
+        Call.DiskWrite write = call.parties().write();
+        if (fault.event() instanceof StorageError storage && write != null) {
+            return Optional.of(
+                    at(call.step().beforeNanos(), new StorageError(storage.node(), storage.error(), write.attempt())));
+        }
+        if (fault.event() instanceof CrashPoint crash && write != null && !write.hasFailed()) {
+            return call.step().due().map(due -> at(call.step().beforeNanos(),
+                    new CrashPoint((Handover) due.toEvent(), write.point(), crash.losesPower())));
+        }
+        return switch (point().part()) {
+            case REQUEST -> before(call.request());
+            case REPLY -> before(call.reply());
+            case AFTER -> after(call);
+        };
+    }
+
+    private Optional<At> before(Call.Leg leg) {
+        if (fault.event() instanceof Delay && leg != null) {
+            return Optional.of(at(leg.sent().beforeNanos(), fault.event()));
+        }
+        return arrivalOf(leg).map(arrival -> at(arrival.beforeNanos(), aimedAt(leg.step())));
+    }
+
+    /** Returns the form of the fault that hits the given message, which arrives next. */
+    private Event aimedAt(Pending message) {
+        Event event = fault.event();
+        if (event instanceof ServiceFault loss) {
+            return new ServiceFault(loss.node(), 1);
+        }
+        if (event instanceof NetworkFault network) {
+            return network.atPacket(1);
+        }
+        if (event instanceof ThrowFault) {
+            return new ThrowFault((Handover) message.toEvent());
+        }
+        return event instanceof Drop && message instanceof Message sent ? new Drop(sent.envelope()) : event;
+    }
+
+    /** Places the fault just before the request's next call, so that the work between the two calls is done. */
+    private Optional<At> after(Call call) {
+        StepTime end = arrivalOf(call.reply()).or(() -> arrivalOf(call.request())).orElse(call.step());
+        long nanos = calls.stream().skip(calls.indexOf(call) + 1L)
+                .filter(next -> next.cause() == call.cause() && next.parties().caller().equals(call.parties().caller()))
+                .findFirst().map(next -> next.step().beforeNanos())
+                .filter(next -> next > end.nanos() && next - end.nanos() < HitCalls.AFTER_REQUEST_NANOS)
+                .orElse(end.nanos());
+        return Optional.of(at(nanos, fault.event()));
+    }
+
+    private static Optional<StepTime> arrivalOf(Call.Leg leg) {
+        return Optional.ofNullable(leg).flatMap(Call.Leg::arrival);
+    }
+
+    private At at(long nanos, Event event) {
+        return new At(nanos, event, fault.point());
+    }
+}
