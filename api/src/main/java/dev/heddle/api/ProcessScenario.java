@@ -49,6 +49,18 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
         return this;
     }
 
+    /**
+     * Declares that the deployment has a liveness probe which fails once a process's main method has thrown, or its
+     * cluster's actor system has terminated. Such a process is then restarted. By default it lives on, as a real JVM
+     * does, for as long as it has an actor system or a non-daemon thread.
+     *
+     * <p>Declare it only if your probe detects those states. A route that always responds with 200 does not.
+     */
+    public ProcessScenario livenessProbe() {
+        spec.livenessProbe = true;
+        return this;
+    }
+
     /** Lets clients send commands to the actor at the given path, such as {@code /user/shop}. */
     public ProcessScenario clientsSend(String path, Commands.Generator... messages) {
         return clientsSend(actorsAt(path), messages);
@@ -82,8 +94,8 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
      * Adds a client written as plain code, which runs on its own machine. The search starts it at random times, and
      * several of its {@linkplain Session sessions} may overlap.
      *
-     * <p>An {@link AssertionError} violates {@code client-assertions}. So does an exception before the first fault;
-     * after a fault, an exception only ends the session.
+     * <p>An {@link AssertionError} violates {@code client-assertions}. So does any other exception, except for an I/O
+     * error, a timeout or an error status that a fault explains, which only ends the session.
      *
      * @param name the name of the machine
      */

@@ -30,7 +30,8 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
     }
 
     /**
-     * Returns {@code no-progress}: every client command receives a reply. It is checked in executions without faults.
+     * Returns {@code no-progress}: every client command receives a reply, unless a fault hit a node, link or message
+     * that it passed through or waited for. A call that fails with an error is no excuse.
      * An error counts as a reply, but if all replies are errors, the search reports the property as not checked.
      *
      * @param within the time allowed for the last reply

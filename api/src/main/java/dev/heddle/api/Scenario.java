@@ -264,8 +264,9 @@ public sealed interface Scenario permits ScenarioBuilder {
     Scenario sometimes(String id, Predicate<States> situation);
 
     /**
-     * Adds a property that must become true after faults stop. Every execution then has a {@linkplain #recoversWithin
-     * recovery phase}.
+     * Adds a property that must hold after faults stop, once the application's timers that are due by its deadline have
+     * run and their work has settled. It may be false in between. Every execution then has a
+     * {@linkplain #recoversWithin recovery phase}.
      *
      * @param within the time allowed for this property, even if other properties have later deadlines
      * @throws IllegalArgumentException if the time is negative or exceeds 24 days

@@ -47,6 +47,7 @@ public final class ScenarioSpec {
     /** True if all nodes run the same code with the same settings, so that they cannot choose their own addresses. */
     public boolean identicalNodes;
     public boolean realRemoting;
+    public boolean livenessProbe;
     public boolean asynchronous;
     public boolean serversLosePower;
     /** Starts a process in place of its main method, and returns the receiver of its commands. */

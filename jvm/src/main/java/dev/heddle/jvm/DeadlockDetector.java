@@ -241,7 +241,7 @@ public final class DeadlockDetector {
             World world = jvm.world;
             boolean idle = world.ready().isEmpty() && world.network().activeCount() == 0
                     && world.armed().stream().allMatch(StuckTimer.class::isInstance);
-            if (idle || world.simulated() && world.faultFree()) {
+            if (idle || world.simulated() && !jvm.port.excuses().coverTroubleOn(owner().node())) {
                 reportIfStuck.run();
             } else {
                 jvm.port.arm(new StuckTimer(owner(), reportIfStuck));

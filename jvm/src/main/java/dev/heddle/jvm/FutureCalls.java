@@ -87,7 +87,8 @@ public final class FutureCalls {
             note(task, thrown, process);
         }
         if (process != null && process.futures.first == null
-                && (process.node().isClient() ? thrown instanceof AssertionError : process.jvm.port.faultFree())
+                && (process.node().isClient() ? thrown instanceof AssertionError
+                        : !process.jvm.port.excuses().coverTroubleOn(process.node()))
                 && SimulatedJvm.withoutEffect(() -> isOfApplication(thrown, process))) {
             process.futures.first = thrown;
         }

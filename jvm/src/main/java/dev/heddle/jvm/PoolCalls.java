@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
+import java.util.concurrent.RunnableScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -140,9 +141,22 @@ public final class PoolCalls {
         if (thread != null && thread.executor == executor) {
             thread.feedsExecutor = true;
         }
+        if (thread != null && task instanceof RunnableScheduledFuture<?> scheduled) {
+            reportDelay(thread.process, scheduled);
+        }
         StepNotes notes = notes();
         if (notes != null && !(executor instanceof ScheduledThreadPoolExecutor) && !notes.site().location().isEmpty()) {
             notes.expect(executor, task, Clause.of("submits a task that its pool never starts"), notes.site());
+        }
+    }
+
+    private static void reportDelay(SimulatedProcess process, RunnableScheduledFuture<?> task) {
+        // Existing tests have no recovery phase, and a decorated task would run the application's code here.
+        boolean ofJdk = task.getClass().getClassLoader() == null;
+        if (ofJdk && process.node() != null && !process.node().isServer()
+                && !process.jvm.world.deviations().areEnabled()) {
+            process.jvm.port.delayedTask(
+                    task.getDelay(TimeUnit.NANOSECONDS), () -> process.isAlive() && !task.isDone());
         }
     }
 

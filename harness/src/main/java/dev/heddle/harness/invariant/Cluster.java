@@ -52,12 +52,17 @@ public interface Cluster {
     /** Returns true if no fault has happened in the execution, and no command was sent to a node that was down. */
     boolean faultFree();
 
+    /** Returns true if a fault hit a node, link or message that a client's operation passed through or waited for. */
+    default boolean excusesMissingReply(int operation) {
+        return false;
+    }
+
     /** Returns true during a recovery phase. */
     default boolean isInRecoveryPhase() {
         return false;
     }
 
-    /** Returns the time of the last fault, like {@link #nowNanos}, or 0. A pause counts until its end. */
+    /** Returns the time of the last fault, like {@link #nowNanos}, or 0. Pauses and delays count in full. */
     default long lastFaultNanos() {
         return 0;
     }

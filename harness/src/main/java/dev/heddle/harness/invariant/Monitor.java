@@ -16,10 +16,20 @@ public interface Monitor {
 
     /**
      * Returns true while a liveness property is not yet satisfied. The recovery phase stops early once all monitors
-     * return false.
+     * return false, unless one {@linkplain #mustLast must last}.
      */
     default boolean awaits(Cluster cluster) {
         return false;
+    }
+
+    /** Returns true if the property must still hold after the timers that are due by its deadline have run. */
+    default boolean mustLast(Cluster cluster) {
+        return false;
+    }
+
+    /** Returns the {@link #readings} without leaving any out, so that those of any two moments can be compared. */
+    default Map<ReadValue, String> allReadings(Cluster cluster) {
+        return readings(cluster);
     }
 
     /** Returns the queries whose replies the monitor still awaits. Called a few times during the recovery phase. */

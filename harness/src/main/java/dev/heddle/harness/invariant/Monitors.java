@@ -1,8 +1,10 @@
 package dev.heddle.harness.invariant;
 
 import dev.heddle.harness.invariant.MonitoredSystem.MonitorView;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -41,7 +43,7 @@ public final class Monitors {
         undecided = new boolean[invariants.size()];
         shown = new MonitorView[invariants.size()];
         needsEveryStep = new boolean[invariants.size()];
-        goals = IntStream.range(0, invariants.size()).mapToObj(this::goal).toList();
+        goals = IntStream.range(0, invariants.size()).<Goal>mapToObj(MonitorGoal::new).toList();
     }
 
     /** Replaces all monitors with new ones for the next execution. */
@@ -148,10 +150,42 @@ public final class Monitors {
         return goals;
     }
 
-    private Goal goal(int monitor) {
-        return new Goal(invariants.get(monitor).within(), () -> awaits(monitor),
-                () -> atEnd(monitor, RoundEnd.RECOVERED),
-                () -> ask(monitor, List.of(), () -> monitors[monitor].queries(shown[monitor])));
+    private final class MonitorGoal implements Goal {
+        private final int monitor;
+
+        MonitorGoal(int monitor) {
+            this.monitor = monitor;
+        }
+
+        @Override
+        public Duration within() {
+            return invariants.get(monitor).within();
+        }
+
+        @Override
+        public boolean isAwaited() {
+            return awaits(monitor);
+        }
+
+        @Override
+        public Violation violation() {
+            return atEnd(monitor, RoundEnd.RECOVERED);
+        }
+
+        @Override
+        public List<Query> queries() {
+            return ask(monitor, List.of(), () -> monitors[monitor].queries(shown[monitor]));
+        }
+
+        @Override
+        public boolean mustLast() {
+            return ask(monitor, false, () -> monitors[monitor].mustLast(shown[monitor]));
+        }
+
+        @Override
+        public Map<ReadValue, String> readings() {
+            return ask(monitor, Map.of(), () -> monitors[monitor].allReadings(shown[monitor]));
+        }
     }
 
     private boolean awaits(int monitor) {
@@ -159,9 +193,9 @@ public final class Monitors {
     }
 
     /** Records that a recovery phase reached its delivery limit, which leaves the waiting monitors undecided. */
-    public void cutOff() {
+    public void cutOff(List<Goal> met) {
         for (int i = 0; i < monitors.length; i++) {
-            undecided[i] |= awaits(i);
+            undecided[i] |= !met.contains(goals.get(i)) && (awaits(i) || goals.get(i).mustLast());
         }
     }
 
@@ -171,11 +205,15 @@ public final class Monitors {
                 .toList();
     }
 
-    /** Checks the invariants at the end of a round, and returns the first violation or null. */
-    public Violation checkEnd(RoundEnd end) {
+    /**
+     * Checks the invariants at the end of a round, and returns the first violation or null.
+     *
+     * @param met the goals that have passed their final check already
+     */
+    public Violation checkEnd(RoundEnd end, List<Goal> met) {
         Violation violation = null;
         for (int i = 0; i < monitors.length && violation == null && !system.isUncontrolled(); i++) {
-            violation = atEnd(i, end);
+            violation = met.contains(goals.get(i)) ? null : atEnd(i, end);
         }
         return violation;
     }

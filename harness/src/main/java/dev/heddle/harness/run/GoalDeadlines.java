@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * The deadlines of the goals in one recovery phase. A goal meets its deadline if it holds at some moment before the
- * deadline while nothing is pending. All goals are checked again when the recovery phase is over.
+ * deadline while nothing is pending. All goals are checked again once they hold together.
  */
 final class GoalDeadlines {
     private final List<Goal> goals;
@@ -28,7 +28,7 @@ final class GoalDeadlines {
         this.beginNanos = beginNanos;
         this.overNanos = overNanos;
         for (Goal goal : goals) {
-            rounds.add(new QueryRounds(goal.queries(), beginNanos, dueNanos(goal)));
+            rounds.add(new QueryRounds(goal::queries, beginNanos, dueNanos(goal)));
             if (dueNanos(goal) < overNanos) {
                 open.add(goal);
             }
@@ -36,18 +36,18 @@ final class GoalDeadlines {
         open.sort(Comparator.comparingLong(this::dueNanos));
     }
 
-    private long dueNanos(Goal goal) {
+    long dueNanos(Goal goal) {
         return goal.within() == null ? overNanos : Math.min(overNanos, beginNanos + goal.within().toNanos());
     }
 
     /** Returns true if any goal is not satisfied yet. Call it only while nothing is pending. */
     boolean awaited() {
-        open.removeIf(goal -> !goal.awaited().getAsBoolean());
+        open.removeIf(goal -> !goal.isAwaited());
         if (!open.isEmpty()) {
             return true;
         }
         for (int asked = 0; asked < goals.size(); asked++) {
-            if (goals.get(lastAwaited).awaited().getAsBoolean()) {
+            if (goals.get(lastAwaited).isAwaited()) {
                 return true;
             }
             lastAwaited = (lastAwaited + 1) % goals.size();
@@ -75,12 +75,20 @@ final class GoalDeadlines {
     Violation missedBefore(long nanos) {
         while (!open.isEmpty() && nextNanos() < nanos) {
             Goal goal = open.remove(0);
-            Violation missed = goal.violation().get();
+            Violation missed = goal.violation();
             if (missed != null) {
-                return missed.withWords(missed.detail()
-                        + " (its deadline is " + Form.seconds(goal.within().toNanos()) + " after faults stop)", "");
+                return withDeadline(missed, goal);
             }
         }
         return null;
+    }
+
+    /** Adds a goal's deadline to its violation, unless the goal has the whole recovery phase. */
+    Violation withDeadline(Violation missed, Goal goal) {
+        if (dueNanos(goal) == overNanos) {
+            return missed;
+        }
+        return missed.withWords(missed.detail()
+                + " (its deadline is " + Form.seconds(goal.within().toNanos()) + " after faults stop)", "");
     }
 }

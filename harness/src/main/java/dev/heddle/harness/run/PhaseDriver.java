@@ -106,7 +106,7 @@ final class PhaseDriver {
             return checkSafety();
         }
         if (!recovery.completed()) {
-            monitors.cutOff();
+            monitors.cutOff(recovery.met());
             return checkSafety();
         }
         if (recovery.missed() != null) {
@@ -118,12 +118,12 @@ final class PhaseDriver {
     }
 
     private Outcome.Violated checkSafety() {
-        Violation violation = monitors.checkEnd(Monitors.RoundEnd.UNRECOVERED);
+        Violation violation = monitors.checkEnd(Monitors.RoundEnd.UNRECOVERED, recovery.met());
         return violation == null ? null : new Outcome.Violated(violation);
     }
 
     private Outcome.Violated checkSafetyAndLiveness() {
-        Violation violation = monitors.checkEnd(Monitors.RoundEnd.RECOVERED);
+        Violation violation = monitors.checkEnd(Monitors.RoundEnd.RECOVERED, recovery.met());
         return violation == null ? null : Outcome.Violated.ofLiveness(violation);
     }
 

@@ -12,16 +12,20 @@ import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Timer;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * The fixed rule that chooses the steps of one recovery phase.
  *
  * <p>In a recovery phase every node is up, and messages are delivered in the order in which they were sent. The timer
  * that is due first fires only if no message is pending, as if messages took no time. If nothing is pending, a
- * {@linkplain Workload#probe probe} is sent to each node in turn. The recovery phase is over as soon as nothing is
- * pending or awaited, when its time is used up, or when an invariant misses its own {@linkplain Goal deadline}.
+ * {@linkplain Workload#probe probe} is sent to each node in turn. Once all goals hold, timers go on firing for the
+ * sake of each {@link LastingGoal}. The recovery phase is over when those are met, when its time is used up, or when an
+ * invariant misses its own {@linkplain Goal deadline}.
  */
 final class RecoveryPhaseStrategy implements Strategy {
     /** The maximum number of deliveries in a recovery phase. If it is reached, liveness is not checked. */
@@ -33,12 +37,32 @@ final class RecoveryPhaseStrategy implements Strategy {
 
     /** The approximate number of later rounds of probes, which are spread over the time until the next deadline. */
     private static final int PROBE_ROUNDS = 100;
+    /** The longest wait for the aftereffects of faults. It is TCP's longest pause, and also ends a hung shutdown. */
+    private static final long MAX_AFTEREFFECT_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    /** The parts of a recovery phase, in order. */
+    private enum Stage {
+        NEW,
+        /** The nodes that are down start. */
+        STARTING,
+        /** The last effects of faults wear off. The deadlines have not started yet. */
+        AFTEREFFECTS,
+        /** Some goal does not hold yet. */
+        AWAITING,
+        /** All goals have held, but some must last. */
+        LASTING
+    }
 
     private final Workload workload;
     private final List<Goal> goals;
+    private final List<LastingGoal> lasting = new ArrayList<>();
+    private final List<Goal> met = new ArrayList<>();
+    private Stage stage = Stage.NEW;
+    private List<BooleanSupplier> aftereffects = List.of();
     private GoalDeadlines deadlines;
     private long lastDelivery;
     private long beginNanos;
+    private long overNanos;
     private int started;
     private int earlierProbes;
     private int probes;
@@ -71,28 +95,64 @@ final class RecoveryPhaseStrategy implements Strategy {
         return missed;
     }
 
+    /** Returns the goals that have passed their final check before the end of the recovery phase. */
+    List<Goal> met() {
+        return met;
+    }
+
     @Override
     public Action choose(World world) {
-        if (deadlines == null) {
-            begin(world);
+        if (stage == Stage.NEW) {
+            lastDelivery = world.deliveries() + MAX_DELIVERIES;
+            stage = Stage.STARTING;
         }
-        Action start = start(world);
-        if (start != null) {
-            return start;
+        if (stage == Stage.STARTING) {
+            Action start = start(world);
+            if (start != null) {
+                return start;
+            }
+            aftereffects = world.port().marks().aftereffects();
+            stage = Stage.AFTEREFFECTS;
         }
         if (world.deliveries() >= lastDelivery + periodicDeliveries(world)) {
+            completed = stage == Stage.LASTING && lasting.stream().allMatch(LastingGoal::holdsAfterFirstBatch);
             return null;
         }
         Action oldest = world.model().oldest();
-        return oldest != null ? oldest : whenIdle(world);
+        if (stage == Stage.AFTEREFFECTS) {
+            aftereffects.removeIf(lasts -> !lasts.getAsBoolean());
+            long limitNanos = world.phases().recoveryBeginNanos() + MAX_AFTEREFFECT_NANOS;
+            if (aftereffects.isEmpty() || oldest == null && nextTimerNanos(world) > limitNanos) {
+                startDeadlines(world);
+            }
+        }
+        if (oldest != null) {
+            return oldest;
+        }
+        return switch (stage) {
+            case AWAITING -> awaitGoals(world);
+            case LASTING -> runRemainingTimers(world);
+            default -> world.model().dueFirst();
+        };
     }
 
-    private void begin(World world) {
-        lastDelivery = world.deliveries() + MAX_DELIVERIES;
+    private static long nextTimerNanos(World world) {
+        Timer due = world.model().dueFirst();
+        return due == null ? Long.MAX_VALUE : due.deadlineNanos();
+    }
+
+    private void startDeadlines(World world) {
+        stage = Stage.AWAITING;
         beginNanos = world.nowNanos();
+        overNanos = beginNanos + (world.phases().recoveryDeadlineNanos() - world.phases().recoveryBeginNanos());
         probed = new Addressees(world.nodeSet(), workload);
         probesLeft = probed.size();
-        deadlines = new GoalDeadlines(goals, beginNanos, world.phases().recoveryDeadlineNanos());
+        deadlines = new GoalDeadlines(goals, beginNanos, overNanos);
+        for (Goal goal : goals) {
+            if (goal.mustLast()) {
+                lasting.add(new LastingGoal(goal, beginNanos, deadlines.dueNanos(goal)));
+            }
+        }
     }
 
     /** Returns the action that starts the next node that is down, or null. */
@@ -100,7 +160,7 @@ final class RecoveryPhaseStrategy implements Strategy {
         while (started < world.size()) {
             Node node = world.nodes().get(started);
             // Without a fault, an actor that has stopped did so deliberately, and nothing would restart it.
-            if (world.terminated(node) && !world.faultFree()) {
+            if (world.terminated(node) && world.port().excuses().coverTroubleOn(node)) {
                 return new Crash(node.name());
             }
             started++;
@@ -113,15 +173,14 @@ final class RecoveryPhaseStrategy implements Strategy {
 
     /** Returns the extra deliveries allowed for heartbeats and gossip: one for each simulated millisecond so far. */
     private long periodicDeliveries(World world) {
-        long millis = TimeUnit.NANOSECONDS.toMillis(world.nowNanos() - beginNanos);
+        long millis = TimeUnit.NANOSECONDS.toMillis(world.nowNanos() - world.phases().recoveryBeginNanos());
         return world.simulated() ? Math.min(millis, MAX_PERIODIC_DELIVERIES) : 0;
     }
 
-    private Action whenIdle(World world) {
+    private Action awaitGoals(World world) {
         Workload.Draw probe = workload.probe(earlierProbes + probes);
         if ((probe == null || probes > 0) && !deadlines.awaited()) {
-            completed = true;
-            return null;
+            return whenAllHold(world);
         }
         Timer due = world.model().dueFirst();
         long dueNanos = due == null ? Long.MAX_VALUE : due.deadlineNanos();
@@ -133,19 +192,72 @@ final class RecoveryPhaseStrategy implements Strategy {
             probesLeft--;
             world.census().probesBegin();
             Node receiver = probed.inTurn(probes++, node -> probe.receivers().test(node.name()));
-            return new Command(Workload.PROBER, receiver.name(), probe.text()).masked(world.operator());
+            return send(new Command(Workload.PROBER, receiver.name(), probe.text()), world);
         }
         Command query = deadlines.query(dueNanos);
         if (query != null) {
-            return query.masked(world.operator());
+            return send(query, world);
         }
         missed = deadlines.missedBefore(dueNanos);
-        if (missed != null || dueNanos > world.phases().recoveryDeadlineNanos()) {
-            completed = true;
-            return null;
+        if (missed != null || dueNanos > overNanos) {
+            return complete();
+        }
+        for (LastingGoal one : lasting) {
+            LastingGoal.Status status = one.checkMeanwhile(world, dueNanos);
+            if (status == LastingGoal.Status.MISSED) {
+                judge(one.goal);
+                return complete();
+            }
         }
         timerFired = true;
         return due;
+    }
+
+    private Action send(Command command, World world) {
+        lasting.forEach(one -> one.commandSent(world.nowNanos()));
+        return command.masked(world.operator());
+    }
+
+    private Action whenAllHold(World world) {
+        if (lasting.isEmpty()) {
+            return complete();
+        }
+        stage = Stage.LASTING;
+        // Judge the other liveness properties now, because the remaining timers may run far beyond their deadlines.
+        for (Goal goal : goals) {
+            if (goal.within() != null && !goal.mustLast()) {
+                judge(goal);
+            }
+        }
+        return runRemainingTimers(world);
+    }
+
+    private Action runRemainingTimers(World world) {
+        for (Iterator<LastingGoal> open = lasting.iterator(); open.hasNext();) {
+            LastingGoal one = open.next();
+            LastingGoal.Status status = one.check(world, nextTimerNanos(world));
+            if (status != LastingGoal.Status.OPEN) {
+                judge(one.goal);
+                open.remove();
+            }
+        }
+        return missed != null || lasting.isEmpty() ? complete() : world.model().dueFirst();
+    }
+
+    /** Runs a goal's final check. */
+    private void judge(Goal goal) {
+        Violation violation = goal.violation();
+        if (violation == null) {
+            met.add(goal);
+        } else if (missed == null) {
+            missed = deadlines.withDeadline(violation, goal);
+        }
+    }
+
+    /** Ends the recovery phase, and returns the null that tells the coordinator so. */
+    private Action complete() {
+        completed = true;
+        return null;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.FaultMarks;
 import dev.heddle.harness.world.delivery.History;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
@@ -13,6 +14,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The client commands and replies in one execution. Each reply is matched with its command. */
 final class ClientHistory {
@@ -25,9 +28,16 @@ final class ClientHistory {
     private final List<ClientEvent> eventsToRead = Collections.unmodifiableList(events);
     private final Map<List<String>, Integer> named = new HashMap<>();
     private final History history;
+    private final FaultMarks marks;
+    private final List<Origin> origins = new ArrayList<>();
+    private final BitSet answered = new BitSet();
     private int operations;
 
-    ClientHistory(History history) {
+    /** The node at which an operation began, with its incarnation at that time. */
+    record Origin(Node node, int incarnation, FaultMarks.MarkTime time) {}
+
+    ClientHistory(History history, FaultMarks marks) {
+        this.marks = marks;
         this.history = history;
     }
 
@@ -36,6 +46,8 @@ final class ClientHistory {
         named.clear();
         handled.clear();
         asExpected.clear();
+        origins.clear();
+        answered.clear();
         operations = 0;
     }
 
@@ -46,10 +58,26 @@ final class ClientHistory {
     /** Records a command and returns its message. */
     Message invoked(Endpoint client, Node node, String text, TargetSystem system) {
         int operation = operation(client, system.operation(text));
+        if (operation == origins.size()) {
+            beginsAt(node);
+        }
         events.add(new ClientEvent.Invoked(operation, client.name(), node.index(), text, roleAt(node)));
         Message message = message(client, node, text, operation, system);
         message.belongsTo(operation);
         return message;
+    }
+
+    private void beginsAt(Node node) {
+        origins.add(new Origin(node, node.incarnation(), marks.now()));
+    }
+
+    Origin origin(int operation) {
+        return origins.get(operation);
+    }
+
+    /** Returns the origins of the earlier operations that have no reply yet, oldest first. */
+    Stream<Origin> unansweredBefore(int operation) {
+        return IntStream.range(0, operation).filter(earlier -> !answered.get(earlier)).mapToObj(origins::get);
     }
 
     private static ClientEvent.Role roleAt(Node receiver) {
@@ -59,11 +87,13 @@ final class ClientHistory {
     /** Records a call made by a session and returns its operation number. */
     int called(String session, Node machine, String text) {
         events.add(new ClientEvent.Invoked(operations, session, machine.index(), text, ClientEvent.Role.CALL));
+        beginsAt(machine);
         return operations++;
     }
 
     void returned(ClientEvent.Replied result) {
         events.add(result);
+        answered.set(result.operation());
     }
 
     private static Message message(Endpoint client, Node node, String text, int operation, TargetSystem system) {
@@ -102,7 +132,7 @@ final class ClientHistory {
         history.responded(response);
         Node node = response.from().node();
         if (response.operation() != Response.NO_OPERATION && node != null) {
-            events.add(new ClientEvent.Replied(
+            returned(new ClientEvent.Replied(
                     response.operation(), response.client().name(), node.index(), response.reply()));
         }
     }

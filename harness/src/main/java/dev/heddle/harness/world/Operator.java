@@ -1,6 +1,7 @@
 package dev.heddle.harness.world;
 
 import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.NodeClock;
@@ -48,7 +49,7 @@ public final class Operator {
     public void crashAt(DiskPoint point, Pending next, Consumer<Boolean> happened) {
         Node node = next.receiver().node();
         node.disk().crashAt(point, () -> {
-            world.failures.faultInHandler();
+            world.failures.faultInHandler(node, Harm.ERROR);
             world.nodes.down(node);
         });
         world.threads().atEndOfStep(() -> {
@@ -72,10 +73,29 @@ public final class Operator {
 
     /** Replaces a pending message with another. */
     public void corrupt(Message message, Message other) {
+        world.marks.lose(message);
         world.pendingEvents.replace(message, other);
     }
 
+    /** Delays the next message from one node to another. */
+    public void delay(Node from, Node to, long nanos) {
+        world.marks.disruptLink(from, to);
+        world.failures.faultLastsUntil(world.nowNanos() + nanos);
+        world.time().delayNext(from, to, nanos);
+    }
+
+    private void markCrash(Node node) {
+        if (!world.excuses.coverTroubleOn(node)) {
+            // The process has exited of its own accord.
+            return;
+        }
+        // A service holds no work but the calls of its clients, which see their connections fail.
+        world.marks.add(node, node.isService() ? Harm.ERROR : Harm.LOSS);
+        world.marks.addWhile(node, Harm.DISRUPTION, () -> !node.up());
+    }
+
     private void stopCrashed(Node node) {
+        markCrash(node);
         world.system.abandon(node);
         world.context.acted(node);
         world.pendingEvents.crashed(node);
@@ -133,7 +153,7 @@ public final class Operator {
     /** Sends a client's command. */
     public void command(Endpoint client, Node node, String text) {
         if (!node.up()) {
-            world.failures.commandLost();
+            world.failures.commandLost(node);
         }
         Message command = world.clients.invoked(client, node, secrets.restore(text), world.system);
         world.port().calls().requested(command.operation(), text);

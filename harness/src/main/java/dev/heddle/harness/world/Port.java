@@ -10,9 +10,12 @@ import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.support.random.NodeRandom;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.call.CallLog;
+import dev.heddle.harness.world.delivery.Contacts;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Endpoints;
 import dev.heddle.harness.world.delivery.FailureTracker;
+import dev.heddle.harness.world.delivery.FaultMarks;
+import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.delivery.Impairments;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
@@ -23,6 +26,7 @@ import dev.heddle.harness.world.delivery.SimulatedTime;
 import dev.heddle.harness.world.delivery.StepContext;
 import dev.heddle.harness.world.delivery.Task;
 import dev.heddle.harness.world.delivery.Timer;
+import dev.heddle.harness.world.delivery.Timers;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.InjectedException;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
@@ -34,6 +38,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /**
  * The interface through which the adapter for the system under test reports events and reads the clock and random
@@ -46,21 +51,27 @@ public final class Port {
     private final PendingEvents pendingEvents;
     private final ClientHistory clients;
     private final FailureTracker failures;
+    private final List<Node> nodes;
+    private final FaultMarks marks;
+    private final Contacts contacts;
+    private final Excuses excuses;
     private final StepContext context;
     private final ApplicationLog log;
     private final CallLog calls;
     private final SortedSet<Remark> remarks = new TreeSet<>();
     final SortedMap<String, String> servers = new TreeMap<>();
 
-    Port(
-            Endpoints endpoints, PendingEvents pendingEvents, ClientHistory clients, FailureTracker failures,
-            StepContext context, ApplicationLog log) {
+    Port(World world, Endpoints endpoints) {
         this.endpoints = endpoints;
-        this.pendingEvents = pendingEvents;
-        this.clients = clients;
-        this.failures = failures;
-        this.context = context;
-        this.log = log;
+        nodes = world.nodes();
+        pendingEvents = world.pendingEvents;
+        clients = world.clients;
+        failures = world.failures;
+        marks = world.marks;
+        contacts = world.contacts;
+        excuses = world.excuses;
+        context = world.context;
+        log = world.log();
         calls = new CallLog(context, pendingEvents.history(), pendingEvents.time().isSimulated());
     }
 
@@ -98,6 +109,11 @@ public final class Port {
         if (timer.owner().node().up()) {
             pendingEvents.add(timer);
         }
+    }
+
+    /** Reports a task that an executor will run after a delay, unless the task is no longer pending by then. */
+    public void delayedTask(long delayNanos, BooleanSupplier isPending) {
+        pendingEvents.timers().addDelayed(new Timers.DelayedTask(nowNanos() + delayNanos, isPending), nowNanos());
     }
 
     /** Cancels a timer. Returns false if it has already fired, expired or been cancelled. */
@@ -263,7 +279,7 @@ public final class Port {
 
     /** Reports an exception that escaped from a handler. Consequences of injected faults are ignored. */
     public void failed(Failure uncaught) {
-        if (!excusesOutage(uncaught.cause())) {
+        if (uncaught.node() < 0 || !excusesOutage(nodes.get(uncaught.node()), uncaught.cause())) {
             failures.failed(uncaught);
             if (failures.failure() == uncaught) {
                 log().notes().addThrow(uncaught.cause());
@@ -275,8 +291,8 @@ public final class Port {
      * Returns true, and records a remark, if an exception indicates that a fault has made a database server
      * unreachable.
      */
-    public boolean excusesOutage(Throwable thrown) {
-        boolean excused = failures.isOutage(thrown);
+    public boolean excusesOutage(Node node, Throwable thrown) {
+        boolean excused = excuses.coverOutage(node, thrown, nodes);
         if (excused) {
             remark(new Remark(Remark.Topic.SOUGHT, "an uncaught exception from a lost database connection (attributed"
                     + " to an injected fault; verify recovery with an eventually property)"));
@@ -298,9 +314,16 @@ public final class Port {
         return Collections.unmodifiableSortedMap(servers);
     }
 
-    /** Returns false after the first fault. From then on, the target may drop messages without reporting them. */
-    public boolean faultFree() {
-        return failures.faultFree();
+    public FaultMarks marks() {
+        return marks;
+    }
+
+    public Contacts contacts() {
+        return contacts;
+    }
+
+    public Excuses excuses() {
+        return excuses;
     }
 
     /** Records that a fault may happen at any step of the execution. */
@@ -313,7 +336,14 @@ public final class Port {
         pendingEvents.history().persisted();
     }
 
-    /** Reports a message that the target dropped. */
+    /** Reports that a message on a node has found no actor. If a fault stopped the actor, it has hit that message. */
+    public void deadLetterOn(Node node) {
+        if (excuses.coverStoppedActor(node)) {
+            marks.add(node, Harm.LOSS);
+        }
+    }
+
+    /** Reports a message that the target dropped without an {@linkplain Excuses excuse}. */
     public void lost(LostMessage message) {
         failures.lost(message);
     }

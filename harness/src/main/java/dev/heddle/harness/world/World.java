@@ -13,11 +13,13 @@ import dev.heddle.harness.schedule.event.SpuriousWakeup;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.delivery.Arrival;
 import dev.heddle.harness.world.delivery.Channel;
+import dev.heddle.harness.world.delivery.Contacts;
 import dev.heddle.harness.world.delivery.Deliveries;
 import dev.heddle.harness.world.delivery.Deviations;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Endpoints;
 import dev.heddle.harness.world.delivery.FailureTracker;
+import dev.heddle.harness.world.delivery.FaultMarks;
 import dev.heddle.harness.world.delivery.History;
 import dev.heddle.harness.world.delivery.Network;
 import dev.heddle.harness.world.delivery.Node;
@@ -55,7 +57,10 @@ public final class World {
     final NodeSet nodes;
     private final Endpoints endpoints = new Endpoints();
     private final History history = new History();
-    final ClientHistory clients = new ClientHistory(history);
+    final ClientHistory clients;
+    final FaultMarks marks;
+    final Contacts contacts;
+    final Excuses excuses;
     final FailureTracker failures;
     final StepContext context;
     private final ApplicationLog log = new ApplicationLog();
@@ -79,19 +84,24 @@ public final class World {
         this.options = options;
         nodes = new NodeSet(options.nodes());
         context = new StepContext(options.timing().simulated());
-        failures = new FailureTracker(nodes, context::nowNanos);
-        network = new Network(options.network(), nodes.all().size(), context::nowNanos);
+        marks = new FaultMarks(size(), context, history);
+        contacts = new Contacts(nodes.all());
+        clients = new ClientHistory(history, marks);
+        excuses = new Excuses(marks, contacts, clients, options.timing().simulated());
+        failures = new FailureTracker(nodes, context, marks);
+        network = new Network(options.network(), nodes.all().size(), context::nowNanos, marks);
         pendingEvents = new PendingEvents(options.timing(), size(), network, timers, history, failures, context);
         deliveries = new Deliveries(pendingEvents, context, history, failures);
         census = new Census(context, history, clients);
         phases = new Phases(context::nowNanos, context::deliveries);
-        port = new Port(endpoints, pendingEvents, clients, failures, context, log);
+        port = new Port(this, endpoints);
         preemptions = new Preemptions(port, pendingEvents.time(), history, context);
         history.watch(this::noteCreation);
         reset(0);
     }
 
     private void noteCreation(Pending pending) {
+        contacts.created(pending);
         port.calls().created(pending);
         if (log.notes().areWanted()) {
             long delayNanos = pending instanceof Timer timer ? timer.deadlineNanos() - nowNanos() : 0;
@@ -121,6 +131,8 @@ public final class World {
         context.reset(seed);
         phases.reset();
         failures.clear();
+        marks.clear();
+        contacts.clear();
         preemptions.clear();
         census.clear();
         port.servers.clear();
@@ -188,6 +200,7 @@ public final class World {
         } else if (action instanceof Postpone postpone) {
             deviations().plan(postpone);
         } else {
+            marks.refresh();
             ((Effect) action).applyTo(this);
         }
     }
@@ -264,6 +277,11 @@ public final class World {
     /** Returns the i-th armed timer, in an order that is the same in every run. */
     public Timer timer(int i) {
         return timers.get(i);
+    }
+
+    /** Returns the time of the application's last timer that is due by a limit, or 0. */
+    public long lastApplicationTimerBy(long limitNanos) {
+        return timers.lastOfApplicationBy(limitNanos);
     }
 
     /** Returns all armed timers. */
@@ -364,6 +382,7 @@ public final class World {
         return clients.events();
     }
 
+    /** Returns true if no fault has happened. This is for reports; see {@link Excuses} for what a fault explains. */
     public boolean faultFree() {
         return failures.faultFree();
     }

@@ -68,6 +68,11 @@ public final class WorldView implements MonitoredSystem.MonitorView {
     }
 
     @Override
+    public boolean excusesMissingReply(int operation) {
+        return world.excuses.coverMissingReply(operation, world.phases().recoveryBeginNanos());
+    }
+
+    @Override
     public List<ClientEvent> clients() {
         return record(world.clients(), !world.clients().isEmpty());
     }

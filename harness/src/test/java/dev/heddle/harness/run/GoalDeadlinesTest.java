@@ -27,6 +27,6 @@ class GoalDeadlinesTest {
     }
 
     private Goal goal(String name) {
-        return new Goal(null, () -> evaluated.add(name) && name.equals(unsatisfied), () -> null, List::of);
+        return () -> evaluated.add(name) && name.equals(unsatisfied);
     }
 }

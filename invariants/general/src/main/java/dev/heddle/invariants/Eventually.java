@@ -45,6 +45,16 @@ record Eventually(String id, Supplier<RecoveryPhaseMonitor> property) implements
         }
 
         @Override
+        public boolean mustLast(Cluster cluster) {
+            return isOwedBy(cluster) && property.mustLast(cluster);
+        }
+
+        @Override
+        public Map<ReadValue, String> allReadings(Cluster cluster) {
+            return property.allReadings(cluster);
+        }
+
+        @Override
         public List<Query> queries(Cluster cluster) {
             return property.queries(cluster);
         }

@@ -52,7 +52,7 @@ public final class GeneralInvariants {
      * with a recovery phase.
      *
      * @param progress accepts the replies that count. If the scenario has a probe, some node must send such a reply
-     *     within the scenario's recovery time; without a probe, every command in a fault-free execution must receive
+     *     within the scenario's recovery time; without a probe, every command that no fault has hit must receive
      *     one.
      */
     public static Invariant noProgress(Predicate<String> progress) {

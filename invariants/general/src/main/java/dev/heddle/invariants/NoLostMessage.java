@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * An invariant that checks that no message is lost for the given reason. Dead letters and unhandled messages count only
- * until the first fault, because a correct system may lose messages to a crashed node.
+ * until a fault affects their node, because a correct system may lose messages to a crashed peer.
  */
 record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant {
     @Override

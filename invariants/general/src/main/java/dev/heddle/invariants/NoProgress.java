@@ -19,15 +19,15 @@ import java.util.function.Predicate;
  * faults.
  *
  * <p>Checked only at the end of the recovery phase. If the scenario has a probe, at least one of the probes sent must
- * be answered as promised. Without a probe, every command must be answered, provided that no fault has happened since
- * the execution began: then no command can have been lost.
+ * be answered as promised. Without a probe, every command must be answered, unless a fault hit something that it
+ * passed through or waited for.
  *
  * <p>There are no false alarms for a target that makes this promise. Probes are sent when all nodes are up and
  * connected, no later message is lost, and the run lasts as long as the target claims to need. Commands that a crash, a
  * partition or a drop may have lost need no reply. A run that is still busy at its delivery limit is not checked.
  *
  * @param progress accepts the replies that count as progress. An error never counts as the reply to a probe.
- * @param despiteProbe true if every command in a fault-free execution needs a reply even if there is a probe
+ * @param despiteProbe true if every command needs a reply even if there is a probe
  */
 record NoProgress(Predicate<String> progress, boolean despiteProbe) implements Invariant {
     static final String ID = "no-progress";
@@ -44,13 +44,15 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
 
     @Override
     public String needs() {
-        return LivenessMonitor.RECOVERY_PHASE + ", and either a probe (Property.repliesAgain), or no faults and a reply"
-                + " that is not an error";
+        return LivenessMonitor.RECOVERY_PHASE + ", and either a probe (Property.repliesAgain), or a reply that is not"
+                + " an error";
     }
 
     private final class ProgressMonitor extends LivenessMonitor implements EventMonitor {
         private final List<ClientEvent> operations = new ArrayList<>();
         private final BitSet replied = new BitSet();
+        /** The operations that are excused in this round. One that waits for a silent peer may fail by the next. */
+        private final BitSet excused = new BitSet();
         /** The probe operations in this round. A late reply to an earlier probe proves nothing. */
         private final BitSet probes = new BitSet();
         /** The last error reply to a probe, or null. */
@@ -71,6 +73,7 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
         public void nextRound(Cluster cluster) {
             read(cluster);
             probes.clear();
+            excused.clear();
             probeGotReply = false;
             refusal = null;
         }
@@ -84,13 +87,16 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
         public Violation unmet(Cluster cluster) {
             read(cluster);
             boolean probed = !probes.isEmpty();
-            applies = probed || cluster.faultFree() && served;
-            int waiting = replied.nextClearBit(0);
+            applies = probed || served;
             if (probed && !probeGotReply) {
                 return Violation.of(ID, List.of(), Clause.of(
                         "after faults stopped, no node sent the expected reply to %s%s", lastProbe.text(),
                         refusal == null ? "" : Clause.of("; the last reply was %s", Text.line(refusal))));
-            } else if (probed && !despiteProbe || !cluster.faultFree() || waiting >= operations.size()) {
+            } else if (probed && !despiteProbe) {
+                return null;
+            }
+            int waiting = firstUnexcused(cluster);
+            if (waiting >= operations.size()) {
                 return null;
             }
             ClientEvent asked = operations.get(waiting);
@@ -99,8 +105,20 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
             Clause waits = session ? Clause.of("a session of %s did not finish", node) : Clause.of(
                     "%s sent %s to %s and did not get the expected reply", asked.client(), Text.line(asked.text()),
                     node);
-            return Violation.of(ID, List.of(node), waits.words() + ", although no fault was injected")
+            String although = cluster.faultFree() ? ", although no fault was injected"
+                    : ", although no fault prevented a reply";
+            return Violation.of(ID, List.of(node), waits.words() + although)
                     .with(new Evidence(waits.values(), List.of(), session ? -1 : asked.operation()));
+        }
+
+        private int firstUnexcused(Cluster cluster) {
+            int operation = replied.nextClearBit(0);
+            while (operation < operations.size()
+                    && (excused.get(operation) || cluster.excusesMissingReply(operation))) {
+                excused.set(operation);
+                operation = replied.nextClearBit(operation + 1);
+            }
+            return operation;
         }
 
         private void read(Cluster cluster) {

@@ -17,6 +17,7 @@ final class FakeCluster implements Cluster {
     Failure failure;
     Deadlock deadlock;
     boolean faultFree = true;
+    int excusedOperation = -1;
     boolean simulated;
     boolean startedBeforeCommands = true;
     /** The cut links, in the form {@code n1 -> n2}. */
@@ -86,5 +87,10 @@ final class FakeCluster implements Cluster {
     @Override
     public Failure failure() {
         return failure;
+    }
+
+    @Override
+    public boolean excusesMissingReply(int operation) {
+        return operation == excusedOperation;
     }
 }

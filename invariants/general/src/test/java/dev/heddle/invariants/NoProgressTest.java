@@ -56,10 +56,14 @@ class NoProgressTest {
     }
 
     @Test
-    void commandMayGoUnansweredAfterAFault() {
+    void onlyACommandThatAFaultHitMayGoUnanswered() {
         asked(0, "c1");
         cluster.faultFree = false;
+        cluster.excusedOperation = 0;
         recovered();
+        asked(1, "c1");
+        assertUnmet(List.of("n2"),
+                "c1 sent put 1 to n2 and did not get the expected reply, although no fault prevented a reply");
     }
 
     @Test

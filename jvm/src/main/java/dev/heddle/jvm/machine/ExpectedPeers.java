@@ -29,7 +29,7 @@ public final class ExpectedPeers {
     /**
      * Called when the running code has tried to reach a peer that is not in the simulation, such as a real
      * database. A node that is still starting may turn out to be that peer, so an attempt by a process that runs alone
-     * is {@linkplain Carrier#deny blocked} only after some time, and only if no fault has happened.
+     * is {@linkplain Carrier#deny blocked} only after some time, and only if no fault explains it.
      *
      * @param action the attempt, such as "connected to db:5432"
      * @param appeared returns true if the peer now exists
@@ -42,9 +42,10 @@ public final class ExpectedPeers {
                     + " in-memory implementation");
         } else if (!peerChecks.containsKey(action)) {
             Port port = process.jvm().port();
+            port.contacts().seeksPeer(process.node());
             Runnable denial = process.prepareDenial(action, remedy);
             Runnable check = () -> {
-                if (port.faultFree() && !appeared.getAsBoolean()) {
+                if (!port.excuses().coverTroubleOn(process.node()) && !appeared.getAsBoolean()) {
                     denial.run();
                 }
             };

@@ -59,6 +59,9 @@ public final class Connection implements Impairments.Flow {
         if (node != null) {
             node.host().makeContact();
         }
+        if (node != null && peerNode == null) {
+            port.contacts().seeksPeer(node);
+        }
     }
 
     private Connection(Port port, Node node, Node peerNode, Addresses addresses, NetworkPath path) {
@@ -154,6 +157,7 @@ public final class Connection implements Impairments.Flow {
 
     @Override
     public void suffer(Impairment immediate) {
+        port.marks().disruptLink(node, peerNode);
         if (immediate == Impairment.FORGET_IDLE) {
             transmitter.fallSilent(NetworkPath.State.DARK);
         } else {
@@ -169,7 +173,7 @@ public final class Connection implements Impairments.Flow {
     }
 
     private void markReset() {
-        if (!isExternal() && !port.faultFree()) {
+        if (!isExternal() && port.excuses().coverTroubleOn(node)) {
             node.host().loseContact();
         }
         change(() -> reset = true);
@@ -375,6 +379,7 @@ public final class Connection implements Impairments.Flow {
             onChange = () -> {};
             closed = true;
             if (peer != null && !peer.isOver()) {
+                peer.transmitter.markSilence();
                 // A client retransmits its request until it receives a response. A sender whose bytes have filled the
                 // window keeps probing for space.
                 peer.retransmission.begin(!peer.established ? Retransmission.CONNECT

@@ -53,6 +53,10 @@ public record NameServer(Port port, Hosts hosts, Node client) {
             port.remark(Protocol.DNS.remark());
         }
         int lostQueries = failure == DnsFailure.TIMEOUT ? 2 : failure == DnsFailure.SLOW ? 1 : 0;
+        if (lostQueries > 0) {
+            long answerNanos = port.nowNanos() + lostQueries * SLOW_NANOS;
+            port.marks().addAftereffect(() -> port.nowNanos() < answerNanos);
+        }
         return new Lookup(address, failed, lostQueries * SLOW_NANOS);
     }
 

@@ -88,5 +88,11 @@ public final class Retransmission {
             }
         });
         port.arm(next);
+        if (plan == CONNECT || plan == DATA) {
+            // A peer that is back is noticed only at the next attempt.
+            Timer attempt = next;
+            port.marks().addAftereffect(
+                    () -> attempt.armed() && !connection.isOver() && connection.transmitter.reachesPeer());
+        }
     }
 }

@@ -92,6 +92,11 @@ final class Segment extends Packet {
     }
 
     @Override
+    public boolean isHttp() {
+        return http;
+    }
+
+    @Override
     public int headLength() {
         int end = http ? new String(data, StandardCharsets.ISO_8859_1).indexOf("\r\n\r\n") : -1;
         return end < 0 ? 0 : end + "\r\n\r\n".length();
@@ -155,6 +160,9 @@ final class Segment extends Packet {
     }
 
     private void suffer(Hit hit) {
+        if (!hit.impairment().isOrdinary()) {
+            sender.port.marks().disruptLink(source(), destination());
+        }
         int cut = (int) hit.amount();
         switch (hit.impairment()) {
             case SPLIT_WRITE -> {

@@ -5,6 +5,7 @@ import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.call.ConnectionCalls;
 import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.host.Impairment;
 import dev.heddle.harness.world.log.Note;
@@ -108,9 +109,22 @@ final class Transmitter {
     /** Retransmits an unacknowledged segment until this end gives up. */
     void retransmit(Segment.Kind kind) {
         if (kind != Segment.Kind.RESET) {
+            markSilence();
             connection.retransmission.begin(
                     kind == Segment.Kind.CONNECT ? Retransmission.CONNECT : Retransmission.DATA);
         }
+    }
+
+    /** Records that this end waits for a peer that a fault has silenced. */
+    void markSilence() {
+        // Among the services, only a database keeps others waiting for a silent client, whose locks it holds.
+        if (node.isService() && !node.limitsConnections()) {
+            return;
+        }
+        int incarnation = node.incarnation();
+        boolean wasEstablished = connection.isEstablished();
+        port.marks().addWhile(node, Harm.SILENCE, () -> node.incarnation() == incarnation && !connection.isOver()
+                && connection.isEstablished() == wasEstablished);
     }
 
     /** Returns true if the other machine would acknowledge a segment. */
@@ -125,6 +139,7 @@ final class Transmitter {
         path.set(state);
         Stream.of(connection, connection.peer()).filter(end -> end != null && !end.isOver()).forEach(end -> {
             end.node().host().loseContact();
+            end.transmitter.markSilence();
             if (state == NetworkPath.State.DARK && end.isEstablished()) {
                 end.retransmission.begin(end.retransmission.keepAlive.get());
             }

@@ -34,6 +34,8 @@ import java.util.function.Consumer;
 
 /** A client session. */
 final class RunningSession implements Session {
+    private static final int TOO_MANY_REQUESTS = 429;
+
     final Node machine;
     private final Sessions all;
     private final SessionPlan plan;
@@ -48,6 +50,8 @@ final class RunningSession implements Session {
     private Reply last;
     /** The operation that each reply belongs to. */
     private final Map<HttpReply, Integer> operations = new IdentityHashMap<>();
+    /** The HTTP status that the last call returned, or 0. */
+    private int lastStatus;
     /** The requests whose latest response has an HTTP status of 500 or above, with that response. */
     private final Map<String, Reply> serverErrors = new LinkedHashMap<>();
 
@@ -74,6 +78,11 @@ final class RunningSession implements Session {
             return new Reply(refusal.getMessage(), refusal, true, Reply.NO_STATUS);
         }
         return serverErrors.values().stream().findFirst().orElse(last);
+    }
+
+    /** Returns true if the last call returned a status that a fault can cause. */
+    boolean lastCallGotErrorStatus() {
+        return lastStatus >= HttpURLConnection.HTTP_INTERNAL_ERROR || lastStatus == TOO_MANY_REQUESTS;
     }
 
     /** Returns true if the client's machine has reached a peer during this session, perhaps for another session. */
@@ -124,6 +133,7 @@ final class RunningSession implements Session {
     private URI anyNode() throws ConnectException {
         List<InetSocketAddress> open = all.application.open();
         if (open.isEmpty()) {
+            all.port.contacts().seeksPeer(machine);
             throw new ConnectException("no application node is listening on a port");
         } else if (open.stream().map(InetSocketAddress::getHostString).distinct().count() < open.size()) {
             throw HookError.wrong("the client " + machine, "does not specify a server, and the application listens on "
@@ -188,8 +198,10 @@ final class RunningSession implements Session {
 
     private <T, E extends Exception> T run(Call<T, E> code, Consumer<Reply> ended) throws E {
         try {
+            lastStatus = 0;
             T result = code.run();
             int status = HttpStatus.of(result);
+            lastStatus = status;
             Reply kept = all.commands.reply(result == null ? "null" : result, false, null);
             ended.accept(new Reply(kept.text(), kept.value(), status >= HttpURLConnection.HTTP_INTERNAL_ERROR,
                     status));

@@ -8,7 +8,6 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.SessionPlan;
 import dev.heddle.harness.schedule.event.TimerKind;
 import dev.heddle.harness.support.library.ApplicationCode;
-import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.EnvironmentTimer;
@@ -138,10 +137,9 @@ public final class Sessions {
             port.remark(new Remark(Remark.Topic.SOUGHT,
                     "the remaining steps of sessions that started before any port was open"));
             return null;
-        } else if (!port.faultFree() && !CauseChain.anyMatch(thrown,
-                cause -> cause instanceof Error || SpecialCase.ASSERTION.appliesTo(cause.getClass().getName()))) {
+        } else if (port.excuses().coverClientException(session.machine, thrown, session.lastCallGotErrorStatus())) {
             port.remark(new Remark(Remark.Topic.SOUGHT,
-                    "the remaining steps of sessions that threw an exception after a fault"));
+                    "the remaining steps of sessions in which a fault made a call fail"));
             return null;
         }
         return new Violation(SessionEnd.INVARIANT, List.of(session.machine.name()),

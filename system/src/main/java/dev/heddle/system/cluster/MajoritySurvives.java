@@ -73,6 +73,7 @@ public record MajoritySurvives(String id, Definition scenario) implements Invari
                     nodes[node].failed |= view == null ? nodes[node].started : view.isImpaired();
                     nodes[node].started |= view != null;
                 }
+                // This only saves time: no link is cut before the first fault.
                 if (!cluster.faultFree()) {
                     observeLinks(cluster, node);
                 }

@@ -121,7 +121,7 @@ final class CommandRouter {
 
     /** Retries the command after a second, because the application may still be starting. */
     private void retry(ArrivedCommand command, String receiver) {
-        if (port.faultFree() && port.nowNanos() - command.sinceNanos() > PATIENCE_NANOS) {
+        if (port.nowNanos() - command.sinceNanos() > PATIENCE_NANOS && !host.isExcused()) {
             throw HookError.wrong("the command " + command.arrived().text(), "needs " + receiver + ", but "
                     + process.node().name() + " has none after a minute; correct the command, or send it to other"
                     + " nodes (an HTTP request path must start with a slash)");

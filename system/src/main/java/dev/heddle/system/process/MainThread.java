@@ -109,10 +109,9 @@ final class MainThread {
             throw known;
         } catch (Throwable thrown) {
             boolean wasStopped = host.isStopping() && !host.mainOutlivesCluster();
-            if (wasStopped || InjectedException.causes(thrown) || port.excusesOutage(thrown)
+            if (wasStopped || InjectedException.causes(thrown) || port.excusesOutage(node, thrown)
                     || excusesLostContact(thrown)) {
-                remarkIfLingering();
-                host.restart();
+                host.mainFailed();
                 return;
             }
             String failure = "threw " + StableText.of((Object) thrown);
@@ -134,23 +133,15 @@ final class MainThread {
 
     /**
      * Returns true, and records a remark, if a server gives up before it opens its port, after a fault has hit one of
-     * its connections or lookups. Frameworks such as Hibernate do not propagate the cause.
+     * its connections or lookups.
      */
     private boolean excusesLostContact(Throwable thrown) {
-        boolean excused = thrown instanceof Exception && node.host().hasLostContact() && host.health.hasYetToListen();
+        boolean excused = port.excuses().coverFailedStart(node, thrown) && host.health.hasYetToListen();
         if (excused) {
             port.remark(new Remark(Remark.Topic.SOUGHT, "a startup failure that was attributed to a network fault"
                     + " (verify recovery with Property.staysAvailable)"));
         }
         return excused;
-    }
-
-    /** Notes that only a liveness probe would restart a real JVM, whose other threads outlive its main method. */
-    private void remarkIfLingering() {
-        if (!host.isStopping() && !node.isServer() && (host.plugin.isActive() || host.process().hasThreads())) {
-            port.remark(new Remark(Remark.Topic.SOUGHT, "a JVM that stays alive after a fault has made its main method"
-                    + " throw (Heddle restarted it; call System.exit there, or deploy it with a liveness probe)"));
-        }
     }
 
     private void blameScenarioIfStarting(Throwable thrown) {
@@ -165,7 +156,7 @@ final class MainThread {
         boolean idle = !host.plugin.isActive() && !host.process().hasThreads();
         // An immediate exit is a mistake in the scenario. If time has passed, the process is a batch job that has done
         // its work.
-        if (idle && port.nowNanos() == begunNanos && port.faultFree() && scenario.spec.identicalNodes
+        if (idle && port.nowNanos() == begunNanos && !host.isExcused() && scenario.spec.identicalNodes
                 && !host.health.isLoneJob()) {
             throw HookError.wrong("the application on " + node.name(), "exited immediately; start its actor system or a"
                     + " non-daemon thread" + recentOutput(port, "; "));
@@ -183,13 +174,13 @@ final class MainThread {
      */
     private boolean mayAlwaysFail() {
         return host.isInFirstExecution() && !node.host().hasLostContact()
-                && (port.faultFree() || port.nowNanos() == begunNanos);
+                && (!host.isExcused() || port.nowNanos() == begunNanos);
     }
 
     /** Returns true while the node's first main method is running, unless a fault is likely to have affected it. */
     private boolean isFirstStart() {
         return !ended && node.incarnation() == 1 && !node.disk().isFaulty()
-                && (port.faultFree() || isStarting() && !host.plugin.isActive());
+                && (!host.isExcused() || isStarting() && !host.plugin.isActive());
     }
 
     private boolean isStarting() {
@@ -197,9 +188,9 @@ final class MainThread {
     }
 
     /**
-     * Called when the application calls {@link System#exit}. After a fault, exiting with an error status is a valid way
-     * to recover. Before any fault, it is a failed start or a violation, except for a {@linkplain #crashesOnce single
-     * crash}.
+     * Called when the application calls {@link System#exit}. If a fault has affected the process, exiting with an error
+     * status is a valid way to recover. Otherwise it is a failed start or a violation, except for a
+     * {@linkplain #crashesOnce single crash}.
      */
     void exits(int status, boolean orderly) {
         FailedExit exit = new FailedExit(status, orderly);
@@ -208,7 +199,7 @@ final class MainThread {
             host.health.failed(exit.getMessage());
         }
         host.health.ended();
-        if (status == 0 || !port.faultFree() && !isFirstStart()) {
+        if (status == 0 || host.isExcused() && !isFirstStart()) {
             return;
         } else if (!orderly && crashesOnce()) {
             port.remark(new Remark(Remark.Topic.SOUGHT,
@@ -220,7 +211,7 @@ final class MainThread {
                 throw HookError.wrong(hook(), exit.getMessage() + recentOutput(port, "; "));
             }
         }
-        if (port.faultFree()) {
+        if (!host.isExcused()) {
             port.failed(new Failure(node.index(), node.name(), exit));
         }
     }

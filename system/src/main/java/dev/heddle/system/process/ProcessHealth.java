@@ -88,7 +88,7 @@ final class ProcessHealth {
 
     private void record(String words) {
         if (trouble == null && !host.wasAskedToEnd()) {
-            trouble = new Trouble(words, !world.faultFree(), listens());
+            trouble = new Trouble(words, host.isExcused(), listens());
         }
     }
 
@@ -142,7 +142,7 @@ final class ProcessHealth {
 
     private boolean hadTimeToJoin() {
         long calmSinceNanos = Math.max(world.cluster().lastFaultNanos(), world.phases().recoveryBeginNanos());
-        return world.faultFree() || world.network().cuts() == 0 && world.nodeSet().upCount() == world.size()
+        return !host.isExcused() || world.network().cuts() == 0 && world.nodeSet().upCount() == world.size()
                 && world.nowNanos() - calmSinceNanos > JOIN_NANOS;
     }
 
@@ -210,7 +210,7 @@ final class ProcessHealth {
     }
 
     private boolean waitsForEver() {
-        return host.isStarting() && !host.plugin.isActive() && !isObserved() && world.faultFree()
+        return host.isStarting() && !host.plugin.isActive() && !isObserved() && !host.isExcused()
                 && host.process().node().up() && world.time().next() == null;
     }
 

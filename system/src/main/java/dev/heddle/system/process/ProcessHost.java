@@ -1,11 +1,17 @@
 package dev.heddle.system.process;
 
+import dev.heddle.api.ScenarioSpec;
 import dev.heddle.harness.schedule.event.TimerKind;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.EnvironmentTimer;
+import dev.heddle.harness.world.delivery.Harm;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.host.NodeProcess;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.cluster.ClusterEnvironment;
 import java.util.List;
@@ -49,6 +55,7 @@ public final class ProcessHost implements NodeProcess {
         health = new ProcessHealth(this, cluster.scenario(), world);
         plugin = deployment.start(this);
         process.onThreadEnd(this::restartIfEnded);
+        holdDeadlinesUntilLaunch(process.node().incarnation());
     }
 
     public SimulatedProcess process() {
@@ -76,7 +83,7 @@ public final class ProcessHost implements NodeProcess {
 
     /**
      * Returns true if the process is leaving its group, or was paused during start-up, so that start-up timeouts may
-     * expire. In both cases, failures are expected and lead to a restart.
+     * expire. In both cases, failures are expected.
      */
     public boolean isStopping() {
         return starting && process.node().wasPaused() || plugin.isLeaving();
@@ -101,12 +108,52 @@ public final class ProcessHost implements NodeProcess {
         return starting && !signaled && plugin.wasStoppedByApplication();
     }
 
+    /** Returns true if a fault explains that this process has errors, is slow to start, or exits. */
+    boolean isExcused() {
+        return world.port().excuses().coverTroubleOn(process.node());
+    }
+
+    /** Called when a fault has made the main method throw. As in a real JVM, the other threads go on. */
+    void mainFailed() {
+        if (hasLivenessProbe() || !plugin.isActive() && !process.hasThreads()) {
+            restart();
+            return;
+        }
+        StepNotes.note(Note.Kind.SETBACK,
+                () -> Clause.of("loses its main thread; the JVM lives on, and no liveness probe restarts it"));
+        hasStarted(null);
+        restartIfEnded();
+    }
+
+    /** Returns true also for a server or a launcher's process, whose main method is not under test. */
+    public boolean hasLivenessProbe() {
+        ScenarioSpec spec = cluster.scenario().spec;
+        return spec.livenessProbe || spec.launcher != null || process.node().isServer();
+    }
+
     boolean hasEnded() {
         if (mainOutlivesCluster()) {
             return false;
         }
         boolean idle = !starting && !process.hasThreads();
         return plugin.isActive() ? plugin.hasEnded(signaled || idle) : idle;
+    }
+
+    /** Records that a process on its way out may drop requests, if a fault is the reason. */
+    private void markExit() {
+        Node node = process.node();
+        if (isExcused() && !node.isService()) {
+            world.port().marks().addWhile(node, Harm.LOSS, process::isAlive);
+        }
+        holdDeadlinesUntilLaunch(node.incarnation() + 1);
+    }
+
+    private void holdDeadlinesUntilLaunch(int incarnation) {
+        Node node = process.node();
+        if (isExcused()) {
+            world.port().marks().addAftereffect(() -> node.incarnation() < incarnation
+                    || node.handle() instanceof ProcessHost current && !current.launched);
+        }
     }
 
     /** Restarts the node if the process has nothing left to do. */
@@ -123,6 +170,7 @@ public final class ProcessHost implements NodeProcess {
 
     @Override
     public void shutDown() {
+        markExit();
         later(TimerKind.SHUTDOWN.label(), 0, () -> {
             signaled = true;
             runHooks();
@@ -134,6 +182,7 @@ public final class ProcessHost implements NodeProcess {
 
     /** Ends the process when its shutdown hooks have run, and then restarts the node. */
     void restart() {
+        markExit();
         ending = true;
         health.ended();
         runHooks();

@@ -59,7 +59,8 @@ final class Servers {
     void whenReadyFor(ProcessHost host, Runnable start) {
         if (host.process().node().isServer() || areReady()) {
             start.run();
-        } else if (port.faultFree() && port.nowNanos() - World.EPOCH_NANOS > PATIENCE_NANOS) {
+        } else if (port.nowNanos() - World.EPOCH_NANOS > PATIENCE_NANOS
+                && !port.excuses().coverTroubleOn(starting.get(0))) {
             throw HookError.wrong("the server " + starting.get(0), "is still not accepting clients after two minutes;"
                     + " check its arguments and files" + MainThread.recentOutput(port, "; "));
         } else {

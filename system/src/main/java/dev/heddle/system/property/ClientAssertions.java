@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The invariant that no client session fails an assertion, or throws in the absence of a fault. */
+/** The invariant that no client session fails an assertion, or throws an exception that no fault excuses. */
 record ClientAssertions() implements Invariant {
     @Override
     public String id() {

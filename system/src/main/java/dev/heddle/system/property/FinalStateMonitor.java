@@ -79,6 +79,18 @@ public final class FinalStateMonitor implements RecoveryPhaseMonitor {
     }
 
     @Override
+    public boolean mustLast(Cluster cluster) {
+        return true;
+    }
+
+    @Override
+    public Map<ReadValue, String> allReadings(Cluster cluster) {
+        ReadStates states = states(cluster);
+        states.violates(property);
+        return states.readings(true);
+    }
+
+    @Override
     public boolean judged() {
         return tested && subjects.wereFound();
     }

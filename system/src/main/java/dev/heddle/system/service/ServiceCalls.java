@@ -86,6 +86,9 @@ public final class ServiceCalls implements ServiceContext {
             // A crashed node's code is being unwound, and must have no effect.
             throw new ProcessEnded();
         }
+        if (caller != null && caller.owner() != null) {
+            jvm.port().contacts().usesEmbeddedService(caller.owner().node());
+        }
         Object result = caller == null
                 ? Internals.call(method, service.state(), arguments)
                 : callAtomically(caller, service, method, arguments);

@@ -151,14 +151,6 @@ public final class SweptServices {
                 .always("booked-once", s -> Set.copyOf(s.of(ledger).entries()).size() == s.of(ledger).entries().size());
     }
 
-    static Scenario lingers() {
-        var ledger = Scenario.fake(Ledger.class, () -> new MemoryLedger(new ArrayList<>()));
-        return Scenario.processes(1, () -> {
-            serve(id -> {});
-            ledger.client().book("schema").toCompletableFuture().join();
-        }).uses(ledger).clientsSend(rng -> "POST /1").tolerates(Fault.SERVICE);
-    }
-
     static Scenario migrationBeforeReady() {
         var ledger = Scenario.fake(Ledger.class, () -> new MemoryLedger(new ArrayList<>()));
         return Scenario.processes(1, () -> {

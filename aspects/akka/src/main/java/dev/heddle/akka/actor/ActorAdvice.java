@@ -196,7 +196,8 @@ public final class ActorAdvice {
     /** Called when the running classic actor's journal fails or rejects an event. */
     public static void journalFailed(Throwable cause) {
         ActorHost host = ActorHost.current();
-        if (host == null || host.port.faultFree() || !StoreOutages.excuse(cause, host.port::remark)) {
+        boolean excused = host != null && new FailureReports(host).storeFailed(cause);
+        if (!excused) {
             supervised(cause);
         }
     }

@@ -44,7 +44,13 @@ public final class DroppedMessages extends AddressRef {
 
     private void report(Object message, ActorRef receiver, Reason reason) {
         Endpoint sender = SimulatedThread.currentOwner();
-        if (host.port.faultFree() && sender != null && sender.node() != null && !host.isStopping()) {
+        if (sender == null || sender.node() == null) {
+            return;
+        }
+        if (reason == Reason.DEAD_LETTER) {
+            host.port.deadLetterOn(sender.node());
+        }
+        if (!host.port.excuses().coverTroubleOn(sender.node()) && !host.isStopping()) {
             host.port.lost(new LostMessage(sender.node().name(),
                     host.texts().normalize(String.valueOf(receiver)), host.texts().text(message), reason));
         }

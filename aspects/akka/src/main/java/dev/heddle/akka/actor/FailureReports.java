@@ -10,6 +10,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Response;
+import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
@@ -38,8 +39,13 @@ final class FailureReports {
         if (isIntentional(thrown) || root(thrown) instanceof ProcessEnded) {
             return;
         }
-        if (!port.faultFree() && StoreOutages.isFromStore(root(thrown)) && StoreOutages.excuse(thrown, port::remark)) {
-            return;
+        if (StoreOutages.isFromStore(root(thrown))) {
+            boolean excused = storeFailed(thrown);
+            if (excused) {
+                return;
+            }
+        } else if (!actor.isApplication()) {
+            markLibraryFailure();
         }
         if (isInSettings(thrown, actor) && hasIntactSettings(actor.endpoint())) {
             // The node's start-up code may hit the same error. Report it in the same way, whichever comes first.
@@ -60,7 +66,7 @@ final class FailureReports {
         String name = host.nameOf("", ActorHost.pathOf(actor));
         Endpoint user = port.running();
         if (user == null || host.system() == null
-                || thrown instanceof ActorInitializationException && port.faultFree()) {
+                || thrown instanceof ActorInitializationException && !isExcused()) {
             throw HookError.threw("the system actor " + name, root(thrown),
                     "correct its class or its configuration: actors that need it would wait forever");
         }
@@ -73,9 +79,25 @@ final class FailureReports {
                 || cause instanceof ConfigurationException && !(cause instanceof NoClusterException));
     }
 
-    /** Returns false if a restart or a storage fault may have damaged the configuration of an actor's node. */
+    /** Reports that the running actor's journal or store has failed. Returns true if a fault explains that. */
+    boolean storeFailed(Throwable cause) {
+        markLibraryFailure();
+        return isExcused() && StoreOutages.isOutage(cause, port::remark);
+    }
+
+    /** Records that Akka handles an error by stopping an actor, so that the application has no chance to reply. */
+    private void markLibraryFailure() {
+        if (isExcused()) {
+            port.marks().add(port.running().node(), Harm.ACTOR_FAILURE);
+        }
+    }
+
+    private boolean isExcused() {
+        return port.running() != null && port.excuses().coverTroubleOn(port.running().node());
+    }
+
     private boolean hasIntactSettings(Endpoint actor) {
-        return port.faultFree() || actor != null && actor.node().incarnation() == 1 && !actor.node().disk().isFaulty();
+        return actor == null ? !isExcused() : !port.excuses().coverDamagedFiles(actor.node());
     }
 
     /** Reports an unhandled exception, unless the node is down. */

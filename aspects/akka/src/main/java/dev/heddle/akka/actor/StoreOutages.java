@@ -31,10 +31,10 @@ final class StoreOutages {
 
     /**
      * Returns true if a fault can explain the failure of a journal or store. Records a remark if an application bug
-     * could explain it too. Call it only after a fault.
+     * could explain it too. Call it only if a fault has affected the node.
      */
-    static boolean excuse(Throwable failure, Consumer<Remark> remarks) {
-        if (isOutage(failure)) {
+    static boolean isOutage(Throwable failure, Consumer<Remark> remarks) {
+        if (isUnavailable(failure)) {
             return true;
         } else if (SqlErrors.hasState(failure, DUPLICATE_KEY::equals)) {
             // A write may commit after it has timed out and its actor has recovered.
@@ -55,7 +55,7 @@ final class StoreOutages {
         return false;
     }
 
-    private static boolean isOutage(Throwable failure) {
+    private static boolean isUnavailable(Throwable failure) {
         return CauseChain.anyMatch(failure, cause -> cause instanceof TimeoutException
                 || cause instanceof CircuitBreakerOpenException
                 || TIMEOUTS.contains(cause.getClass().getSimpleName())

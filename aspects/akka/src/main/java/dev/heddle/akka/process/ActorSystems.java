@@ -57,6 +57,11 @@ final class ActorSystems {
         return clustered;
     }
 
+    /** Returns true if the clustered system, which must exist, is configured to exit the JVM when it shuts down. */
+    boolean exitsJvmWithCluster() {
+        return configurations.get(clustered.name()).exitsJvm;
+    }
+
     /** Returns the cache for the cluster configuration, or null during the node's first start. */
     ConfigResults configResults() {
         return clustered == null ? null : configurations.get(clustered.name()).results();

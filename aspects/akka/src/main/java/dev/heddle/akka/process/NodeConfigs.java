@@ -18,6 +18,7 @@ final class NodeConfigs {
      * configuration at each start.
      */
     private static final int MAX_CONFIGS = 8;
+    private static final String EXIT_JVM = "coordinated-shutdown.exit-jvm";
 
     final Node node;
     /** The settings that override the application's. */
@@ -33,6 +34,8 @@ final class NodeConfigs {
         final Config given;
         final Config overridden;
         final RemotingSettings remoting;
+        /** True if the application lets Akka exit the JVM. Heddle then ends the process in its place. */
+        final boolean exitsJvm;
         private SystemAddress address;
         private Config complete;
         /** The cached results of Akka's configuration checks, or null until an actor system has started. */
@@ -40,8 +43,11 @@ final class NodeConfigs {
 
         private Configuration(Config given, Config overrides, ClassLoader loader) {
             this.given = given;
-            overridden = PluginSettings.completed(
-                    overrides.withFallback(given).withFallback(ConfigFactory.defaultReference(loader)).resolve());
+            Config merged =
+                    overrides.withFallback(given).withFallback(ConfigFactory.defaultReference(loader)).resolve();
+            exitsJvm = merged.getConfig("akka").getBoolean(EXIT_JVM);
+            Config noExit = ConfigFactory.parseString(EXIT_JVM + " = off").atKey("akka");
+            overridden = PluginSettings.completed(noExit.withFallback(merged));
             remoting = new RemotingSettings(overridden);
         }
 

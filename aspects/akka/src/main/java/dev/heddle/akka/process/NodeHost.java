@@ -112,6 +112,9 @@ final class NodeHost extends RemotingHost
             return null;
         }, ExecutionContext.fromExecutor(Runnable::run));
         router.connect(new ClientRefs(this, own.provider(), host::client));
+        if (own == systems.clustered()) {
+            port.contacts().joinsCluster(node());
+        }
         if (own == systems.clustered() && simulatesDiscovery(own.settings().config())) {
             environment.discover(this);
         }
@@ -198,13 +201,19 @@ final class NodeHost extends RemotingHost
     }
 
     /**
-     * Returns true if the clustered system has terminated, or if all systems have terminated and the process is idle.
+     * Returns true if all systems have terminated and the process is idle, or if the clustered system has terminated
+     * and something ends the JVM then.
      */
     @Override
     public boolean hasEnded(boolean idle) {
         List<ActorSystemImpl> running = systems.running();
-        return systems.clustered() != null && !running.contains(systems.clustered())
-                || running.isEmpty() && isActive() && idle;
+        if (running.isEmpty() && isActive() && idle) {
+            return true;
+        }
+        if (systems.clustered() == null || running.contains(systems.clustered())) {
+            return false;
+        }
+        return systems.exitsJvmWithCluster() || host.hasLivenessProbe();
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.EnvironmentTimer;
+import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.NamedTask;
 import dev.heddle.harness.world.delivery.Node;
@@ -195,6 +196,9 @@ final class NodeWire implements ProcessWire {
                 port.send(sent);
             } else if (owner == null) {
                 keep(target, () -> send(to, message, route, arrives));
+            } else if (port.marks().isMarked(owner)) {
+                // A fault has taken the receiver down.
+                port.marks().add(node, Harm.LOSS);
             }
         }
 

@@ -37,7 +37,6 @@ public final class ScenarioSettings {
     private static final String PROCESSES = """
             akka {
               java-flight-recorder.enabled = off
-              coordinated-shutdown.exit-jvm = off
               cluster.jmx.enabled = off
               cluster.distributed-data.durable.store-actor-class = dev.heddle.akka.cluster.SimulatedDurableStore
               cluster.sharding.distributed-data.durable.store-actor-class =

@@ -17,7 +17,7 @@ class StoreOutagesTest {
         "23505, true, 1", ", true, 1", "22001, false, 0"})
     void listsADoubtfulFailureAsNotCovered(String state, boolean excused, int lines) {
         Set<Remark> remarks = new TreeSet<>();
-        assertEquals(excused, StoreOutages.excuse(new RuntimeException(new SQLException("", state)), remarks::add));
+        assertEquals(excused, StoreOutages.isOutage(new RuntimeException(new SQLException("", state)), remarks::add));
         assertEquals(lines, new Caveats(remarks).notCovered().size());
     }
 }

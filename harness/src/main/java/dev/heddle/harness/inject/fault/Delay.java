@@ -91,7 +91,7 @@ public record Delay(String from, String to, long micros) implements ExternalActi
 
     @Override
     public void applyTo(World world) {
-        world.time().delayNext(world.node(from), world.node(to), micros * NANOS);
+        world.operator().delay(world.node(from), world.node(to), micros * NANOS);
         world.port().calls().faults().hitsNextSent(step -> step instanceof Message message
                 && message.from().node() == world.node(from) && message.to().node() == world.node(to));
     }

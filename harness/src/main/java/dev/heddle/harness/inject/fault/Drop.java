@@ -36,6 +36,9 @@ public record Drop(Envelope message) implements MessageFault {
     }
 
     static Action drop(Message message) {
-        return new OnMessage(message, world -> world.network().remove(message), Drop::new);
+        return new OnMessage(message, world -> {
+            world.port().marks().lose(message);
+            world.network().remove(message);
+        }, Drop::new);
     }
 }

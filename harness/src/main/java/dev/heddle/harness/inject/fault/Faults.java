@@ -20,6 +20,7 @@ import dev.heddle.harness.schedule.event.Run;
 import dev.heddle.harness.schedule.event.SpuriousWakeup;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.call.FaultLog;
+import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.host.Impairment;
 import java.util.Collection;
 import java.util.Collections;
@@ -37,7 +38,11 @@ import java.util.stream.Stream;
 /** The list of all faults. */
 public final class Faults {
     static final Type PAUSED = new Type("pause", "%s pauses for %s", Victims.ANY_NODE,
-            (world, node, nanos) -> world.time().pause(node, world.nowNanos() + nanos));
+            (world, node, nanos) -> {
+                long endNanos = world.nowNanos() + nanos;
+                world.port().marks().addWhile(node, Harm.DISRUPTION, () -> world.nowNanos() < endNanos);
+                world.time().pause(node, endNanos);
+            });
 
     /** A pause, as in garbage collection. The node handles nothing, but its clocks keep running. */
     public static final FaultKind PAUSE = PAUSED.atRandom(0.0005, 0.025, 10, world -> true);

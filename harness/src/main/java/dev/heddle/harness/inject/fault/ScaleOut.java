@@ -7,6 +7,7 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -90,6 +91,7 @@ public final class ScaleOut {
         @Override
         public void applyTo(World world, Node own) {
             own.reserve();
+            world.port().marks().addWhile(own, Harm.DISRUPTION, own::reserved);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -74,6 +75,7 @@ record Skew(String node, long aheadMillis, boolean drifts) implements NodeAction
 
     @Override
     public void applyTo(World world, Node own) {
+        world.port().marks().addWhile(own, Harm.DISRUPTION, world.phases()::isBeforeRecovery);
         long offsetNanos = aheadMillis * NANOS_PER_MILLI;
         world.operator().setClock(own, drifts
                 ? own.clock().driftingTo(offsetNanos, world.nowNanos())

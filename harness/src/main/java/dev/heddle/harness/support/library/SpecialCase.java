@@ -41,6 +41,19 @@ public enum SpecialCase {
     ASSERTION("org.scalatest.exceptions.TestFailed", "org.specs2.execute.FailureException",
             "org.specs2.matcher.MatchFailureException"),
 
+    /** The supertypes of the exceptions with which clients report an I/O error, a timeout or an error status. */
+    FAILED_CALL("java.io.IOException;", "java.nio.channels.UnresolvedAddressException;", "java.sql.SQLTransient",
+            "java.sql.SQLRecoverable", "*Timeout", "*TimedOut", "*Connection", "*ConnectException", "*Unavailable",
+            "*.StreamTcpException", "*.EntityStreamException", "*.PrematureChannelClosure", "*.CircuitBreakerOpen",
+            "*.CallNotPermitted", "*.grpc.Status", "*.GrpcServiceException", "*ServerError", "*TooManyRequests",
+            "*BadGateway", "*HttpException", "*HttpStatusException", "*HttpClientResponseException",
+            "*.HttpClosedException", "*.HttpError", "*.SttpClientException", "org.http4s.client.UnexpectedStatus",
+            "*.RetriableException", "*.RetryableException", "*.R2dbcTransient", "*.R2dbcNonTransientResource",
+            "*$SessionExpired"),
+    /** The exceptions that extend a {@link #FAILED_CALL}, although they report data that arrived and is wrong. */
+    MALFORMED_DATA("*.jackson.", "*.MalformedJson", "*.JsonEncodingException", "*.InvalidProtocolBuffer",
+            "java.io.ObjectStreamException;", "java.io.UTFDataFormatException;", "java.io.CharConversionException;",
+            "java.net.MalformedURLException;", "java.nio.charset.", "java.util.zip."),
     /** Copies of libraries inside a project's packages. */
     RELOCATED("*.shaded.", "*.shade.", "*.repackaged."),
     /** Libraries that come with the actor library or with tests. Users do not expect them to be searched for races. */

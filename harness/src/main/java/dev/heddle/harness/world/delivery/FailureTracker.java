@@ -5,21 +5,20 @@ import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
-import dev.heddle.harness.invariant.SqlErrors;
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.world.error.InjectedException;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** A record of the failures in a step: exceptions, mutated messages and uncontrolled behavior. */
 public final class FailureTracker {
     private final NodeSet nodes;
-    private final LongSupplier clock;
+    private final StepContext context;
+    private final FaultMarks marks;
     private final List<UncontrolledBehavior> refusals = new ArrayList<>();
     private Failure failure;
     private ChangedMessage changed;
@@ -32,10 +31,10 @@ public final class FailureTracker {
     private boolean faultFree;
     private long lastFaultNanos;
 
-    /** @param clock returns the simulated time in nanoseconds */
-    public FailureTracker(NodeSet nodes, LongSupplier clock) {
+    public FailureTracker(NodeSet nodes, StepContext context, FaultMarks marks) {
         this.nodes = nodes;
-        this.clock = clock;
+        this.context = context;
+        this.marks = marks;
     }
 
     public void clear() {
@@ -58,29 +57,51 @@ public final class FailureTracker {
 
     public void nextStep(Action action) {
         forgetStep();
-        faultFree = faultFree && (action instanceof Pending || action.toEvent().faultFree());
-        if (action instanceof Intervention timed && !action.toEvent().faultFree()) {
-            lastFaultNanos = StepContext.EPOCH_NANOS + timed.nanos();
+        if (action instanceof Pending) {
+            return;
+        }
+        Event event = action.toEvent();
+        if (event.faultFree()) {
+            return;
+        }
+        faultFree = false;
+        // Each fault can cause errors on the nodes that it names. One that does worse harm adds its own marks.
+        List<String> named = event.nodes();
+        for (Node node : nodes.all()) {
+            if (named.contains(node.name())) {
+                marks.add(node, Harm.ERROR);
+            }
+        }
+        if (action instanceof Intervention timed) {
+            faultLastsUntil(StepContext.EPOCH_NANOS + timed.nanos());
         }
     }
 
+    /** Records the time until which a fault has an effect. */
+    public void faultLastsUntil(long nanos) {
+        lastFaultNanos = Math.max(lastFaultNanos, nanos);
+    }
+
     /** Records a crash or an injected exception in the running handler. */
-    public void faultInHandler() {
+    public void faultInHandler(Node node, Harm harm) {
+        marks.add(node, harm);
         faultFree = false;
-        lastFaultNanos = clock.getAsLong();
+        faultLastsUntil(context.nowNanos());
     }
 
     /** Records that a command was sent to a node that is down. */
-    public void commandLost() {
+    public void commandLost(Node node) {
+        marks.add(node, Harm.LOSS);
         faultFree = false;
     }
 
     /** Records that a fault may happen at any step of the execution. */
     public void expectFaults() {
+        nodes.all().forEach(node -> marks.add(node, Harm.ERROR));
         faultFree = false;
     }
 
-    /** Returns true if nothing was lost and no fault was injected. */
+    /** Returns true if nothing was lost and no fault was injected. This is for reports, and excuses nothing. */
     public boolean faultFree() {
         return faultFree;
     }
@@ -110,16 +131,6 @@ public final class FailureTracker {
         } else if (failure == null && !down && !InjectedException.causes(uncaught.cause())) {
             failure = uncaught;
         }
-    }
-
-    /**
-     * Returns true if a driver reports an unreachable database server, and a fault can explain that. A connection pool
-     * reports no SQLSTATE if it has closed a broken connection.
-     */
-    public boolean isOutage(Throwable thrown) {
-        return !faultFree && nodes.all().stream().filter(Node::limitsConnections).anyMatch(
-                server -> SqlErrors.meansUnavailable(thrown) || SqlErrors.hasState(thrown, Objects::isNull)
-                        || server.wasFull() && SqlErrors.meansFull(thrown));
     }
 
     /** Returns the deadlock that arose in this step, or null. */
@@ -165,14 +176,9 @@ public final class FailureTracker {
         return lost;
     }
 
-    /**
-     * Records a lost message or write. After the first fault, only writes count, because a correct system may lose
-     * messages then.
-     */
+    /** Records a lost message or write that no fault excuses. */
     public void lost(LostMessage message) {
-        if (faultFree || message.reason() == LostMessage.Reason.REPLIED_EARLY) {
-            lost = Stream.concat(lost.stream(), Stream.of(message)).toList();
-        }
+        lost = Stream.concat(lost.stream(), Stream.of(message)).toList();
     }
 
     /** Returns the first uncontrolled behavior of the target, or null. */
@@ -214,7 +220,8 @@ public final class FailureTracker {
         if (injecting) {
             injecting = false;
             injected = true;
-            faultInHandler();
+            boolean failsCall = context.handled() != null && context.handled().isServiceExchange();
+            faultInHandler(context.running().node(), failsCall ? Harm.ERROR : Harm.ACTOR_FAILURE);
             throw new InjectedException();
         }
     }

@@ -29,6 +29,7 @@ public final class Network {
 
     private final boolean fifo;
     private final LongSupplier clock;
+    private final FaultMarks marks;
     /** The time at which each link was last cut. */
     private final long[][] cutNanos;
     /** The state of each link, by the indexes of its nodes. */
@@ -41,7 +42,8 @@ public final class Network {
     /** The number of messages that can be delivered now, or -1 if it must be recomputed. */
     private int messageCount;
 
-    public Network(NetworkKind kind, int nodes, LongSupplier clock) {
+    public Network(NetworkKind kind, int nodes, LongSupplier clock, FaultMarks marks) {
+        this.marks = marks;
         this.clock = clock;
         impairments = new Impairments(clock);
         cutNanos = new long[nodes][nodes];
@@ -170,7 +172,7 @@ public final class Network {
         }
         boolean blocked = blocked(channel);
         if (blocked && lostAtOnce(channel, message)) {
-            message.lost();
+            reportLoss(message);
             return;
         }
         channel.add(message);
@@ -205,6 +207,10 @@ public final class Network {
             cuts++;
             from.host().loseContact();
             to.host().loseContact();
+            marks.disruptLink(from, to);
+            if (Contacts.arePeers(from, to)) {
+                marks.addWhile(to, Harm.DISRUPTION, () -> isCut(from, to));
+            }
             cutNanos[from.index()][to.index()] = clock.getAsLong();
             lose(from.index(), to.index(), message -> !message.isRetransmitted());
         }
@@ -257,7 +263,7 @@ public final class Network {
             }
         }
         refresh();
-        lost.forEach(Message::lost);
+        lost.forEach(this::reportLoss);
     }
 
     /**
@@ -272,7 +278,12 @@ public final class Network {
             }
         }
         refresh();
-        lost.forEach(Message::lost);
+        lost.forEach(this::reportLoss);
+    }
+
+    private void reportLoss(Message message) {
+        marks.lose(message);
+        message.lost();
     }
 
     /** Updates the set of deliverable channels after nodes or cuts change. */

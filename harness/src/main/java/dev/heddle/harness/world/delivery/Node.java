@@ -140,7 +140,7 @@ public final class Node {
     }
 
     /** Returns true if a fault has exhausted the connections to the node's server in this execution. */
-    boolean wasFull() {
+    public boolean wasFull() {
         return wasFull;
     }
 

@@ -11,6 +11,11 @@ public abstract class Packet extends Message {
     /** Returns the number of bytes of data. */
     public abstract int length();
 
+    /** Returns true if the data starts an HTTP request or response. */
+    public boolean isHttp() {
+        return false;
+    }
+
     /** Returns the number of bytes before the body of an HTTP message, or 0 for other data. */
     public int headLength() {
         return 0;

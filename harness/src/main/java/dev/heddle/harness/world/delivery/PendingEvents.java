@@ -95,6 +95,8 @@ public final class PendingEvents {
     public void add(Timer timer) {
         timer.join(timer.owner().timers);
         timer.ofApplication = context.ranApplication();
+        timer.startedByApplication = timer.ofApplication
+                || context.handled() instanceof Timer earlier && earlier.startedByApplication;
         created(timer);
         timers.add(timer);
         time.arm(timer);
@@ -196,9 +198,17 @@ public final class PendingEvents {
         pending.serial = history.size();
         pending.cause = context.handled();
         pending.request = context.request();
+        pending.servesCommand = servesCommand(pending);
         if (history.forgets()) {
             pending.forgetHistory();
         }
         history.created(pending);
+    }
+
+    private static boolean servesCommand(Pending pending) {
+        if (pending instanceof Message message && message.from().node() == null) {
+            return true;
+        }
+        return !(pending instanceof Timer) && pending.cause != null && pending.cause.servesCommand;
     }
 }

@@ -8,6 +8,8 @@ public abstract non-sealed class Timer extends Pending {
     long deadlineNanos;
     int index = -1;
     boolean ofApplication;
+    /** True if application code armed this timer, or an earlier firing of the same periodic timer. */
+    boolean startedByApplication;
 
     /** @param deadlineNanos the simulated time at which it is due */
     protected Timer(Endpoint owner, long deadlineNanos) {

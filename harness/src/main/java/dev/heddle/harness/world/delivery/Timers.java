@@ -1,9 +1,14 @@
 package dev.heddle.harness.world.delivery;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 
 /** The armed timers. Their order is the same in every run, but otherwise arbitrary. */
 public final class Timers {
@@ -11,6 +16,35 @@ public final class Timers {
     /** The armed timers in the order in which they are due. It is empty unless time is simulated. */
     private final NavigableSet<Timer> byDueTime = new TreeSet<>((a, b) -> a.dueNanos != b.dueNanos
             ? Long.compare(a.dueNanos, b.dueNanos) : Long.compare(a.serial, b.serial));
+
+    private final Queue<DelayedTask> delayedTasks =
+            new PriorityQueue<>(Comparator.comparingLong(DelayedTask::dueNanos));
+
+    /** A task in a scheduled executor, whose thread has a timer only for the earliest of its tasks. */
+    public record DelayedTask(long dueNanos, BooleanSupplier isPending) {}
+
+    public void addDelayed(DelayedTask task, long nowNanos) {
+        while (!delayedTasks.isEmpty() && delayedTasks.element().dueNanos < nowNanos) {
+            delayedTasks.remove();
+        }
+        delayedTasks.add(task);
+    }
+
+    /** Returns the time of the application's last timer or delayed task that is due by a limit, or 0. */
+    public long lastOfApplicationBy(long limitNanos) {
+        LongStream ofTimers = armed.stream().filter(Timers::mayServeApplication).mapToLong(Timer::deadlineNanos);
+        LongStream ofTasks =
+                delayedTasks.stream().filter(task -> task.isPending.getAsBoolean()).mapToLong(DelayedTask::dueNanos);
+        return LongStream.concat(ofTimers, ofTasks).filter(nanos -> nanos <= limitNanos).max().orElse(0);
+    }
+
+    private static boolean mayServeApplication(Timer timer) {
+        if (timer.owner().isOnServer() && !timer.owner().node().isClient()) {
+            return false;
+        }
+        // A library's one-shot timer may be a delay, a backoff or a timeout that the application asked for.
+        return timer.startedByApplication || !timer.isPeriodic();
+    }
 
     public int size() {
         return armed.size();
@@ -67,6 +101,7 @@ public final class Timers {
         armed.forEach(timer -> timer.index = -1);
         armed.clear();
         byDueTime.clear();
+        delayedTasks.clear();
     }
 
     void assertConsistent() {

@@ -150,11 +150,6 @@ class SweepTest {
     }
 
     @Test
-    void aPassSaysIfItAssumedALivenessProbe() {
-        assertTrue(fuzz("lingers", ExitCode.OK, "--executions 1").contains("a JVM that stays alive"));
-    }
-
-    @Test
     void aRandomIdIsNotRepeated() {
         fuzz("randomIds", ExitCode.OK, "--executions 1");
     }

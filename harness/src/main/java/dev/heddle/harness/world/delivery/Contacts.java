@@ -1,0 +1,125 @@
+package dev.heddle.harness.world.delivery;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * The nodes that depend on each other, as their traffic shows.
+ *
+ * <p>A request cannot be followed through stashes, buffers, batches and locks. So it is taken to depend on every node
+ * that its receiver has been in contact with, directly or through other nodes.
+ */
+public final class Contacts {
+    private static final int CONTACT = 1;
+    /** An actor's message that no command caused, such as a heartbeat or a vote. */
+    private static final int UNPROMPTED = 2;
+    private static final int BYTES = 4;
+    private static final int HTTP = 8;
+
+    private final List<Node> nodes;
+    /** The kinds of traffic from each node to each other node, as bits. */
+    private final int[][] traffic;
+    private final BitSet usersOfEmbeddedServices = new BitSet();
+
+    public Contacts(List<Node> nodes) {
+        this.nodes = nodes;
+        traffic = new int[nodes.size()][nodes.size()];
+    }
+
+    public void clear() {
+        for (int[] ofNode : traffic) {
+            Arrays.fill(ofNode, 0);
+        }
+        usersOfEmbeddedServices.clear();
+    }
+
+    /** Returns false if either node is a service or a client. Those only take part in calls. */
+    static boolean arePeers(Node a, Node b) {
+        return !a.isService() && !b.isService() && !a.isClient() && !b.isClient();
+    }
+
+    /** Called for each new message, timer and task. */
+    public void created(Pending pending) {
+        if (pending instanceof Message message) {
+            Node from = message.from().node();
+            Node to = message.to().node();
+            if (from != null && to != null && from != to) {
+                traffic[from.index()][to.index()] |= CONTACT | kindOf(message);
+            }
+        } else if (pending.isServiceExchange()) {
+            usesEmbeddedService(pending.receiver().node());
+        }
+    }
+
+    private static int kindOf(Message message) {
+        if (message instanceof Packet packet) {
+            return kindOfData(packet);
+        }
+        // A lossless message is a notification from the runtime, such as that of a watched actor's end.
+        return message.servesCommand || message.lossless() ? CONTACT : UNPROMPTED;
+    }
+
+    private static int kindOfData(Packet packet) {
+        if (packet.isHttp()) {
+            return HTTP;
+        }
+        return packet.length() > 0 ? BYTES : CONTACT;
+    }
+
+    /** Records that a node uses a fake or a journal, through which other nodes can affect it. */
+    public void usesEmbeddedService(Node node) {
+        usersOfEmbeddedServices.set(node.index());
+    }
+
+    /** Records that a node waits for a peer that it cannot address yet, and which may be any node. */
+    public void seeksPeer(Node node) {
+        addToAll(node, CONTACT);
+    }
+
+    /** Records that a node is to form a cluster, for which it may wait for the others without any message. */
+    public void joinsCluster(Node node) {
+        addToAll(node, CONTACT | UNPROMPTED);
+    }
+
+    private void addToAll(Node node, int kinds) {
+        for (Node other : nodes) {
+            if (other != node && !other.isClient()) {
+                traffic[node.index()][other.index()] |= kinds;
+            }
+        }
+    }
+
+    /** Returns a node and all nodes that it depends on. */
+    public List<Node> reachOf(Node node) {
+        List<Node> reach = new ArrayList<>(List.of(node));
+        for (int i = 0; i < reach.size(); i++) {
+            for (Node other : nodes) {
+                // Servers do not depend on each other just because one client calls them all.
+                if (!other.isClient() && areInContact(reach.get(i), other) && !reach.contains(other)) {
+                    reach.add(other);
+                }
+            }
+        }
+        return reach;
+    }
+
+    private boolean areInContact(Node a, Node b) {
+        return between(a, b) != 0 || usersOfEmbeddedServices.get(a.index()) && usersOfEmbeddedServices.get(b.index());
+    }
+
+    /** Returns true if a node may run a protocol with its peers, such as an election, besides serving requests. */
+    public boolean coordinates(Node node) {
+        return nodes.stream().anyMatch(other -> arePeers(node, other) && mayBeProtocol(between(node, other)));
+    }
+
+    private static boolean mayBeProtocol(int kinds) {
+        boolean unknownBytes = (kinds & BYTES) != 0 && (kinds & HTTP) == 0;
+        return unknownBytes || (kinds & UNPROMPTED) != 0;
+    }
+
+    private int between(Node a, Node b) {
+        return traffic[a.index()][b.index()] | traffic[b.index()][a.index()];
+    }
+}

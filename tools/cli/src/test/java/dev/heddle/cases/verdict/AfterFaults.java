@@ -1,0 +1,173 @@
+package dev.heddle.cases.verdict;
+
+import static dev.heddle.api.Property.repliesToEachCommand;
+
+import akka.actor.AbstractActor;
+import akka.actor.ActorRef;
+import akka.actor.ActorSystem;
+import akka.cluster.Cluster;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import dev.heddle.api.Fault;
+import dev.heddle.api.HttpReply;
+import dev.heddle.api.ProcessScenario;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.akka.Actors;
+import dev.heddle.api.http.HttpService;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/** Programs that a fault must not excuse, and their correct twins. */
+final class AfterFaults {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private AfterFaults() {}
+
+    public interface Counter {
+        CompletionStage<Integer> add(int amount);
+
+        int value();
+    }
+
+    private static final class MemoryCounter implements Counter {
+        private int value;
+
+        @Override
+        public CompletionStage<Integer> add(int amount) {
+            value += amount;
+            return CompletableFuture.completedFuture(value);
+        }
+
+        @Override
+        public int value() {
+            return value;
+        }
+    }
+
+    private static final class Desk extends AbstractActor {
+        private final BiConsumer<Object, ActorRef> handler;
+
+        Desk(BiConsumer<Object, ActorRef> handler) {
+            this.handler = handler;
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder().matchAny(request -> handler.accept(request, getSender())).build();
+        }
+    }
+
+    private static void serve(HttpHandler handler) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
+        server.createContext("/", handler);
+        server.start();
+    }
+
+    static Scenario forwards() {
+        return forwarding(false);
+    }
+
+    static Scenario deafAfterRestart() {
+        return forwarding(true);
+    }
+
+    private static Scenario forwarding(boolean deaf) {
+        var starts = Scenario.fake(Counter.class, MemoryCounter::new);
+        var back = Actors.node("back", n -> {
+            n.use(starts).add(1);
+            boolean listens = !deaf || n.use(starts).value() == 1;
+            return new Desk((request, client) -> {
+                if (listens) {
+                    client.tell("done", ActorRef.noSender());
+                }
+            });
+        });
+        var front = Actors.node("front", n -> new Desk(n.ref("back")::tell));
+        return Scenario.of(front, back).clientsSend(front, rng -> "get").check(repliesToEachCommand(MINUTE))
+                .tolerates(Fault.CRASH, Fault.PARTITION, Fault.RESET, Fault.PAUSE, Fault.DELAY, Fault.EXCEPTION);
+    }
+
+    static Scenario reportsFailedCall() {
+        return calling(true);
+    }
+
+    static Scenario forgetsFailedCall() {
+        return calling(false);
+    }
+
+    private static Scenario calling(boolean reports) {
+        return Scenario.processes(1, () -> serve(exchange -> {
+            boolean fetched = fetchRates();
+            if (fetched || reports) {
+                exchange.sendResponseHeaders(fetched ? 200 : 503, -1);
+                exchange.close();
+            }
+        })).uses(HttpService.of("http://rates:80", request -> new HttpReply(200, "1")))
+                .clientsSend(rng -> "GET /").check(repliesToEachCommand(MINUTE))
+                .tolerates(Fault.CRASH, Fault.SHUTDOWN, Fault.PARTITION, Fault.SERVICE, Fault.HANG, Fault.HALF_OPEN);
+    }
+
+    private static boolean fetchRates() {
+        try (Socket socket = new Socket("rates", 80)) {
+            socket.setSoTimeout(1_000);
+            socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: rates\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            return socket.getInputStream().read() > 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** The server's thread keeps the JVM alive if the first call fails. */
+    static ProcessScenario losesMainThread() {
+        var steps = Scenario.fake(Counter.class, MemoryCounter::new);
+        return Scenario.processes(1, () -> {
+            serve(exchange -> exchange.sendResponseHeaders(200, -1));
+            steps.client().add(0).toCompletableFuture().join();
+            steps.client().add(1);
+        }).uses(steps).eventually("migrated", MINUTE, s -> s.of(steps).value() > 0).tolerates(Fault.SERVICE);
+    }
+
+    static Scenario losesMainThreadWithProbe() {
+        return losesMainThread().livenessProbe();
+    }
+
+    static ProcessScenario outlivesCluster() {
+        var starts = Scenario.fake(Counter.class, MemoryCounter::new);
+        return Scenario.processes(1, () -> {
+            serve(exchange -> exchange.sendResponseHeaders(200, -1));
+            starts.client().add(1);
+            Cluster cluster = Cluster.get(ActorSystem.create("shop"));
+            if (starts.client().value() == 1) {
+                cluster.registerOnMemberUp(() -> cluster.down(cluster.selfAddress()));
+            }
+        }).config("akka.actor.provider = cluster").uses(starts)
+                .eventually("restarted", MINUTE, s -> s.of(starts).value() > 1);
+    }
+
+    static Scenario outlivesClusterWithProbe() {
+        return outlivesCluster().livenessProbe();
+    }
+
+    static Scenario exitsWithCluster() {
+        return outlivesCluster().config("akka.coordinated-shutdown.exit-jvm = on");
+    }
+
+    /** The executor's thread never waits for longer than a tick. */
+    static Scenario refundsBehindTicker() {
+        var refunds = Scenario.fake(Counter.class, MemoryCounter::new);
+        return Scenario.processes(1, () -> {
+            ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor();
+            timers.scheduleAtFixedRate(() -> {}, 0, 20, TimeUnit.MILLISECONDS);
+            timers.schedule(() -> refunds.client().add(1), 8, TimeUnit.MINUTES);
+        }).uses(refunds).eventually("no-refund", Duration.ofMinutes(10), s -> s.of(refunds).value() == 0);
+    }
+}

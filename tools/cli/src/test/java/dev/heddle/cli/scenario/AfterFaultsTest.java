@@ -1,0 +1,47 @@
+package dev.heddle.cli.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.cli.CliRun;
+import dev.heddle.runner.process.ExitCode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A fault excuses only what it hit, and nothing heals a program that would stay broken without Heddle. */
+@Tag("long")
+class AfterFaultsTest {
+    @TempDir
+    private Path out;
+
+    private CliRun fuzz(String scenario, String options) {
+        return CliRun.fuzzCase("verdict.AfterFaults#" + scenario, out,
+                "--no-minimize --classpath " + SilentMistakesTest.CLUSTER + " " + options);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            deafAfterRestart,    no-progress, --executions 100
+            forgetsFailedCall,   no-progress, --executions 30
+            forgetsFailedCall,   no-progress, --executions 30 --faults hang
+            losesMainThread,     migrated,    --executions 5
+            outlivesCluster,     restarted,   --executions 1
+            refundsBehindTicker, no-refund,   --executions 1
+            """)
+    void aBrokenProgramFails(String scenario, String property, String options) {
+        CliRun run = fuzz(scenario, options);
+        assertEquals(ExitCode.VIOLATION, run.exit(), run::toString);
+        assertTrue(run.out().contains(property + " violated"), run::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"forwards, 500", "reportsFailedCall, 100", "losesMainThreadWithProbe, 5", "outlivesClusterWithProbe, 1",
+        "exitsWithCluster, 1"})
+    void aCorrectProgramPasses(String scenario, int executions) {
+        CliRun run = fuzz(scenario, "--executions " + executions);
+        assertEquals(ExitCode.OK, run.exit(), run::toString);
+    }
+}
