@@ -31,6 +31,7 @@ final class ClientHistory {
     private final FaultMarks marks;
     private final List<Origin> origins = new ArrayList<>();
     private final BitSet answered = new BitSet();
+    private final BitSet turnedAway = new BitSet();
     private int operations;
 
     /** The node at which an operation began, with its incarnation at that time. */
@@ -48,6 +49,7 @@ final class ClientHistory {
         asExpected.clear();
         origins.clear();
         answered.clear();
+        turnedAway.clear();
         operations = 0;
     }
 
@@ -69,6 +71,14 @@ final class ClientHistory {
 
     private void beginsAt(Node node) {
         origins.add(new Origin(node, node.incarnation(), marks.now()));
+    }
+
+    void turnedAway(int operation) {
+        turnedAway.set(operation);
+    }
+
+    boolean wasTurnedAway(int operation) {
+        return turnedAway.get(operation);
     }
 
     Origin origin(int operation) {

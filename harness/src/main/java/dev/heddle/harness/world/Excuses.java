@@ -105,14 +105,19 @@ public final class Excuses {
     }
 
     /**
-     * Returns true if a fault hit something that a request passed through or waited for. An {@link Harm#ERROR} never
-     * counts, because the application can still reply.
+     * Returns true if a fault hit something that a request passed through or waited for. An {@link Harm#ERROR} does
+     * not count once the application has the request, because it can still reply.
      */
     boolean coverMissingReply(int operation, long recoveryBeginNanos) {
         Origin origin = clients.origin(operation);
         List<Node> reach = contacts.reachOf(origin.node());
         if (reach.stream().noneMatch(marks::isMarked)) {
             return false;
+        }
+        // A server that a fault has held up closes the connections that seem idle, before the application sees them.
+        if (clients.wasTurnedAway(operation)
+                && reach.stream().anyMatch(node -> isInAftermath(marks.latest(node, Harm.ERROR), origin.time()))) {
+            return true;
         }
         // The request may wait in a stash or a queue, behind an earlier one that was hit.
         MarkTime since = clients.unansweredBefore(operation)

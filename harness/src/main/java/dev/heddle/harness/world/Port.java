@@ -225,6 +225,11 @@ public final class Port {
         return clients.asExpected.get(operation);
     }
 
+    /** Reports that a server has closed a command's connection without reading the command. */
+    public void turnedAway(int operation) {
+        clients.turnedAway(operation);
+    }
+
     /** Reports a reply to a client. */
     public void respond(Response response) {
         Node node = response.from().node();

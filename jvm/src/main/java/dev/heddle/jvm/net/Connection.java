@@ -46,6 +46,7 @@ public final class Connection implements Impairments.Flow {
     private boolean inputShutDown;
     private boolean outputShutDown;
     private boolean closed;
+    private boolean wasRead;
     private boolean reset;
     /** True once a read or a write has failed because of the reset. */
     private boolean resetReported;
@@ -233,6 +234,7 @@ public final class Connection implements Impairments.Flow {
             throw reportReset("Connection reset");
         }
         if (!received.isEmpty()) {
+            wasRead = true;
             transmitter.reads();
         }
         return notes.read(received.read(into), into);
@@ -260,6 +262,11 @@ public final class Connection implements Impairments.Flow {
     /** Returns true if the other end has shut down its output gracefully. */
     public boolean hasInputEnded() {
         return inputEnded && !reset;
+    }
+
+    /** Returns true if the other end has ended the connection without reading a byte. */
+    public boolean wasTurnedAway() {
+        return peer != null && peer.isOver() && !peer.wasRead;
     }
 
     boolean isInputShutDown() {

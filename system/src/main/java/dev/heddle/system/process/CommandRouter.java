@@ -104,6 +104,7 @@ final class CommandRouter {
             retry(command, request.port() == 0 ? "an HTTP server" : "a server on port " + request.port());
         } else {
             request.send(tcp.connectClient(process.node(), ports.get(0)), ports.get(0),
+                    () -> port.turnedAway(command.arrived().operation()),
                     response -> reply(command.arrived(),
                             new HttpReply(Integer.parseInt(response.word(1)), response.text())));
         }

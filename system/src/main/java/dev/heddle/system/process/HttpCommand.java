@@ -36,9 +36,10 @@ record HttpCommand(String method, int port, String path, Map<String, String> hea
     /**
      * Sends the request over a new connection, and closes the connection after the response.
      *
+     * @param turnedAway runs if the server closes the connection without reading the request
      * @param replied receives the response; it is not called if the connection breaks first
      */
-    void send(Connection connection, int serverPort, Consumer<HttpMessage> replied) {
+    void send(Connection connection, int serverPort, Runnable turnedAway, Consumer<HttpMessage> replied) {
         HttpParser parser = new HttpParser(method.equals("HEAD"));
         connection.onChange(() -> {
             parser.add(connection.takeBytes());
@@ -50,6 +51,8 @@ record HttpCommand(String method, int port, String path, Map<String, String> hea
                 connection.onChange(() -> {});
                 connection.close();
                 replied.accept(response);
+            } else if (connection.wasTurnedAway()) {
+                turnedAway.run();
             }
         });
         Map<String, String> all = HttpMessage.newHeaders();
