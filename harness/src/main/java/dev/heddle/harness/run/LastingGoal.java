@@ -2,6 +2,7 @@ package dev.heddle.harness.run;
 
 import dev.heddle.harness.invariant.Goal;
 import dev.heddle.harness.invariant.ReadValue;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.World;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +15,9 @@ import java.util.concurrent.TimeUnit;
  * nothing new has happened, the remaining timers count as periodic ones that change nothing.
  */
 final class LastingGoal {
+    static final Remark CUT_SHORT = new Remark(Remark.Topic.SOUGHT,
+            "the later turns of periodic timers, which did not run up to the deadline of an eventually property");
+
     private static final int IDLE_BATCHES = 5;
     /** The least work in a batch. It takes a system with few timers all the way to its deadline. */
     private static final int MIN_BATCH_STEPS = 600;
@@ -74,7 +78,11 @@ final class LastingGoal {
             return Status.OPEN;
         }
         beginBatch(world);
-        return idleBatches >= IDLE_BATCHES && !goal.isAwaited() ? Status.HOLDS : Status.OPEN;
+        if (idleBatches < IDLE_BATCHES || goal.isAwaited()) {
+            return Status.OPEN;
+        }
+        world.port().remark(CUT_SHORT);
+        return Status.HOLDS;
     }
 
     private Status checkAfterDeadline(World world, long nextTimerNanos) {

@@ -116,6 +116,9 @@ final class RecoveryPhaseStrategy implements Strategy {
         }
         if (world.deliveries() >= lastDelivery + periodicDeliveries(world)) {
             completed = stage == Stage.LASTING && lasting.stream().allMatch(LastingGoal::holdsAfterFirstBatch);
+            if (completed) {
+                world.port().remark(LastingGoal.CUT_SHORT);
+            }
             return null;
         }
         Action oldest = world.model().oldest();

@@ -90,6 +90,7 @@ class LastingGoalTest {
         every(10, () -> ticks++);
         assertTrue(holdsInTheEnd());
         assertTrue(ticks < 4_000, "ticks: " + ticks);
+        assertTrue(bench.world.port().takeRemarks().contains(LastingGoal.CUT_SHORT));
     }
 
     @Test

@@ -50,8 +50,6 @@ final class RunningSession implements Session {
     private Reply last;
     /** The operation that each reply belongs to. */
     private final Map<HttpReply, Integer> operations = new IdentityHashMap<>();
-    /** The HTTP status that the last call returned, or 0. */
-    private int lastStatus;
     /** The requests whose latest response has an HTTP status of 500 or above, with that response. */
     private final Map<String, Reply> serverErrors = new LinkedHashMap<>();
 
@@ -82,7 +80,8 @@ final class RunningSession implements Session {
 
     /** Returns true if the last call returned a status that a fault can cause. */
     boolean lastCallGotErrorStatus() {
-        return lastStatus >= HttpURLConnection.HTTP_INTERNAL_ERROR || lastStatus == TOO_MANY_REQUESTS;
+        return last != null
+                && (last.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR || last.status() == TOO_MANY_REQUESTS);
     }
 
     /** Returns true if the client's machine has reached a peer during this session, perhaps for another session. */
@@ -198,10 +197,8 @@ final class RunningSession implements Session {
 
     private <T, E extends Exception> T run(Call<T, E> code, Consumer<Reply> ended) throws E {
         try {
-            lastStatus = 0;
             T result = code.run();
             int status = HttpStatus.of(result);
-            lastStatus = status;
             Reply kept = all.commands.reply(result == null ? "null" : result, false, null);
             ended.accept(new Reply(kept.text(), kept.value(), status >= HttpURLConnection.HTTP_INTERNAL_ERROR,
                     status));
