@@ -23,6 +23,7 @@ final class ClientHistory {
     final BitSet handled = new BitSet();
     /** The operations whose reply had the status that the client expected. */
     final BitSet asExpected = new BitSet();
+    final List<WireExchange> exchanges = new ArrayList<>();
 
     private final List<ClientEvent> events = new ArrayList<>();
     private final List<ClientEvent> eventsToRead = Collections.unmodifiableList(events);
@@ -50,6 +51,7 @@ final class ClientHistory {
         origins.clear();
         answered.clear();
         turnedAway.clear();
+        exchanges.clear();
         operations = 0;
     }
 

@@ -230,6 +230,15 @@ public final class Port {
         clients.turnedAway(operation);
     }
 
+    /** Reports an HTTP response to a session, whichever library has sent the request. */
+    public void exchanged(WireExchange exchange) {
+        clients.exchanges.add(exchange);
+    }
+
+    public List<WireExchange> exchanges() {
+        return List.copyOf(clients.exchanges);
+    }
+
     /** Reports a reply to a client. */
     public void respond(Response response) {
         Node node = response.from().node();

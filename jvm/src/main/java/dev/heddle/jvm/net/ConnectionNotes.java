@@ -2,6 +2,7 @@ package dev.heddle.jvm.net;
 
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.world.WireExchange;
 import dev.heddle.harness.world.log.HttpNotes;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
@@ -24,6 +25,8 @@ final class ConnectionNotes {
     /** The lengths of the peer's writes that are not fully read, and the number of bytes read from the first. */
     private final Queue<Integer> writes = new LinkedList<>();
     private int consumed;
+    /** The unanswered HTTP requests of an end that belongs to a session. */
+    private final Queue<String> sessionRequests = new LinkedList<>();
     /** The exchanges of a client's end, or null before its first write. */
     private HttpNotes http;
 
@@ -63,7 +66,23 @@ final class ConnectionNotes {
         notes.complete(this, null);
     }
 
+    /** Reports the HTTP statuses that sessions get. A pass needs them, even if a session uses a library of its own. */
+    private void reportStatus(byte[] data) {
+        if (end.client() == null || !end.client().isClient()) {
+            return;
+        }
+        if (end.isClient()) {
+            HttpNotes.requestIn(data).ifPresent(sessionRequests::add);
+            return;
+        }
+        Queue<String> unanswered = end.peer().notes.sessionRequests;
+        if (!unanswered.isEmpty()) {
+            HttpNotes.statusIn(data).ifPresent(status -> end.port.exchanged(new WireExchange(unanswered.remove(), status)));
+        }
+    }
+
     void sends(byte[] data) {
+        reportStatus(data);
         if (!areWanted()) {
             return;
         }

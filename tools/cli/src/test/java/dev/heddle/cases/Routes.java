@@ -44,6 +44,10 @@ public final class Routes {
         });
     }
 
+    static Scenario refusedWithTheJdk() {
+        return service().client("ann", session -> get("http://n1:8080/private"));
+    }
+
     static Scenario expectedInSession() {
         return service().client("ann", session -> session.http().post("/private").expect(401));
     }
@@ -78,13 +82,16 @@ public final class Routes {
         server.start();
     }
 
+    private static int get(String url) throws IOException {
+        return ((HttpURLConnection) URI.create(url).toURL().openConnection()).getResponseCode();
+    }
+
     private static int status(String path) throws IOException {
         if (path.startsWith("/private")) {
             return 401;
         }
         if (path.equals("/rate")) {
-            var call = (HttpURLConnection) URI.create("http://rates/eur").toURL().openConnection();
-            broken |= call.getResponseCode() != 200;
+            broken |= get("http://rates/eur") != 200;
         }
         return broken ? 500 : 200;
     }

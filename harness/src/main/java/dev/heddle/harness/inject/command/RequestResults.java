@@ -6,6 +6,7 @@ import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.RequestKinds;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.WireExchange;
 import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +26,7 @@ import java.util.function.BinaryOperator;
  */
 public record RequestResults(SortedMap<String, Best> commands, SortedMap<String, Best> calls) {
     public static final RequestResults NONE = new RequestResults(new TreeMap<>(), new TreeMap<>());
+    private static final Best SUCCESS = new Best(Progress.SUCCEEDED, "");
     private static final int MAX_REPLY_LENGTH = 120;
     private static final BinaryOperator<Best> BETTER =
             BinaryOperator.maxBy(Comparator.comparing(Best::progress).thenComparing(Best::reply));
@@ -66,21 +68,32 @@ public record RequestResults(SortedMap<String, Best> commands, SortedMap<String,
                                 kind -> results.commands.merge(kind, judge.resultOf(event.operation(), kind), BETTER));
             }
         }
+        for (WireExchange exchange : world.port().exchanges()) {
+            String kind = RequestKinds.of(Secrets.mask(exchange.request()));
+            results.calls.merge(kind, judge.resultOf(exchange.reply(), kind), BETTER);
+        }
         return new RequestResults(results.commands, generalized(results.calls));
     }
 
     private record Judge(RequestCatalog catalog, Port port, Map<Integer, List<Reply>> replies) {
         Best resultOf(int operation, String kind) {
+            if (port.gotExpectedStatus(operation)) {
+                return SUCCESS;
+            }
             boolean handled = port.wasHandled(operation) && !catalog.asked().contains(kind);
             Best best = new Best(handled ? Progress.HANDLED : Progress.SENT, "");
             for (Reply reply : replies.getOrDefault(operation, List.of())) {
-                if (catalog.isSuccess(kind, reply) || port.gotExpectedStatus(operation)) {
-                    return new Best(Progress.SUCCEEDED, "");
-                }
-                best = new Best(reply.error() ? Progress.FAILED : Progress.REJECTED,
-                        Excerpt.of(Secrets.mask(reply.text()), MAX_REPLY_LENGTH));
+                best = BETTER.apply(best, resultOf(reply, kind));
             }
             return best;
+        }
+
+        Best resultOf(Reply reply, String kind) {
+            if (catalog.isSuccess(kind, reply)) {
+                return SUCCESS;
+            }
+            return new Best(reply.error() ? Progress.FAILED : Progress.REJECTED,
+                    Excerpt.of(Secrets.mask(reply.text()), MAX_REPLY_LENGTH));
         }
     }
 

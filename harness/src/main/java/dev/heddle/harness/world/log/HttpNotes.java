@@ -6,6 +6,7 @@ import dev.heddle.harness.support.text.Excerpt;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -90,6 +91,18 @@ public final class HttpNotes {
             // The server may write its status line in pieces.
             answered.add(unanswered.remove(0));
         }
+    }
+
+    /** Returns the method and the target of the request that the data begins, if any. */
+    public static Optional<String> requestIn(byte[] data) {
+        Matcher line = REQUEST.matcher(beginning(data));
+        return line.lookingAt() ? Optional.of(line.group(1)) : Optional.empty();
+    }
+
+    /** Returns the status of the final response that the data begins, if any. */
+    public static Optional<Integer> statusIn(byte[] data) {
+        Matcher line = RESPONSE.matcher(beginning(data));
+        return line.lookingAt() ? Optional.of(Integer.valueOf(line.group(1))) : Optional.empty();
     }
 
     /** Returns true once the client has sent an HTTP request. */

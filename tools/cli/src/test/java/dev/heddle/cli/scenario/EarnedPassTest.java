@@ -173,6 +173,8 @@ class EarnedPassTest {
             declared          | --executions 1                |  0 | GET /health, POST /private/* succeeded
             waived            | --executions 1                |  0 | waived: served:POST /private/*
             refusedInSession  | --executions 3                | 14 | the request 'POST /private' never succeeded
+            refusedWithTheJdk | --executions 3                | 14 | 'GET /private' never succeeded: it got HTTP 401
+            rareCall          | --executions 1 --trials 99    | 10 | available violated
             expectedInSession | --executions 1                |  0 | POST /private succeeded
             manyKinds         | --executions 1 --trials 0     |  0 | and 8 more succeeded
             idleFault         | --executions 3                | 14 | no fault took effect (enabled: service)
