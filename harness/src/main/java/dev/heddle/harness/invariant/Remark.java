@@ -37,6 +37,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         LOGGED_IN,
         /** The sweep has listed the calls that it can make fail, which may be none. The text is empty. */
         SURVEYED,
+        /** A kind of request that succeeded in a survey, so that the sweep knows its calls. */
+        SURVEYED_REQUEST,
         /** The name of a fault that took effect. */
         FAULT,
         /** A blocked call, with its caller. */

@@ -33,6 +33,8 @@ class SearchEvidenceTest {
             new Remark(Remark.Topic.CAME_UP, "n1", ""), EXECUTIONS,
             new Remark(Remark.Topic.CHECKED, "balanced"), EXECUTIONS,
             new Remark(Remark.Topic.FAULT, "crash"), 1L,
+            new Remark(Remark.Topic.SURVEYED_REQUEST, "GET /health"), 1L,
+            new Remark(Remark.Topic.SURVEYED_REQUEST, TRANSFER), 1L,
             new Remark(Remark.Topic.SURVEYED, ""), 1L));
     private RequestResults.Progress transfer = RequestResults.Progress.SUCCEEDED;
     private Matrix.CellStatus trial = Matrix.CellStatus.PASSED;

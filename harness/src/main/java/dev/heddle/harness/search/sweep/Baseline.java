@@ -45,7 +45,7 @@ final class Baseline {
     boolean repliesToRequests = true;
 
     /** Adds a completed phase without faults. The system is assumed to be idle in its second half. */
-    void add(Observations survey, SweepContext context) {
+    void add(Observations survey, RequestSequence sequence, SweepContext context) {
         long idleNanos = survey.lastRequestNanos + (survey.endNanos - survey.lastRequestNanos) / 2;
         survey.timers.stream().filter(set -> set.timer().armed() || set.timer().hasFired())
                 .forEach(set -> routineTimers.add(set.kind()));
@@ -57,7 +57,7 @@ final class Baseline {
         long previousNanos = survey.lastRequestNanos;
         for (Sighting seen : survey.calls) {
             boolean poll = polls.contains(seen.site());
-            stageOf(seen, survey).ifPresent(stage -> addTrials(stage, seen, context));
+            stageOf(seen, survey).ifPresent(stage -> addTrials(stage, seen, sequence, context));
             if (!poll && seen.nanos() > previousNanos) {
                 longestGapNanos = Math.max(longestGapNanos, seen.nanos() - previousNanos);
                 longestReactionNanos = Math.max(longestReactionNanos, seen.nanos() - survey.lastRequestNanos);
@@ -78,12 +78,12 @@ final class Baseline {
         return seen.requests() > 0 || survey.requests == 0 ? Optional.of(Stage.POLL) : Optional.empty();
     }
 
-    private void addTrials(Stage stage, Sighting seen, SweepContext context) {
+    private void addTrials(Stage stage, Sighting seen, RequestSequence sequence, SweepContext context) {
         Set<CallSite> sites = stage == Stage.STARTUP ? startupCalls : steadyCalls;
         sites.add(seen.site());
         rows.add(stage, seen).ifPresent(site -> {
             Row row = new Row(stage, trials.size(), site, stage == Stage.POLL ? "" : seen.call().trigger());
-            trials.addAll(FaultTrial.withoutFaults(seen.requests()).extendedAt(row, seen, context));
+            trials.addAll(FaultTrial.withoutFaults(sequence, seen.requests()).extendedAt(row, seen, context));
         });
     }
 

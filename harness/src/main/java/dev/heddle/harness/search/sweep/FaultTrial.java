@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param requests the number of requests that lead to the first fault's call
  * @param faults the faults in order; empty for a survey, which only records calls
  */
-record FaultTrial(int requests, List<PlannedFault> faults) {
+record FaultTrial(RequestSequence sequence, int requests, List<PlannedFault> faults) {
     /**
      * A fault at the next call from a site.
      *
@@ -42,8 +42,8 @@ record FaultTrial(int requests, List<PlannedFault> faults) {
         }
     }
 
-    static FaultTrial withoutFaults(int requests) {
-        return new FaultTrial(requests, List.of());
+    static FaultTrial withoutFaults(RequestSequence sequence, int requests) {
+        return new FaultTrial(sequence, requests, List.of());
     }
 
     /** Returns this trial with one more fault, for each enabled way in which the given call can fail. */
@@ -54,7 +54,7 @@ record FaultTrial(int requests, List<PlannedFault> faults) {
                 .flatMap(fault -> fault.injection(seen.call(), context.world(), context.settings()::enables).stream()
                         .map(injection -> new PlannedFault(row, fault, injection,
                                 seen.call().reply() != null, seen.step(), seen.call().parties())))
-                .map(added -> new FaultTrial(requests, Stream.concat(faults.stream(), Stream.of(added)).toList()))
+                .map(added -> new FaultTrial(sequence, requests, Stream.concat(faults.stream(), Stream.of(added)).toList()))
                 .toList();
     }
 
@@ -88,13 +88,13 @@ record FaultTrial(int requests, List<PlannedFault> faults) {
     }
 
     FaultTrial withoutLast() {
-        return new FaultTrial(requests, faults.subList(0, faults.size() - 1));
+        return new FaultTrial(sequence, requests, faults.subList(0, faults.size() - 1));
     }
 
     /** Returns this trial with a second fault that matches no step. */
     FaultTrial unreachable() {
         PlannedFault old = last();
-        return new FaultTrial(requests, List.of(faults.get(0),
+        return new FaultTrial(sequence, requests, List.of(faults.get(0),
                 new PlannedFault(old.row, old.fault, old.injection, old.answered, Long.MAX_VALUE, old.parties)));
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * One worker's part of the sweep, which makes each distinct call fail once in each tolerated way. See Filibuster
  * (Meiklejohn et al., SoCC 2021) and Rainmaker (Chen et al., NSDI 2023).
  *
- * <p>Two surveys without faults record the calls. Their trials are divided into numbered batches: first one at each
+ * <p>Surveys without faults record the calls. Their trials are divided into numbered batches: first one at each
  * call that a request causes, and then all others by rank.
  * The calls that a batch causes during recovery are the subject of later batches. Each batch depends only on the seed
  * and its number: a worker that lacks the result of a survey or an earlier batch runs it again.
@@ -95,25 +95,20 @@ public final class Sweep {
         }
     }
 
-    /** Records the calls of one request, and then those of several. Returns null if the search ends first. */
+    /** Records the calls that requests cause. Returns null if the search ends first. */
     private Baseline survey() {
         Baseline recorded = new Baseline();
-        int few = Math.min(1, context.maxCommands());
-        if (!survey(few, recorded)) {
-            return null;
+        SurveyPlan plan = new SurveyPlan(context);
+        for (Optional<FaultTrial> next = plan.next(); next.isPresent(); next = plan.next()) {
+            if (!listener.wantsMore()) {
+                return null;
+            }
+            FaultTrial survey = next.get();
+            runAlone(0, survey, recorded).ifPresent(seen -> recorded.add(seen, survey.sequence(), context));
+            plan.completed(context.world());
+            listener.executed(new Matrix(recorded.trials.stream().map(FaultTrial::untried).toList()));
         }
-        int many = Math.min(new TrialRequests(context).surveySize(), context.maxCommands());
-        return many == few || survey(many, recorded) ? recorded : null;
-    }
-
-    /** Adds the calls of some requests to a baseline. Returns false if the search has ended. */
-    private boolean survey(int requests, Baseline recorded) {
-        if (!listener.wantsMore()) {
-            return false;
-        }
-        runAlone(0, FaultTrial.withoutFaults(requests), recorded).ifPresent(seen -> recorded.add(seen, context));
-        listener.executed(new Matrix(recorded.trials.stream().map(FaultTrial::untried).toList()));
-        return true;
+        return recorded;
     }
 
     /** Returns the likeliest trial at each call that a request causes. */

@@ -67,7 +67,7 @@ final class TrialExecution implements Strategy {
         this.context = context;
         this.baseline = baseline;
         this.moreTrials = moreTrials;
-        requests = new TrialRequests(context);
+        requests = new TrialRequests(context, first.sequence());
         add(first);
     }
 
@@ -144,7 +144,7 @@ final class TrialExecution implements Strategy {
             return false;
         }
         int first = Math.max(0, attempt.trial.requests() - 1);
-        phase = new TrialPhase(context, baseline, FaultTrial.withoutFaults(count),
+        phase = new TrialPhase(context, baseline, FaultTrial.withoutFaults(attempt.trial.sequence(), count),
                 number -> requests.next(first + number));
         return true;
     }
@@ -180,7 +180,7 @@ final class TrialExecution implements Strategy {
                 || attempt.status != CellStatus.PASSED || !context.coordinator().undecided().isEmpty()) {
             return false;
         }
-        Optional<FaultTrial> next = moreTrials.apply(trial -> !trial.needsFreshStart()
+        Optional<FaultTrial> next = moreTrials.apply(trial -> !trial.needsFreshStart() && trial.sequence().equals(attempt.trial.sequence())
                 && trial.requests() + context.checkRequests() <= requests.left());
         next.ifPresent(trial -> {
             add(trial);

@@ -1,20 +1,16 @@
 package dev.heddle.harness.search.sweep;
 
 import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.command.FocusedWorkload;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.schedule.event.Action;
-import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.delivery.Node;
-import dev.heddle.harness.world.error.HookError;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -25,17 +21,14 @@ import java.util.stream.IntStream;
 final class TrialRequests {
     /** The attempts to draw a request of a particular kind. */
     private static final int MAX_DRAWS = 32;
-    /** The draws that are searched for further kinds of request, and the most kinds that fit into a survey. */
-    private static final int SAMPLED_REQUESTS = 256;
-    private static final int MAX_RARE_KINDS = 24;
 
     private final SweepContext context;
+    private final RequestSequence sequence;
     private final Workload workload;
     private int sent;
-    /** The cached result of {@link #rareKinds()}. */
-    private List<Integer> rareKinds;
 
-    TrialRequests(SweepContext context) {
+    TrialRequests(SweepContext context, RequestSequence sequence) {
+        this.sequence = sequence;
         this.context = context;
         workload = context.settings().workload();
     }
@@ -61,49 +54,8 @@ final class TrialRequests {
         return command.possible(world) ? command : null;
     }
 
-    /** Returns the number of requests in the larger survey. */
-    int surveySize() {
-        return SweepContext.SURVEY_REQUESTS + rareKinds().size();
-    }
-
-    /** Returns a request of the survey: first some random ones, and then one of each kind that those lack. */
     private Workload.Draw surveyed(int number) {
-        int rare = number - SweepContext.SURVEY_REQUESTS;
-        List<Integer> positions = rare < 0 ? List.of() : rareKinds();
-        return draw(rare >= 0 && rare < positions.size() ? positions.get(rare) : number, 0);
-    }
-
-    /** Returns the positions at which the workload yields kinds of request that its first few draws lack. */
-    private List<Integer> rareKinds() {
-        if (rareKinds == null) {
-            try {
-                rareKinds = findRareKinds();
-            } catch (HookError broken) {
-                // The execution that draws such a request reports the error, with its schedule.
-                rareKinds = List.of();
-            }
-        }
-        return rareKinds;
-    }
-
-    private List<Integer> findRareKinds() {
-        Set<String> kinds = new HashSet<>();
-        List<Integer> positions = new ArrayList<>();
-        for (int i = 0; i < SAMPLED_REQUESTS && positions.size() < MAX_RARE_KINDS; i++) {
-            boolean first = i < SweepContext.SURVEY_REQUESTS;
-            // Negative positions share no random ids with the requests that follow a trial.
-            int position = first ? i : -i;
-            int count = first ? i : SweepContext.SURVEY_REQUESTS + positions.size();
-            if (count >= context.maxCommands()) {
-                break;
-            }
-            Workload.Draw draw = workload.next(count, rng(position, 0));
-            boolean isNew = draw != null && kinds.add(kindOf(draw));
-            if (isNew && !first) {
-                positions.add(position);
-            }
-        }
-        return positions;
+        return new FocusedWorkload(workload, sequence.focus()).at(number, sent, rng(number, 0));
     }
 
     /** Returns the kind of a request. Only their receivers tell the sessions of different clients apart. */
@@ -130,6 +82,6 @@ final class TrialRequests {
     }
 
     private Rng rng(int position, int attempt) {
-        return Rng.ofExecution(Mix64.mix(context.seed()) + attempt, position);
+        return sequence.rng(context.seed(), position, attempt);
     }
 }

@@ -187,6 +187,11 @@ class EarnedPassTest {
     }
 
     @Test
+    void aRareRequestIsSurveyedEvenIfAnExecutionHasFewCommands() {
+        expect("Routes#rareCall", "--executions 1 --commands 2", ExitCode.VIOLATION, "search profile: sweep");
+    }
+
+    @Test
     void aPassNamesAnAssertionThatMayBeLost() {
         expect("Shoppers#readsAnotherFailedFuture", "--executions 3", ExitCode.OK,
                 "not covered: an assertion in the client shopper that failed in a future");
