@@ -129,7 +129,7 @@ final class Worker {
     private void runBatch(Optional<Sweep> sweep) {
         sweeping = true;
         boolean surveyed = sweep.isEmpty() || profiler.profile(coordinator.world(), () -> sweep.get().prepare(current));
-        if (surveyed && current == 0) {
+        if (surveyed && !tally.statistics().coverage().remarks().containsAll(SURVEYED.remarks())) {
             addUncounted(Matrix.EMPTY, Map.of(), SURVEYED);
         }
         if (surveyed && sweep.isPresent()) {

@@ -3,11 +3,13 @@ package dev.heddle.runner.obligation;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.search.MissingEvidence;
 import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.search.sweep.Matrix;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The obligations of a search, and its evidence for them. A search without a failure passes if none is unmet. */
@@ -16,18 +18,14 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
     private static final Set<ObligationType> WITHOUT_FAULTS = EnumSet.of(ObligationType.STARTED,
             ObligationType.SESSIONS, ObligationType.SERVED, ObligationType.CONNECTED, ObligationType.DECIDED);
 
-    /** The parts of a search that a tally can cover. */
-    public enum Scope {
-        WHOLE,
-        /** The shard with the first execution, and so with those that are run for the sake of obligations. */
-        FIRST_SHARD,
-        /** Any other shard. It may be empty. */
-        LATER_SHARD
-    }
-
-    /** @param lost a sentence about executions that no process reported */
-    public record Completeness(Scope scope, Optional<String> lost) {
-        public static final Completeness COMPLETE = new Completeness(Scope.WHOLE, Optional.empty());
+    /**
+     * The part of a search that a tally covers.
+     *
+     * @param shard the 1-based number of the shard
+     * @param lost a sentence about executions that no process reported
+     */
+    public record Completeness(int shard, int shards, Optional<String> lost) {
+        public static final Completeness COMPLETE = new Completeness(1, 1, Optional.empty());
     }
 
     /** Returns the obligations. Some subjects, such as calls, are known only from the executions. */
@@ -69,12 +67,24 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         return found;
     }
 
+    /** Returns true if the evidence is to come from this shard. Only the first runs executions for its sake. */
     private boolean owes(Obligation obligation) {
-        return switch (completeness.scope) {
-            case WHOLE -> true;
-            case FIRST_SHARD -> !(obligation instanceof CallSwept);
-            case LATER_SHARD -> false;
-        };
+        if (completeness.shards > 1 && obligation instanceof CallSwept) {
+            return !hasSweptItsShare();
+        }
+        return completeness.shard == 1 || obligation instanceof CallsSurveyed;
+    }
+
+    /** The sweep begins with one trial for each call, in batches that the shards take in turn. */
+    private boolean hasSweptItsShare() {
+        List<Matrix.Cell> cells =
+                tally.statistics().sweep().cells().stream().filter(cell -> cell.row().causedByRequest()).toList();
+        long calls = cells.stream().map(Matrix.Cell::row).distinct().count();
+        long tried = cells.stream().filter(cell -> cell.status() != Matrix.CellStatus.NOT_TRIED).map(Matrix.Cell::row)
+                .distinct().count();
+        long share = LongStream.range(0, calls).map(trial -> trial / scenario.demands().trialsPerBatch())
+                .filter(batch -> batch % completeness.shards == completeness.shard - 1).count();
+        return tried >= share;
     }
 
     /** Returns the obligations that prevent a pass, without those that merely follow from a failed start. */

@@ -5,6 +5,7 @@ import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.minimize.Minimization;
 import dev.heddle.runner.obligation.ScenarioFacts;
 import dev.heddle.runner.obligation.SearchEvidence;
@@ -62,8 +63,9 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         failures.stream().filter(ScenarioFailure::failedDeferredVerification).map(ScenarioFailure::summary)
                 .forEach(verified);
         boolean mayPass = failures.isEmpty() && !context.control().stopRequested();
+        Shard shard = plan.distribution.shard();
         SearchEvidence.Completeness completeness = new SearchEvidence.Completeness(
-                plan.distribution.scope(), mayPass ? plan.distribution.lostExecutions() : Optional.empty());
+                shard.number(), shard.of(), mayPass ? plan.distribution.lostExecutions() : Optional.empty());
         SearchEvidence evidence = new SearchEvidence(plan.scenario, search.tally(), completeness);
         SearchSummary summary = new SearchSummary(SearchSetup.of(plan.options, target.target(), accepted), evidence,
                 failures.stream().map(ScenarioFailure::summary).toList(),

@@ -95,7 +95,7 @@ public final class MergedSearch {
         Tally total = shards.values().stream().map(SearchSummary::tally).reduce(Tally.NONE, Tally::plus);
         SearchEvidence evidence =
                 new SearchEvidence(first.evidence().scenario(), total,
-                        new SearchEvidence.Completeness(SearchEvidence.Scope.WHOLE, lost));
+                        new SearchEvidence.Completeness(1, 1, lost));
         SearchSummary sum = new SearchSummary(first.setup(), evidence, failures, coverage());
 
         SearchSetup.Subject subject = first.setup().subject();

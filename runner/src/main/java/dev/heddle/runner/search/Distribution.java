@@ -5,7 +5,6 @@ import dev.heddle.harness.search.LocalQueue;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.runner.Shard;
-import dev.heddle.runner.obligation.SearchEvidence;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,11 +22,8 @@ public interface Distribution {
             }
 
             @Override
-            public SearchEvidence.Scope scope() {
-                if (!shard.isShard()) {
-                    return SearchEvidence.Scope.WHOLE;
-                }
-                return shard.number() == 1 ? SearchEvidence.Scope.FIRST_SHARD : SearchEvidence.Scope.LATER_SHARD;
+            public Shard shard() {
+                return shard;
             }
         };
     }
@@ -54,7 +50,7 @@ public interface Distribution {
     }
 
     /** Returns the part of the search that {@link #total} covers. */
-    default SearchEvidence.Scope scope() {
-        return SearchEvidence.Scope.WHOLE;
+    default Shard shard() {
+        return Shard.WHOLE;
     }
 }

@@ -40,12 +40,12 @@ class SearchEvidenceTest {
     private Matrix.CellStatus trial = Matrix.CellStatus.PASSED;
     private List<String> faults = List.of("crash");
     private Waivers waivers = Waivers.NONE;
-    private SearchEvidence.Scope scope = SearchEvidence.Scope.WHOLE;
+    private int shard = 1;
 
     private SearchEvidence evidence() {
         ScenarioFacts scenario = new ScenarioFacts(
                 List.of(new ScenarioFacts.Check("balanced", "a recovery phase", false, false, false, true)),
-                new ScenarioFacts.Demands(List.of("n1"), List.of(), List.of("GET /health", TRANSFER), faults),
+                new ScenarioFacts.Demands(List.of("n1"), List.of(), List.of("GET /health", TRANSFER), faults, 4),
                 new ScenarioFacts.Activity(1, true, true, true), waivers);
         RequestResults requests = new RequestResults(new TreeMap<>(Map.of(
                 "GET /health", new RequestResults.Best(RequestResults.Progress.SUCCEEDED, ""),
@@ -54,7 +54,7 @@ class SearchEvidenceTest {
                 new TreeMap<>(Map.of(ExecutionEnd.RECOVERY_PHASE, EXECUTIONS)), 1, remarks, new TreeMap<>(), sweep(),
                 new SearchCoverage(remarks.keySet(), requests));
         return new SearchEvidence(scenario, new Tally(EXECUTIONS, 1_000, 50, 50, statistics, 0),
-                new SearchEvidence.Completeness(scope, Optional.empty()));
+                new SearchEvidence.Completeness(shard, 2, Optional.empty()));
     }
 
     private Matrix sweep() {
@@ -138,9 +138,7 @@ class SearchEvidenceTest {
         trial = Matrix.CellStatus.NOT_TRIED;
 
         assertEquals(List.of(ObligationType.SERVED, ObligationType.SWEPT), unmet());
-        scope = SearchEvidence.Scope.FIRST_SHARD;
-        assertEquals(List.of(ObligationType.SERVED), unmet());
-        scope = SearchEvidence.Scope.LATER_SHARD;
+        shard = 2;
         assertEquals(List.of(), unmet());
     }
 
@@ -150,8 +148,7 @@ class SearchEvidenceTest {
         remarks.put(new Remark(Remark.Topic.NOT_UP, "n1", "it exited"), EXECUTIONS);
         transfer = RequestResults.Progress.SENT;
 
-        for (SearchEvidence.Scope any : SearchEvidence.Scope.values()) {
-            scope = any;
+        for (shard = 1; shard <= 2; shard++) {
             assertEquals(List.of("n1 did not come up in 10 of 10 executions: it exited"),
                     new EvidenceLines(evidence()).ofInconclusive());
         }
