@@ -77,7 +77,8 @@ final class ConnectionNotes {
         }
         Queue<String> unanswered = end.peer().notes.sessionRequests;
         if (!unanswered.isEmpty()) {
-            HttpNotes.statusIn(data).ifPresent(status -> end.port.exchanged(new WireExchange(unanswered.remove(), status)));
+            HttpNotes.statusIn(data)
+                    .ifPresent(status -> end.port.exchanged(new WireExchange(unanswered.remove(), status)));
         }
     }
 

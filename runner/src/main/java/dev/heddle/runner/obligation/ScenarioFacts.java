@@ -30,14 +30,16 @@ public record ScenarioFacts(List<Check> selected, Demands demands, Activity acti
     }
 
     /** The names of the processes, clients, kinds of command and faults that take part in the search. */
-    public record Demands(List<String> processes, List<String> clients, List<String> requests, List<String> faults, int trialsPerBatch) {
+    public record Demands(List<String> processes, List<String> clients, List<String> requests, List<String> faults,
+            int trialsPerBatch) {
         static Demands of(Declarations declared, FuzzSettings settings) {
             List<String> faults = Faults.ids(settings.faults().stream()
                     .filter(kind -> kind.weightNames().stream().anyMatch(settings::allows)).toList());
             if (!settings.sendsCommands()) {
                 return new Demands(declared.processes(), List.of(), List.of(), faults, settings.trials());
             }
-            return new Demands(declared.processes(), declared.clients(), settings.workload().catalog().kinds(), faults, settings.trials());
+            return new Demands(declared.processes(), declared.clients(), settings.workload().catalog().kinds(), faults,
+                    settings.trials());
         }
     }
 

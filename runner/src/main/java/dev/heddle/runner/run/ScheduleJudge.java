@@ -3,9 +3,10 @@ package dev.heddle.runner.run;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.event.At;
-import dev.heddle.harness.schedule.event.CallPoint;
+import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Recordings;
@@ -14,7 +15,9 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.explain.Explainer;
+import dev.heddle.runner.obligation.ObligationType;
 import dev.heddle.runner.obligation.Waivers;
+import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.result.CaseResult;
 import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.save.RunFiles;
@@ -25,13 +28,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A test case that replays a regression schedule. It fails if an invariant is violated.
  *
  * <p>A schedule that records a violation was kept because of a bug. Once the bug is fixed, the actors often behave
- * differently and a strict replay diverges. Then the schedule is replayed leniently, and the case is skipped if no
- * invariant is violated.
+ * differently and a strict replay diverges. Then the schedule is replayed leniently. If that violates nothing, but has
+ * to leave out a command, a fault or a preemption, the schedule is stale: it cannot tell a fix from any other change.
  *
  * @param page the file for the report page of a violation
  */
@@ -64,17 +68,45 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
         CaseResult result = judged(lenient, observer,
                 " (" + where + "; " + Quantity.of(lenient.skipped(), "event was", "events were") + " skipped)")
                 .with(lenient.otherServers());
-        Optional<CallPoint> missing = lenient.skippedEvents().stream()
-                .flatMap(number -> At.pointOf(saved.schedule().events().get(number - 1)).stream()).findFirst();
-        if (result.kind() == CaseResult.Kind.PASSED && missing.isPresent()) {
-            return CaseResult.skipped("is stale: the call '" + missing.get().call().words() + "' never comes",
-                    List.of(expected)).with(lenient.otherServers());
+        Optional<Event> lost = lostIntervention(divergence, lenient);
+        if (result.kind() == CaseResult.Kind.PASSED && lost.isPresent()) {
+            return stale(lost.get()).with(lenient.otherServers());
         }
         return result.kind() != CaseResult.Kind.PASSED ? result : CaseResult.skipped(
                 "shows no violation, but no longer replays exactly: " + where,
                 List.of(expected, "  This is normal once the bug is fixed. If messages have changed, record the"
                         + " schedule again by fuzzing the unfixed code, or remove the file."))
                 .with(lenient.otherServers());
+    }
+
+    /** Returns the first command, fault or preemption that did not happen, even in the lenient replay. */
+    private Optional<Event> lostIntervention(Divergence divergence, Replay.Result lenient) {
+        // A preemption is never skipped, but waits in vain for its line.
+        Stream<Event> unreached =
+                Stream.of(event(divergence.event())).filter(event -> At.plain(event) instanceof Preempt);
+        return Stream.concat(lenient.skippedEvents().stream().map(this::event), unreached)
+                .filter(event -> At.plain(event) instanceof Event.External && !At.plain(event).isRepair()).findFirst();
+    }
+
+    private Event event(int number) {
+        return saved.schedule().events().get(number - 1);
+    }
+
+    private CaseResult stale(Event lost) {
+        String cause = At.pointOf(lost).map(point -> "the call '" + point.call().words() + "' never comes")
+                .orElse("'" + At.plain(lost).line() + "' can no longer happen");
+        String problem = "the schedule is stale, because " + cause;
+        String name = file().getFileName().toString();
+        if (waivers.cover(ObligationType.REPLAYED, name)) {
+            return CaseResult.skipped(problem, List.of());
+        }
+        String remove = "rm " + Launch.quoted(file().toString());
+        String target = Launch.quoted(saved.schedule().header().target());
+        return CaseResult.inconclusive(List.of(problem,
+                "if its bug is fixed, retire it:", "  " + remove,
+                "otherwise renew it, with your usual options (in a build, search with -Dheddle.keep=true):",
+                "  " + remove + " && heddle fuzz " + target + " --keep",
+                Waivers.advice(ObligationType.REPLAYED.nameFor(name))));
     }
 
     private Replay.Result replay(boolean lenient) {

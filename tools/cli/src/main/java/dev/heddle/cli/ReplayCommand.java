@@ -62,7 +62,7 @@ final class ReplayCommand extends Subcommand {
     private boolean asTest;
 
     ReplayCommand() {
-        super(Settings.about(Setting.Topic.CHECKS), Settings.BUGS);
+        super(Settings.about(Setting.Topic.CHECKS), Settings.BUGS, Settings.WAIVE);
     }
 
     @Override
@@ -142,7 +142,8 @@ final class ReplayCommand extends Subcommand {
             String difference = compared && result.record() != null
                     ? SecondHashes.difference(Path.of(file), source.schedule(), result.record())
                     : null;
-            ReplayVerdict verdict = announce(difference == null ? ReplayVerdict.of(source, result)
+            ReplayVerdict verdict = announce(difference == null
+                    ? ReplayVerdict.of(source, result, settings().waivers(resolved.target().declarations()))
                     : ReplayVerdict.of(source, result, ExitCode.DIVERGED, difference));
             Explanation explanation = noExplanation ? Explanation.NONE : result.explanation(resolved);
             output().layout().addLocations(explanation, resolved::sourcePath);

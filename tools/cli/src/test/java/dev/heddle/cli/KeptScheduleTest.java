@@ -75,6 +75,18 @@ class KeptScheduleTest {
     }
 
     @Test
+    void aScheduleWhoseFaultCannotHappenIsStale() throws IOException {
+        String fixed = Files.readString(kept).replaceFirst("(?m)^bugs?:.*\n", "");
+        Files.writeString(kept, fixed + "crash n1\ncrash n1\n");
+
+        CliRun run = fuzz();
+
+        assertEquals(ExitCode.INCONCLUSIVE, run.exit(), run.toString());
+        assertTrue(run.out().contains("is stale") && run.out().contains("10 executions"), run.out());
+        assertEquals(ExitCode.OK, fuzz("--waive=replayed:" + kept.getFileName()).exit());
+    }
+
+    @Test
     void aDamagedScheduleIsNoPass() throws IOException {
         Files.writeString(kept, "nonsense");
 

@@ -54,7 +54,8 @@ record FaultTrial(RequestSequence sequence, int requests, List<PlannedFault> fau
                 .flatMap(fault -> fault.injection(seen.call(), context.world(), context.settings()::enables).stream()
                         .map(injection -> new PlannedFault(row, fault, injection,
                                 seen.call().reply() != null, seen.step(), seen.call().parties())))
-                .map(added -> new FaultTrial(sequence, requests, Stream.concat(faults.stream(), Stream.of(added)).toList()))
+                .map(added -> new FaultTrial(sequence, requests,
+                        Stream.concat(faults.stream(), Stream.of(added)).toList()))
                 .toList();
     }
 

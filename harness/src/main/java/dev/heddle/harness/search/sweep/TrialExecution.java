@@ -180,8 +180,9 @@ final class TrialExecution implements Strategy {
                 || attempt.status != CellStatus.PASSED || !context.coordinator().undecided().isEmpty()) {
             return false;
         }
-        Optional<FaultTrial> next = moreTrials.apply(trial -> !trial.needsFreshStart() && trial.sequence().equals(attempt.trial.sequence())
-                && trial.requests() + context.checkRequests() <= requests.left());
+        Optional<FaultTrial> next =
+                moreTrials.apply(trial -> !trial.needsFreshStart() && trial.sequence().equals(attempt.trial.sequence())
+                        && trial.requests() + context.checkRequests() <= requests.left());
         next.ifPresent(trial -> {
             add(trial);
             beginFaults();

@@ -30,6 +30,11 @@ public record ReplayVerdict(
 
     /** Compares a replay with the recorded violation. */
     public static ReplayVerdict of(ScheduleFile source, Replay.Result result) {
+        return of(source, result, Waivers.NONE);
+    }
+
+    /** Like {@link #of(ScheduleFile, Replay.Result)}, for a replay that may pass without some evidence. */
+    public static ReplayVerdict of(ScheduleFile source, Replay.Result result, Waivers waivers) {
         Outcome outcome = result.outcome();
         if (outcome instanceof Outcome.Unsupported rejected) {
             return of(source, result, ExitCode.UNSUPPORTED, rejected.uncontrolled().what());
@@ -40,13 +45,13 @@ public record ReplayVerdict(
             return of(source, result, ExitCode.DIVERGED,
                     "run " + result.differing() + " differs from run 1");
         }
-        return judged(source, result, outcome instanceof Outcome.Violated v ? v.violation() : null);
+        return judged(source, result, outcome instanceof Outcome.Violated v ? v.violation() : null, waivers);
     }
 
-    private static ReplayVerdict judged(ScheduleFile source, Replay.Result result, Violation met) {
+    private static ReplayVerdict judged(ScheduleFile source, Replay.Result result, Violation met, Waivers waivers) {
         String expected = source.schedule().header().violation();
         if (met == null) {
-            Verdict verdict = result.verdict(Waivers.NONE);
+            Verdict verdict = result.verdict(waivers);
             String reason = verdict.passed() ? "" : "; but " + verdict.reason();
             return expected.isEmpty()
                     ? of(source, result, verdict.exit(), "no violation, and none was expected" + reason)

@@ -78,6 +78,7 @@ class EditedServicesTest {
         assertTrue(failed.toString().contains("the request " + call + " will be lost"), failed::toString);
         CliRun stale = replay(schedule, "renamed", "--as-test");
         assertTrue(stale.toString().contains("the call " + call + " never comes"), stale::toString);
+        assertEquals(ExitCode.INCONCLUSIVE, stale.exit(), stale::toString);
     }
 
     @Test
