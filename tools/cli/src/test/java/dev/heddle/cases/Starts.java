@@ -6,6 +6,7 @@ import akka.actor.AbstractActor;
 import akka.actor.ActorSystem;
 import akka.actor.Props;
 import akka.japi.pf.PFBuilder;
+import com.typesafe.config.ConfigFactory;
 import dev.heddle.api.ApplicationMain;
 import dev.heddle.api.EventKind;
 import dev.heddle.api.Fault;
