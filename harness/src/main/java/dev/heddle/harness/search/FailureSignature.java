@@ -1,5 +1,6 @@
 package dev.heddle.harness.search;
 
+import dev.heddle.harness.inject.fault.HitCalls;
 import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
@@ -88,9 +89,14 @@ public record FailureSignature(String kind, List<String> locations, List<String>
     }
 
     private static List<String> faults(Schedule schedule) {
-        return faultsIn(schedule)
-                .map(fault -> At.plain(fault).keyword() + At.pointOf(fault).map(FailureSignature::callOf).orElse(""))
-                .distinct().sorted().toList();
+        return faultsIn(schedule).map(FailureSignature::nameOf).distinct().sorted().toList();
+    }
+
+    /** Names a fault. The many ways in which a single call can fail count as one, since they expose the same bugs. */
+    private static String nameOf(Event event) {
+        Event fault = At.plain(event);
+        String kind = HitCalls.waitsForCall(fault) ? "failed call" : fault.keyword();
+        return At.pointOf(event).map(point -> kind + callOf(point)).orElse(fault.keyword());
     }
 
     private static String callOf(CallPoint point) {

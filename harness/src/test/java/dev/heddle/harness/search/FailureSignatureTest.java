@@ -98,4 +98,10 @@ class FailureSignatureTest {
         assertEquals(second, signature(OVERDRAWN, "", "at 2s fail-call n2 -> db update wallets #2 for POST /pay"));
         assertNotEquals(second, signature(OVERDRAWN, "", "at 1s fail-call n1 -> db update wallets #1 for POST /pay"));
     }
+
+    @Test
+    void theWayInWhichACallFailsDoesNotMatter() {
+        assertEquals(signature(OVERDRAWN, "", "at 1s fail-call n1 -> db commit #1"),
+                signature(OVERDRAWN, "", "at 1s cut-off-reply db -> n1 3 bytes on reply to n1 -> db commit #1"));
+    }
 }

@@ -47,8 +47,6 @@ class TextIsOutputTest {
     private static final Map<String, String> READERS = Map.ofEntries(
             entry("ApplicationLog", "the application's output"),
             entry("Aspects", "the weaver's XML"),
-            entry("CallId", "schedules"),
-            entry("CallPoint", "schedules"),
             entry("FailureReports", "the exceptions of Akka"),
             entry("HttpNotes", "HTTP"),
             entry("LibraryLog", "the log lines of Akka and Kafka"),
@@ -66,6 +64,8 @@ class TextIsOutputTest {
             entry("TestRunner", "the stack traces of other Maven plugins"),
             entry("VariableGuesses", "the user's deployment files"),
             // The other classes parse the keywords of Heddle's formats, which are not messages.
+            entry("CallId", "schedule files"),
+            entry("CallPoint", "schedule files"),
             entry("Corrupt", "schedule files"),
             entry("Crash", "schedule files"),
             entry("CrashPoint", "schedule files"),
