@@ -19,7 +19,7 @@ final class PekkoClusterTrip {
     }
 
     private static String call() throws Exception {
-        ActorSystem system = start("app");
+        ActorSystem system = Member.SYSTEM;
         CountDownLatch joined = new CountDownLatch(1);
         Cluster.get(system).registerOnMemberUp(joined::countDown);
         joined.await();
@@ -37,6 +37,11 @@ final class PekkoClusterTrip {
                 pekko.remote.artery.canonical.hostname = %s
                 pekko.cluster.seed-nodes = ["%s"]
                 """.formatted(host, SEED)));
+    }
+
+    /** The holder of the calling node's actor system, which all requests share. */
+    private static final class Member {
+        static final ActorSystem SYSTEM = start("app");
     }
 
     private static final class Responder extends AbstractActor {
