@@ -115,6 +115,7 @@ check_sbt_guide() {
     expect 1 "sbt 'heddleTest SlowSuite'" 'error. no test was checked'
     expect 1 "sbt 'heddleFuzz NotesScenario --seed 1 --executions 200'" 'client-assertions violated.*note is gone' \
         'n1 crashes'
+    expect 0 "sbt 'heddleFuzz NoErrorsScenario --seed 1 --executions 2'" 'no violation'
 }
 
 check_sbt_service() {

@@ -19,3 +19,9 @@ object NotesScenario:
       Future(http.get("/note").expect(200)).map(read => assertResult(stored.body, "the note is gone")(read.body))
     .always("has-length", s => s.repliesOf[HttpReply].forall(_.header("content-length").nonEmpty))
     .tolerates(Fault.CRASH)
+
+/** Passes only if Heddle notices that the property is about the absence of such replies. */
+object NoErrorsScenario:
+  def scenario: Scenario = Scenario.processes(Seq(Scenario.process("n1", _ => notes())))
+    .client("reader", session => assert(session.http().get("/note").expect(200).body.nonEmpty))
+    .always("no-errors", s => s.repliesOf[Throwable].isEmpty)
