@@ -106,6 +106,15 @@ class ExcusesTest {
     }
 
     @Test
+    void aRequestThatAStalledServerClosedUnreadIsExcused() {
+        int request = request();
+        port.turnedAway(request);
+        assertFalse(isExcused(request));
+        port.marks().add(bench.node("n1"), Harm.ERROR);
+        assertTrue(isExcused(request));
+    }
+
+    @Test
     void aRequestMayWaitBehindOneThatWasHit() {
         request();
         port.marks().add(bench.node("n1"), Harm.LOSS);
