@@ -77,16 +77,19 @@ final class ScenarioTarget implements Target {
     @Override
     public Declarations declarations() {
         List<String> processes = new ArrayList<>();
+        List<String> upgraded = new ArrayList<>();
         List<String> clients = new ArrayList<>();
         for (int i = 0; definition.hasProcesses() && i < nodes().size(); i++) {
             if (definition.process(i).client != null) {
                 clients.add(nodes().get(i));
+            } else if (!definition.process(i).server && definition.oldVersion(i) == null) {
+                processes.add(nodes().get(i));
             } else if (!definition.process(i).server) {
-                AppVersion first = definition.oldVersion(i) == null ? AppVersion.ONLY : AppVersion.OLD;
-                processes.add(first.nameOn(nodes().get(i)));
+                processes.add(AppVersion.OLD.nameOn(nodes().get(i)));
+                upgraded.add(AppVersion.NEW.nameOn(nodes().get(i)));
             }
         }
-        return new Declarations(processes, clients, definition.spec.waivers);
+        return new Declarations(processes, upgraded, clients, definition.spec.waivers);
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param withoutFaults the number of obligations that an execution without faults is likely to meet
  * @param requests the kinds of command that have not succeeded
- * @param fault true if a fault has yet to act
+ * @param fault true if a fault, or an upgrade, has yet to act
  */
 public record MissingEvidence(int withoutFaults, List<String> requests, boolean fault) {
     public static final MissingEvidence NONE = new MissingEvidence(0, List.of(), false);

@@ -24,6 +24,9 @@ public record SearchCoverage(Set<Remark> remarks, RequestResults requests) {
     }
 
     SearchCoverage plus(SearchCoverage other) {
+        if (remarks.containsAll(other.remarks)) {
+            return new SearchCoverage(remarks, requests.plus(other.requests));
+        }
         Set<Remark> all = new TreeSet<>(remarks);
         // The reasons for failed starts quote the log, and so have many variants. Only their counts are used.
         other.remarks.stream().filter(remark -> remark.topic() != Remark.Topic.NOT_UP).forEach(all::add);

@@ -230,7 +230,7 @@ public final class Port {
         clients.turnedAway(operation);
     }
 
-    /** Reports an HTTP response to a session, whichever library has sent the request. */
+    /** Reports a session's HTTP request or its response, whichever library has sent the request. */
     public void exchanged(WireExchange exchange) {
         clients.exchanges.add(exchange);
     }

@@ -1,5 +1,6 @@
 package dev.heddle.jvm.net;
 
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.world.WireExchange;
@@ -72,7 +73,10 @@ final class ConnectionNotes {
             return;
         }
         if (end.isClient()) {
-            HttpNotes.requestIn(data).ifPresent(sessionRequests::add);
+            HttpNotes.requestIn(data).ifPresent(request -> {
+                sessionRequests.add(request);
+                end.port.exchanged(new WireExchange(request, Reply.NO_STATUS));
+            });
             return;
         }
         Queue<String> unanswered = end.peer().notes.sessionRequests;

@@ -1,10 +1,7 @@
 package dev.heddle.runner.obligation;
 
-import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
-import dev.heddle.harness.support.text.RequestKinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +30,7 @@ public record EvidenceLines(SearchEvidence evidence) {
         if (!clauses.isEmpty()) {
             lines.add("evidence: " + String.join("; ", clauses));
         }
-        list(unsurveyed(all)).ifPresent(kinds -> lines
+        list(new Observed(evidence.tally()).unsurveyedRequests()).ifPresent(kinds -> lines
                 .add("not swept: any calls of " + kinds + ", which succeeded only in random executions"));
         names(all, Assessment.State.WAIVED).ifPresent(names -> lines.add("waived: " + names));
         names(all, Assessment.State.DEFERRED)
@@ -56,17 +53,6 @@ public record EvidenceLines(SearchEvidence evidence) {
         unmet.stream().findFirst().filter(first -> !first.type().isPrecondition())
                 .ifPresent(first -> lines.add(Waivers.advice(first.name())));
         return lines;
-    }
-
-    private Stream<String> unsurveyed(List<Assessment> all) {
-        SearchStatistics statistics = evidence.tally().statistics();
-        List<String> surveyed = statistics.texts(Remark.Topic.SURVEYED_REQUEST);
-        if (statistics.sweep().cells().isEmpty()) {
-            return Stream.empty();
-        }
-        return ofType(all, ObligationType.SERVED).filter(one -> one.state() == Assessment.State.MET)
-                .map(Assessment::subject)
-                .filter(kind -> surveyed.stream().noneMatch(other -> RequestKinds.covers(kind, other)));
     }
 
     private static Stream<Assessment> ofType(List<Assessment> all, ObligationType type) {

@@ -31,6 +31,6 @@ public enum ObligationType {
 
     /** Returns true if all later types depend on this one, so that listing them would only repeat the cause. */
     boolean isPrecondition() {
-        return compareTo(STARTED) <= 0;
+        return this == COMPLETED || this == READY || this == STARTED;
     }
 }

@@ -5,8 +5,10 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.harness.support.text.RequestKinds;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The results of a search, as obligations read them. */
 record Observed(Tally tally) {
@@ -51,6 +53,16 @@ record Observed(Tally tally) {
         return tally.statistics().coverage().requests();
     }
 
+    /** Returns the kinds of request that have succeeded, but not in a survey. Empty if there were no surveys. */
+    Stream<String> unsurveyedRequests() {
+        List<String> surveyed = texts(Remark.Topic.SURVEYED_REQUEST);
+        if (surveyed.isEmpty() && tally.statistics().sweep().cells().isEmpty()) {
+            return Stream.empty();
+        }
+        return requests().byKind().keySet().stream().filter(requests()::hasSucceeded)
+                .filter(kind -> surveyed.stream().noneMatch(other -> RequestKinds.covers(kind, other)));
+    }
+
     boolean isAtLeastHalf(long some) {
         return some > 0 && 2 * some >= executions();
     }
@@ -61,7 +73,7 @@ record Observed(Tally tally) {
     }
 
     /** Returns a sentence about something that has made some or all executions useless. */
-    String spoiled(long some, String clause) {
+    String inSome(long some, String clause) {
         return some == executions() ? NOTHING + clause : "in " + share(some) + ", " + clause;
     }
 }

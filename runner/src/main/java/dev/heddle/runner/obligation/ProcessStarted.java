@@ -28,6 +28,6 @@ record ProcessStarted(String subject) implements Obligation {
             return Assessment.met(this);
         }
         return Assessment.missing(this, subject + " never came up: " + observed.text(Remark.Topic.HELD_BACK, subject)
-                .orElse("it neither opened a port nor took a command; run more executions, or make them longer"));
+                .orElse("no execution saw it start and accept requests; run more executions, or make them longer"));
     }
 }

@@ -23,12 +23,12 @@ record PropertyChecks(ScenarioFacts.Check property, Observed observed) {
         if (property.isSituation()) {
             return "the 'sometimes' condition " + property.id() + " never held";
         }
-        return soughtInVain().map(clause -> clause + " (to assert that there are none, test the list with isEmpty())")
+        return unobserved().map(clause -> clause + " (to assert that there are none, test the list with isEmpty())")
                 .orElse(property.id() + " was never checked, because it needs " + property.needs());
     }
 
     boolean seldomRan() {
-        boolean lackedSubjects = !property.isSituation() && soughtInVain().isPresent();
+        boolean lackedSubjects = !property.isSituation() && unobserved().isPresent();
         return (property.appliesToEachExecution() || lackedSubjects) && !neverRan()
                 && observed.isAtLeastHalf(observed.executions() - decided());
     }
@@ -38,7 +38,7 @@ record PropertyChecks(ScenarioFacts.Check property, Observed observed) {
     }
 
     /** Returns a clause describing actors or replies that the property looked for at some point but did not find. */
-    Optional<String> soughtInVain() {
+    Optional<String> unobserved() {
         return observed.text(Remark.Topic.SOUGHT, property.id());
     }
 }

@@ -27,7 +27,7 @@ record PropertyDecided(ScenarioFacts.Check property) implements Obligation {
                     this, checks.whyNever() + "; change the scenario, run more executions, or skip this invariant");
         }
         // Replies or actors of a given class may be rare, such as replies that reject a request.
-        if (checks.seldomRan() && checks.soughtInVain().isEmpty()) {
+        if (checks.seldomRan() && checks.unobserved().isEmpty()) {
             return Assessment.refuted(this, checks.howSeldom() + ", because it needs " + property.needs()
                     + "; guard it with isUp, or keep those nodes running");
         }

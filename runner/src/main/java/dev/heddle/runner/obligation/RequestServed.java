@@ -15,11 +15,11 @@ record RequestServed(String subject) implements Obligation {
         if (best == null) {
             return missing("it was never sent; increase the time limit or the number of executions");
         }
-        return switch (best.progress()) {
+        return switch (best.outcome()) {
             case SUCCEEDED, HANDLED -> Assessment.met(this);
             case REJECTED -> missing("it got " + best.reply() + "; correct the request or, if that status is intended,"
                     + " declare it with .expectsStatus(\"" + subject + "\", STATUS)");
-            case FAILED -> missing("it got only errors, such as " + best.reply()
+            case FAILED, FAILED_AFTER_FAULT -> missing("it got only errors, such as " + best.reply()
                     + "; correct the request, or add Property.staysAvailable to see why");
             case SENT -> missing("it was not handled, or got no reply; check that its receiver is running and accepts"
                     + " it, or add Property.repliesToEachCommand to see why");

@@ -2,6 +2,7 @@ package dev.heddle.runner.obligation;
 
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.inject.fault.Shutdown;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Declarations;
 import dev.heddle.harness.run.Target;
@@ -29,17 +30,16 @@ public record ScenarioFacts(List<Check> selected, Demands demands, Activity acti
         }
     }
 
-    /** The names of the processes, clients, kinds of command and faults that take part in the search. */
-    public record Demands(List<String> processes, List<String> clients, List<String> requests, List<String> faults,
-            int trialsPerBatch) {
+    /** The processes, clients, kinds of command and faults that take part in the search, given its settings. */
+    public record Demands(Declarations nodes, List<String> requests, List<String> faults, int trialsPerBatch) {
         static Demands of(Declarations declared, FuzzSettings settings) {
             List<String> faults = Faults.ids(settings.faults().stream()
                     .filter(kind -> kind.weightNames().stream().anyMatch(settings::allows)).toList());
-            if (!settings.sendsCommands()) {
-                return new Demands(declared.processes(), List.of(), List.of(), faults, settings.trials());
-            }
-            return new Demands(declared.processes(), declared.clients(), settings.workload().catalog().kinds(), faults,
-                    settings.trials());
+            List<String> upgraded = settings.enables(Shutdown.Upgrade.KIND.id()) ? declared.upgraded() : List.of();
+            List<String> clients = settings.sendsCommands() ? declared.clients() : List.of();
+            List<String> requests = settings.sendsCommands() ? settings.workload().catalog().kinds() : List.of();
+            Declarations nodes = new Declarations(declared.processes(), upgraded, clients, declared.waivers());
+            return new Demands(nodes, requests, faults, settings.trials());
         }
     }
 

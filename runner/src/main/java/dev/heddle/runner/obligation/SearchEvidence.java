@@ -34,9 +34,10 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         List<Obligation> all = new ArrayList<>();
         all.add(new SearchCompleted(completeness.lost));
         all.add(new SystemReady());
-        Stream.concat(demands.processes().stream(), observed.failedStarts().stream().map(Remark::subject)).distinct()
+        List<String> failed = observed.failedStarts().stream().map(Remark::subject).toList();
+        Stream.of(demands.nodes().processes(), demands.nodes().upgraded(), failed).flatMap(List::stream).distinct()
                 .map(ProcessStarted::new).forEach(all::add);
-        demands.clients().stream().map(SessionsCompleted::new).forEach(all::add);
+        demands.nodes().clients().stream().map(SessionsCompleted::new).forEach(all::add);
         Stream.concat(demands.requests().stream(), observed.requests().calls().keySet().stream()).distinct()
                 .map(RequestServed::new).forEach(all::add);
         observed.texts(Remark.Topic.DATABASE).stream().map(DatabaseConnected::new).forEach(all::add);
@@ -44,7 +45,7 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         scenario.properties().stream().map(PropertyDecided::new).forEach(all::add);
         if (!demands.faults().isEmpty()) {
             all.add(new FaultActed(demands.faults()));
-            all.add(new CallsSurveyed());
+            all.add(new CallsSurveyed(demands.requests()));
             all.addAll(CallSwept.allOf(observed));
         }
         return all;
@@ -70,13 +71,13 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
     /** Returns true if the evidence is to come from this shard. Only the first runs executions for its sake. */
     private boolean owes(Obligation obligation) {
         if (completeness.shards > 1 && obligation instanceof CallSwept) {
-            return !hasSweptItsShare();
+            return !ranOwnTrials();
         }
         return completeness.shard == 1 || obligation instanceof CallsSurveyed;
     }
 
     /** The sweep begins with one trial for each call, in batches that the shards take in turn. */
-    private boolean hasSweptItsShare() {
+    private boolean ranOwnTrials() {
         List<Matrix.Cell> cells =
                 tally.statistics().sweep().cells().stream().filter(cell -> cell.row().causedByRequest()).toList();
         long calls = cells.stream().map(Matrix.Cell::row).distinct().count();
@@ -102,9 +103,14 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         List<Assessment> open = assessments().stream().filter(one -> one.state() == Assessment.State.MISSING).toList();
         List<String> requests = open.stream().filter(one -> one.type() == ObligationType.SERVED)
                 .map(Assessment::subject).filter(scenario.demands().requests()::contains).toList();
-        long withoutFaults = open.stream().map(Assessment::type).filter(WITHOUT_FAULTS::contains).count();
-        boolean fault = open.stream().anyMatch(one -> one.type() == ObligationType.FAULT_ACTED);
+        long withoutFaults = open.stream().filter(one -> !needsFault(one)).map(Assessment::type).filter(WITHOUT_FAULTS::contains).count();
+        boolean fault = open.stream().anyMatch(this::needsFault);
         return new MissingEvidence((int) withoutFaults, requests, fault);
+    }
+
+    private boolean needsFault(Assessment open) {
+        return open.type() == ObligationType.FAULT_ACTED
+                || scenario.demands().nodes().upgraded().contains(open.subject());
     }
 
     /** Returns a clause describing each property and each behavior that the search never exercised. */

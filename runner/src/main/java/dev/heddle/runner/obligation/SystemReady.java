@@ -14,11 +14,11 @@ record SystemReady() implements Obligation {
         long notStarted = observed.count(ExecutionEnd.NOT_STARTED);
         if (observed.isAtLeastHalf(notStarted)) {
             return Assessment.refuted(this,
-                    observed.spoiled(notStarted, "a server never accepted clients; check its arguments and files"));
+                    observed.inSome(notStarted, "a server never accepted clients; check its arguments and files"));
         }
         long notReady = notStarted + observed.count(ExecutionEnd.NOT_READY);
         if (observed.isAtLeastHalf(notReady)) {
-            return Assessment.refuted(this, observed.spoiled(notReady,
+            return Assessment.refuted(this, observed.inSome(notReady,
                     "the readyWhen condition never became true; correct it, or fix the application's startup"));
         }
         return Assessment.met(this);

@@ -159,10 +159,10 @@ final class ClassVerdicts {
             return of(test, Kind.UNSUPPORTED, tally, "cannot be controlled: " + inWordsOfTest(tally.rejection),
                     List.of("fix: " + tally.rejection.remedy()));
         }
-        if (tally.neglect.isPresent()
+        if (tally.whyOneSchedule.isPresent()
                 && !files.options().plan().waivers().cover(ObligationType.INTERLEAVED, name(test))) {
             return of(test, Kind.INCONCLUSIVE, tally, "is concurrent, but ran only in the default schedule",
-                    List.of(tally.neglect.get() + ", or waive " + ObligationType.INTERLEAVED.nameFor(name(test))));
+                    List.of(tally.whyOneSchedule.get() + ", or waive " + ObligationType.INTERLEAVED.nameFor(name(test))));
         }
         if (tally.passing != null && !tally.otherVersions.isEmpty()) {
             return of(test, Kind.PASSED, tally, "", List.copyOf(tally.otherVersions));

@@ -18,7 +18,7 @@ final class TestTally {
     /** True if the framework deliberately skipped the test. */
     boolean skipped;
     /** The reason why this concurrent test ran in only one schedule, with the remedy; empty if it ran in more. */
-    Optional<String> neglect = Optional.empty();
+    Optional<String> whyOneSchedule = Optional.empty();
 
     /** A failing trial, preferably one in which no other test failed first; or null. */
     Trial failing;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.run.Declarations;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.search.MissingEvidence;
@@ -36,19 +37,20 @@ class SearchEvidenceTest {
             new Remark(Remark.Topic.SURVEYED_REQUEST, "GET /health"), 1L,
             new Remark(Remark.Topic.SURVEYED_REQUEST, TRANSFER), 1L,
             new Remark(Remark.Topic.SURVEYED, ""), 1L));
-    private RequestResults.Progress transfer = RequestResults.Progress.SUCCEEDED;
+    private RequestResults.RequestOutcome transfer = RequestResults.RequestOutcome.SUCCEEDED;
     private Matrix.CellStatus trial = Matrix.CellStatus.PASSED;
     private List<String> faults = List.of("crash");
+    private List<String> upgraded = List.of();
     private Waivers waivers = Waivers.NONE;
     private int shard = 1;
 
     private SearchEvidence evidence() {
         ScenarioFacts scenario = new ScenarioFacts(
                 List.of(new ScenarioFacts.Check("balanced", "a recovery phase", false, false, false, true)),
-                new ScenarioFacts.Demands(List.of("n1"), List.of(), List.of("GET /health", TRANSFER), faults, 4),
+                new ScenarioFacts.Demands(new Declarations(List.of("n1"), upgraded, List.of(), List.of()), List.of("GET /health", TRANSFER), faults, 4),
                 new ScenarioFacts.Activity(1, true, true, true), waivers);
         RequestResults requests = new RequestResults(new TreeMap<>(Map.of(
-                "GET /health", new RequestResults.Best(RequestResults.Progress.SUCCEEDED, ""),
+                "GET /health", new RequestResults.Best(RequestResults.RequestOutcome.SUCCEEDED, ""),
                 TRANSFER, new RequestResults.Best(transfer, "401"))), new TreeMap<>());
         SearchStatistics statistics = new SearchStatistics(0, 0, 0,
                 new TreeMap<>(Map.of(ExecutionEnd.RECOVERY_PHASE, EXECUTIONS)), 1, remarks, new TreeMap<>(), sweep(),
@@ -85,7 +87,8 @@ class SearchEvidenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CAME_UP, STARTED", "CHECKED, DECIDED", "FAULT, FAULT_ACTED", "SURVEYED, SWEPT"})
+    @CsvSource({"CAME_UP, STARTED", "CHECKED, DECIDED", "FAULT, FAULT_ACTED", "SURVEYED, SWEPT",
+"SURVEYED_REQUEST, SWEPT"})
     void silenceIsNoEvidence(Remark.Topic absent, ObligationType type) {
         forget(absent);
 
@@ -94,7 +97,7 @@ class SearchEvidenceTest {
 
     @ParameterizedTest
     @CsvSource({"SENT", "FAILED", "REJECTED"})
-    void aHealthCheckDoesNotEarnThePass(RequestResults.Progress best) {
+    void aHealthCheckDoesNotEarnThePass(RequestResults.RequestOutcome best) {
         transfer = best;
 
         assertEquals(List.of(ObligationType.SERVED), unmet());
@@ -110,6 +113,14 @@ class SearchEvidenceTest {
     }
 
     @Test
+    void aNewVersionMustComeUpToo() {
+        upgraded = List.of("n1 in the new version");
+
+        assertEquals(List.of(ObligationType.STARTED), unmet());
+        assertEquals(new MissingEvidence(0, List.of(), true), evidence().missing());
+    }
+
+    @Test
     void noFaultIsOwedIfNoneIsEnabled() {
         forget(Remark.Topic.FAULT);
         faults = List.of();
@@ -120,7 +131,7 @@ class SearchEvidenceTest {
     @ParameterizedTest
     @CsvSource({"served, true", "served:POST /transfers, true", "served:GET /health, false", "swept, false"})
     void aWaiverNamesATypeOrOneObligation(String name, boolean passes) {
-        transfer = RequestResults.Progress.REJECTED;
+        transfer = RequestResults.RequestOutcome.REJECTED;
         waivers = new Waivers(List.of(name));
 
         assertEquals(passes, unmet().isEmpty());
@@ -134,7 +145,7 @@ class SearchEvidenceTest {
 
     @Test
     void aShardOwesOnlyItsShare() {
-        transfer = RequestResults.Progress.FAILED;
+        transfer = RequestResults.RequestOutcome.FAILED;
         trial = Matrix.CellStatus.NOT_TRIED;
 
         assertEquals(List.of(ObligationType.SERVED, ObligationType.SWEPT), unmet());
@@ -146,7 +157,7 @@ class SearchEvidenceTest {
     void aFailedStartCountsInAnyShardAndHidesItsConsequences() {
         forget(Remark.Topic.CAME_UP);
         remarks.put(new Remark(Remark.Topic.NOT_UP, "n1", "it exited"), EXECUTIONS);
-        transfer = RequestResults.Progress.SENT;
+        transfer = RequestResults.RequestOutcome.SENT;
 
         for (shard = 1; shard <= 2; shard++) {
             assertEquals(List.of("n1 did not come up in 10 of 10 executions: it exited"),

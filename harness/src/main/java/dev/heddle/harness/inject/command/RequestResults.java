@@ -26,15 +26,17 @@ import java.util.function.BinaryOperator;
  */
 public record RequestResults(SortedMap<String, Best> commands, SortedMap<String, Best> calls) {
     public static final RequestResults NONE = new RequestResults(new TreeMap<>(), new TreeMap<>());
-    private static final Best SUCCESS = new Best(Progress.SUCCEEDED, "");
+    private static final Best SUCCESS = new Best(RequestOutcome.SUCCEEDED, "");
     private static final int MAX_REPLY_LENGTH = 120;
     private static final BinaryOperator<Best> BETTER =
-            BinaryOperator.maxBy(Comparator.comparing(Best::progress).thenComparing(Best::reply));
+            BinaryOperator.maxBy(Comparator.comparing(Best::outcome).thenComparing(Best::reply));
 
     /** The results of a request. A later one says more about its kind, and replaces an earlier one. */
-    public enum Progress {
+    public enum RequestOutcome {
         SENT,
-        /** A handler accepted the request. That is a success only as long as this kind has never had a reply. */
+        /** The reply was an error that a fault may have caused. */
+        FAILED_AFTER_FAULT,
+        /** A handler accepted the request. That is a success only unless this kind turns out to have replies. */
         HANDLED,
         FAILED,
         REJECTED,
@@ -46,7 +48,7 @@ public record RequestResults(SortedMap<String, Best> commands, SortedMap<String,
     }
 
     /** @param reply the beginning of an unsuccessful reply, or an empty string */
-    public record Best(Progress progress, String reply) {}
+    public record Best(RequestOutcome outcome, String reply) {}
 
     /** Returns the results of an execution. Probes and queries do not count, because they are Heddle's own. */
     public static RequestResults of(World world, RequestCatalog catalog) {
@@ -57,7 +59,7 @@ public record RequestResults(SortedMap<String, Best> commands, SortedMap<String,
                 replies.computeIfAbsent(event.operation(), first -> new ArrayList<>()).add(replied.reply());
             }
         }
-        Judge judge = new Judge(catalog, world.port(), replies);
+        Judge judge = new Judge(catalog, world.port(), replies, world.faultFree() ? RequestOutcome.FAILED : RequestOutcome.FAILED_AFTER_FAULT);
         for (ClientEvent event : world.clients()) {
             if (event.begins(ClientEvent.Role.CALL)) {
                 String kind = RequestKinds.of(Secrets.mask(event.text()));
@@ -70,18 +72,19 @@ public record RequestResults(SortedMap<String, Best> commands, SortedMap<String,
         }
         for (WireExchange exchange : world.port().exchanges()) {
             String kind = RequestKinds.of(Secrets.mask(exchange.request()));
-            results.calls.merge(kind, judge.resultOf(exchange.reply(), kind), BETTER);
+            Best result = exchange.reply().map(reply -> judge.resultOf(reply, kind)).orElse(new Best(RequestOutcome.SENT, ""));
+            results.calls.merge(kind, result, BETTER);
         }
         return new RequestResults(results.commands, generalized(results.calls));
     }
 
-    private record Judge(RequestCatalog catalog, Port port, Map<Integer, List<Reply>> replies) {
+    private record Judge(RequestCatalog catalog, Port port, Map<Integer, List<Reply>> replies, RequestOutcome ofError) {
         Best resultOf(int operation, String kind) {
             if (port.gotExpectedStatus(operation)) {
                 return SUCCESS;
             }
             boolean handled = port.wasHandled(operation) && !catalog.asked().contains(kind);
-            Best best = new Best(handled ? Progress.HANDLED : Progress.SENT, "");
+            Best best = new Best(handled ? RequestOutcome.HANDLED : RequestOutcome.SENT, "");
             for (Reply reply : replies.getOrDefault(operation, List.of())) {
                 best = BETTER.apply(best, resultOf(reply, kind));
             }
@@ -92,13 +95,16 @@ public record RequestResults(SortedMap<String, Best> commands, SortedMap<String,
             if (catalog.isSuccess(kind, reply)) {
                 return SUCCESS;
             }
-            return new Best(reply.error() ? Progress.FAILED : Progress.REJECTED,
+            return new Best(reply.error() ? ofError : RequestOutcome.REJECTED,
                     Excerpt.of(Secrets.mask(reply.text()), MAX_REPLY_LENGTH));
         }
     }
 
     /** Returns the results of both. The order of the operands does not matter. */
     public RequestResults plus(RequestResults other) {
+        if (other.equals(this) || other.equals(NONE)) {
+            return this;
+        }
         return new RequestResults(merged(commands, other.commands), generalized(merged(calls, other.calls)));
     }
 
@@ -108,11 +114,11 @@ public record RequestResults(SortedMap<String, Best> commands, SortedMap<String,
     }
 
     public boolean hasSucceeded(String kind) {
-        return Optional.ofNullable(byKind().get(kind)).filter(best -> best.progress.isSuccess()).isPresent();
+        return Optional.ofNullable(byKind().get(kind)).filter(best -> best.outcome.isSuccess()).isPresent();
     }
 
     public boolean hasAnySucceeded() {
-        return byKind().values().stream().anyMatch(best -> best.progress.isSuccess());
+        return byKind().values().stream().anyMatch(best -> best.outcome.isSuccess());
     }
 
     private static SortedMap<String, Best> merged(SortedMap<String, Best> one, SortedMap<String, Best> other) {

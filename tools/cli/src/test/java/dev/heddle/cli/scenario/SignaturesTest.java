@@ -32,14 +32,16 @@ class SignaturesTest {
                         .map(Object::toString).toList();
         assertEquals(2, signatures.size(), signatures.toString());
         Path accepted = directory.resolve("accepted");
-        assertEquals(ExitCode.OK, fuzz("both", "--write-accepted --accept " + accepted).exit());
+        assertEquals(ExitCode.OK, fuzz("both", "--waive served --write-accepted --accept " + accepted).exit());
         List<String> lines = Files.readAllLines(accepted);
         signatures.forEach(signature -> assertTrue(lines.contains("  fails with " + signature), lines::toString));
         Files.write(accepted, lines.stream().filter(line -> !line.contains("IllegalArgumentException")).toList());
         CliRun rest = fuzz("both", "--accept " + accepted);
         assertTrue(rest.out().contains("IllegalArgumentException: rare"), rest.toString());
 
-        CliRun none = fuzz("both", "--accept " + Files.write(accepted, lines));
+        // The requests that always end at an accepted failure have never succeeded.
+        assertEquals(ExitCode.INCONCLUSIVE, fuzz("both", "--accept " + Files.write(accepted, lines)).exit());
+        CliRun none = fuzz("both", "--waive served --accept " + accepted);
         assertEquals(ExitCode.OK, none.exit(), none.toString());
         assertTrue(none.out().contains("no other violation") && none.out().contains("(accepted)"), none.toString());
 
