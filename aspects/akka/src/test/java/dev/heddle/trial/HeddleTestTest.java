@@ -358,8 +358,7 @@ class HeddleTestTest {
                 "expected: deliver c1 -> glass fill #1", "pending: ", "record the schedule again or remove it");
         assertHas(all.get(1), TestExecutionResult.Status.FAILED, "never-spills violated by glass",
                 "(it diverges at event 3; 1 event was skipped)");
-        assertHas(all.get(2), TestExecutionResult.Status.ABORTED, "shows no violation, but no longer replays exactly",
-                "diverges at event 3", "remove the file");
+        assertHas(all.get(2), TestExecutionResult.Status.FAILED, "inconclusive: the schedule is stale", "retire it", "renew it");
     }
 
     @Test

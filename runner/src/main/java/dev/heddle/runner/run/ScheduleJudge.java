@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  *
  * <p>A schedule that records a violation was kept because of a bug. Once the bug is fixed, the actors often behave
  * differently and a strict replay diverges. Then the schedule is replayed leniently. If that violates nothing, but has
- * to leave out a command, a fault or a preemption, the schedule is stale: it cannot tell a fix from any other change.
+ * to leave out an event, the schedule is stale: it cannot tell a fix from any other change.
  *
  * @param page the file for the report page of a violation
  */
@@ -59,7 +59,7 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
         Divergence divergence = diverged.divergence();
         String where = "it diverges at event " + divergence.event();
         String expected = "  expected: " + divergence.expected();
-        if (saved.schedule().header().violation().isEmpty()) {
+        if (saved.schedule().header().violation().isEmpty() && At.pointOf(event(divergence.event())).isEmpty()) {
             return CaseResult.failed(CaseResult.Kind.DIVERGED, List.of("no longer replays: " + where),
                     List.of(expected, pending(divergence)),
                     List.of("if the new behavior is intended, record the schedule again or remove it: " + file()));
@@ -68,24 +68,23 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
         CaseResult result = judged(lenient, observer,
                 " (" + where + "; " + Quantity.of(lenient.skipped(), "event was", "events were") + " skipped)")
                 .with(lenient.otherServers());
-        Optional<Event> lost = lostIntervention(divergence, lenient);
+        Optional<Event> lost = lostEvent(divergence, lenient);
         if (result.kind() == CaseResult.Kind.PASSED && lost.isPresent()) {
             return stale(lost.get()).with(lenient.otherServers());
         }
         return result.kind() != CaseResult.Kind.PASSED ? result : CaseResult.skipped(
                 "shows no violation, but no longer replays exactly: " + where,
-                List.of(expected, "  This is normal once the bug is fixed. If messages have changed, record the"
-                        + " schedule again by fuzzing the unfixed code, or remove the file."))
+                List.of(expected))
                 .with(lenient.otherServers());
     }
 
-    /** Returns the first command, fault or preemption that did not happen, even in the lenient replay. */
-    private Optional<Event> lostIntervention(Divergence divergence, Replay.Result lenient) {
+    /** Returns the first event that did not happen, even in the lenient replay. A repair may simply not be needed. */
+    private Optional<Event> lostEvent(Divergence divergence, Replay.Result lenient) {
         // A preemption is never skipped, but waits in vain for its line.
         Stream<Event> unreached =
                 Stream.of(event(divergence.event())).filter(event -> At.plain(event) instanceof Preempt);
         return Stream.concat(lenient.skippedEvents().stream().map(this::event), unreached)
-                .filter(event -> At.plain(event) instanceof Event.External && !At.plain(event).isRepair()).findFirst();
+                .filter(event -> !At.plain(event).isRepair()).findFirst();
     }
 
     private Event event(int number) {
