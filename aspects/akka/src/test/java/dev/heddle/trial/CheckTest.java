@@ -168,8 +168,8 @@ class CheckTest {
     void refusesAScenarioInWhichNothingIsChecked() {
         assertEquals(
                 "inconclusive: the search checked nothing: the scenario has no properties (add one with"
-                + " always, never or eventually);"
-                + " no actor received a message after startup; clients issued no commands;"
+                        + " always, never or eventually);"
+                        + " no actor received a message after startup; clients issued no commands;"
                         + " send commands with clientsSend, and run long enough to deliver them"
                         + " to pass without this evidence, add .waives(\"exercised\") to the scenario",
                 inconclusive(() -> Scenario.of(node("glass", n -> new Glass(false, false)))));

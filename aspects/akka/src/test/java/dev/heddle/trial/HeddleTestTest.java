@@ -358,7 +358,8 @@ class HeddleTestTest {
                 "expected: deliver c1 -> glass fill #1", "pending: ", "record the schedule again or remove it");
         assertHas(all.get(1), TestExecutionResult.Status.FAILED, "never-spills violated by glass",
                 "(it diverges at event 3; 1 event was skipped)");
-        assertHas(all.get(2), TestExecutionResult.Status.FAILED, "inconclusive: the schedule is stale", "retire it", "renew it");
+        assertHas(all.get(2), TestExecutionResult.Status.FAILED, "inconclusive: the schedule is stale", "retire it",
+                "renew it");
     }
 
     @Test

@@ -41,7 +41,8 @@ class JsonMapperTest {
                         Matrix.CellStatus.PASSED, "pause n1 3s"))),
                 new SearchCoverage(Set.of(new Remark(Remark.Topic.FAULT, "pause")), new RequestResults(new TreeMap<>(),
                         new TreeMap<>(
-                                Map.of("GET /", new RequestResults.Best(RequestResults.RequestOutcome.REJECTED, "401"))))));
+                                Map.of("GET /",
+                                        new RequestResults.Best(RequestResults.RequestOutcome.REJECTED, "401"))))));
         for (Tally tally : new Tally[] {Tally.NONE, new Tally(2, Long.MAX_VALUE, 4, 3, extent, 5)}) {
             assertEquals(tally, MAPPER.read(MAPPER.write(tally), Tally.class));
         }

@@ -103,7 +103,8 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         List<Assessment> open = assessments().stream().filter(one -> one.state() == Assessment.State.MISSING).toList();
         List<String> requests = open.stream().filter(one -> one.type() == ObligationType.SERVED)
                 .map(Assessment::subject).filter(scenario.demands().requests()::contains).toList();
-        long withoutFaults = open.stream().filter(one -> !needsFault(one)).map(Assessment::type).filter(WITHOUT_FAULTS::contains).count();
+        long withoutFaults = open.stream().filter(one -> !needsFault(one)).map(Assessment::type)
+                .filter(WITHOUT_FAULTS::contains).count();
         boolean fault = open.stream().anyMatch(this::needsFault);
         return new MissingEvidence((int) withoutFaults, requests, fault);
     }

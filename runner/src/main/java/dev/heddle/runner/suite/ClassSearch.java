@@ -215,7 +215,8 @@ final class ClassSearch {
                 && !classProgress.over() && !stopped.getAsBoolean();
         Set<String> neglected = outOfTime ? openTests() : Set.of();
         tallies.values().forEach(tally -> tally.whyOneSchedule = Optional.empty());
-        neglected.forEach(test -> tally(test).whyOneSchedule = Optional.of("the time ran out; increase the time limit"));
+        neglected
+                .forEach(test -> tally(test).whyOneSchedule = Optional.of("the time ran out; increase the time limit"));
         tallies.keySet().stream().filter(this::wasCutShort).forEach(test -> tally(test).whyOneSchedule = Optional.of(
                 "a thread blocked on a JDK lock that Heddle does not simulate; guard the shared object with a separate"
                         + " lock"));

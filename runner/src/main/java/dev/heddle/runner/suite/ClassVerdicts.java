@@ -162,7 +162,8 @@ final class ClassVerdicts {
         if (tally.whyOneSchedule.isPresent()
                 && !files.options().plan().waivers().cover(ObligationType.INTERLEAVED, name(test))) {
             return of(test, Kind.INCONCLUSIVE, tally, "is concurrent, but ran only in the default schedule",
-                    List.of(tally.whyOneSchedule.get() + ", or waive " + ObligationType.INTERLEAVED.nameFor(name(test))));
+                    List.of(tally.whyOneSchedule.get() + ", or waive "
+                            + ObligationType.INTERLEAVED.nameFor(name(test))));
         }
         if (tally.passing != null && !tally.otherVersions.isEmpty()) {
             return of(test, Kind.PASSED, tally, "", List.copyOf(tally.otherVersions));

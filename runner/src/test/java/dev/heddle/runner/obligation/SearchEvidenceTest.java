@@ -47,7 +47,8 @@ class SearchEvidenceTest {
     private SearchEvidence evidence() {
         ScenarioFacts scenario = new ScenarioFacts(
                 List.of(new ScenarioFacts.Check("balanced", "a recovery phase", false, false, false, true)),
-                new ScenarioFacts.Demands(new Declarations(List.of("n1"), upgraded, List.of(), List.of()), List.of("GET /health", TRANSFER), faults, 4),
+                new ScenarioFacts.Demands(new Declarations(List.of("n1"), upgraded, List.of(), List.of()),
+                        List.of("GET /health", TRANSFER), faults, 4),
                 new ScenarioFacts.Activity(1, true, true, true), waivers);
         RequestResults requests = new RequestResults(new TreeMap<>(Map.of(
                 "GET /health", new RequestResults.Best(RequestResults.RequestOutcome.SUCCEEDED, ""),
@@ -88,7 +89,7 @@ class SearchEvidenceTest {
 
     @ParameterizedTest
     @CsvSource({"CAME_UP, STARTED", "CHECKED, DECIDED", "FAULT, FAULT_ACTED", "SURVEYED, SWEPT",
-"SURVEYED_REQUEST, SWEPT"})
+        "SURVEYED_REQUEST, SWEPT"})
     void silenceIsNoEvidence(Remark.Topic absent, ObligationType type) {
         forget(absent);
 

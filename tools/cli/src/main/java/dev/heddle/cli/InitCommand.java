@@ -150,7 +150,8 @@ final class InitCommand extends Subcommand {
         if (requests.hasAnySucceeded()) {
             return ExitCode.OK;
         }
-        if (requests.byKind().values().stream().anyMatch(one -> one.outcome() == RequestResults.RequestOutcome.REJECTED)) {
+        if (requests.byKind().values().stream()
+                .anyMatch(one -> one.outcome() == RequestResults.RequestOutcome.REJECTED)) {
             output().remark(
                     "the service rejects or redirects the request; replace it in clientsSend before you search");
             return ExitCode.OK;

@@ -59,7 +59,8 @@ public record RequestResults(SortedMap<String, Best> commands, SortedMap<String,
                 replies.computeIfAbsent(event.operation(), first -> new ArrayList<>()).add(replied.reply());
             }
         }
-        Judge judge = new Judge(catalog, world.port(), replies, world.faultFree() ? RequestOutcome.FAILED : RequestOutcome.FAILED_AFTER_FAULT);
+        Judge judge = new Judge(catalog, world.port(), replies,
+                world.faultFree() ? RequestOutcome.FAILED : RequestOutcome.FAILED_AFTER_FAULT);
         for (ClientEvent event : world.clients()) {
             if (event.begins(ClientEvent.Role.CALL)) {
                 String kind = RequestKinds.of(Secrets.mask(event.text()));
@@ -72,7 +73,8 @@ public record RequestResults(SortedMap<String, Best> commands, SortedMap<String,
         }
         for (WireExchange exchange : world.port().exchanges()) {
             String kind = RequestKinds.of(Secrets.mask(exchange.request()));
-            Best result = exchange.reply().map(reply -> judge.resultOf(reply, kind)).orElse(new Best(RequestOutcome.SENT, ""));
+            Best result = exchange.reply().map(reply -> judge.resultOf(reply, kind))
+                    .orElse(new Best(RequestOutcome.SENT, ""));
             results.calls.merge(kind, result, BETTER);
         }
         return new RequestResults(results.commands, generalized(results.calls));
