@@ -6,23 +6,28 @@ import java.lang.ref.WeakReference;
 import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
  * The memory that one process has allocated outside of the heap. The garbage collector cannot free it after a crash,
  * because the execution's history still refers to the objects of the process.
+ *
+ * <p>A fake or a property may still read such memory. So a buffer is freed early only if emptying it prevents that,
+ * which is not true once it has a view. Other memory lasts until the execution ends.
  */
 public final class DirectMemory {
-    private final List<WeakReference<ByteBuffer>> buffers = new ArrayList<>();
+    /** The buffers without views, by address, because a set would assign identity hashes. */
+    private final Map<Long, WeakReference<ByteBuffer>> buffers = new TreeMap<>();
     /** The addresses of the blocks from {@code Unsafe} that have not been freed. */
     private final Set<Long> blocks = new TreeSet<>();
-    /** The sum of all allocations. Unlike the memory in use, it does not depend on the garbage collector. */
+    /** The sizes of the buffers, including collected ones, so that the collector cannot decide when one is emptied. */
     private long allocatedBytes;
+    private int sizeAfterPruning;
 
     DirectMemory() {}
 
@@ -43,11 +48,56 @@ public final class DirectMemory {
     @Intercept.Call(value = "java.nio.ByteBuffer.allocateDirect", by = Intercept.Callers.CODE_UNDER_TEST)
     public static ByteBuffer allocateDirect(int capacity) {
         ByteBuffer buffer = ByteBuffer.allocateDirect(capacity);
-        ofCaller().ifPresent(memory -> {
-            memory.buffers.add(new WeakReference<>(buffer));
-            memory.allocatedBytes += capacity;
-        });
+        ofCaller().ifPresent(memory -> memory.add(buffer));
         return buffer;
+    }
+
+    private void add(ByteBuffer buffer) {
+        buffers.put(addressOf(buffer), new WeakReference<>(buffer));
+        allocatedBytes += buffer.capacity();
+        if (buffers.size() > 2 * sizeAfterPruning) {
+            SimulatedJvm.runOutside(() -> buffers.values().removeIf(reference -> reference.refersTo(null)));
+            sizeAfterPruning = buffers.size();
+        }
+    }
+
+    private static long addressOf(ByteBuffer buffer) {
+        return Memory.UNSAFE.getLong(buffer, BufferFields.ADDRESS);
+    }
+
+    /** The offsets, which are not available until the agent is installed. */
+    private static final class BufferFields {
+        static final long ADDRESS = Memory.offset(Buffer.class, "address");
+        static final long CAPACITY = Memory.offset(Buffer.class, "capacity");
+    }
+
+    @Intercept.BeforeBody({"java.nio.DirectByteBuffer.slice", "java.nio.DirectByteBuffer.duplicate",
+        "java.nio.DirectByteBuffer.asReadOnlyBuffer", "java.nio.DirectByteBuffer.asCharBuffer",
+        "java.nio.DirectByteBuffer.asShortBuffer", "java.nio.DirectByteBuffer.asIntBuffer",
+        "java.nio.DirectByteBuffer.asLongBuffer", "java.nio.DirectByteBuffer.asFloatBuffer",
+        "java.nio.DirectByteBuffer.asDoubleBuffer"})
+    public static void beforeViewing(Object buffer) {
+        // The JDK views buffers while it loads classes, so this method must not link a lambda.
+        Carrier carrier = Carrier.current();
+        if (carrier == null) {
+            return;
+        }
+        for (SimulatedProcess process : carrier.jvm.processes) {
+            process.directMemory.leaveToCollector((ByteBuffer) buffer);
+        }
+        for (DirectMemory memory : carrier.jvm.orphanedMemory.oldestFirst) {
+            memory.leaveToCollector((ByteBuffer) buffer);
+        }
+    }
+
+    private void leaveToCollector(ByteBuffer buffer) {
+        if (buffers.isEmpty()) {
+            return;
+        }
+        WeakReference<ByteBuffer> known = buffers.remove(addressOf(buffer));
+        if (known != null && known.refersTo(buffer)) {
+            allocatedBytes -= buffer.capacity();
+        }
     }
 
     @Intercept.Call(value = "sun.misc.Unsafe.allocateMemory", by = Intercept.Callers.CODE_UNDER_TEST)
@@ -59,10 +109,7 @@ public final class DirectMemory {
     public static long reallocateMemory(Object unsafe, long oldAddress, long bytes) {
         long address = Memory.UNSAFE.reallocateMemory(oldAddress, bytes);
         beforeFreeing(unsafe, oldAddress);
-        ofCaller().ifPresent(memory -> {
-            memory.blocks.add(address);
-            memory.allocatedBytes += bytes;
-        });
+        ofCaller().ifPresent(memory -> memory.blocks.add(address));
         return address;
     }
 
@@ -81,14 +128,16 @@ public final class DirectMemory {
     }
 
     private void freeBuffers() {
-        for (WeakReference<ByteBuffer> reference : buffers) {
+        for (WeakReference<ByteBuffer> reference : buffers.values()) {
             ByteBuffer buffer = reference.get();
             if (buffer != null) {
                 // An empty buffer throws if it is read after all, instead of crashing the JVM.
-                Memory.UNSAFE.putInt(buffer.limit(0), Memory.offset(Buffer.class, "capacity"), 0);
+                Memory.UNSAFE.putInt(buffer.limit(0), BufferFields.CAPACITY, 0);
                 Memory.UNSAFE.invokeCleaner(buffer);
             }
         }
+        buffers.clear();
+        allocatedBytes = 0;
     }
 
     /** The memory of the processes that have crashed. It is freed late, because a fake may have kept a buffer. */
@@ -96,15 +145,15 @@ public final class DirectMemory {
         private static final long MAX_BYTES = 256L << 20;
 
         private final Deque<DirectMemory> oldestFirst = new ArrayDeque<>();
-        private long bytes;
 
         void add(DirectMemory memory) {
             oldestFirst.add(memory);
-            bytes += memory.allocatedBytes;
-            while (bytes > MAX_BYTES) {
-                DirectMemory oldest = oldestFirst.remove();
+            long bytes = oldestFirst.stream().mapToLong(orphan -> orphan.allocatedBytes).sum();
+            for (DirectMemory oldest : oldestFirst) {
+                if (bytes <= MAX_BYTES) {
+                    return;
+                }
                 bytes -= oldest.allocatedBytes;
-                oldest.freeBlocks();
                 SimulatedJvm.runOutside(oldest::freeBuffers);
             }
         }
@@ -113,7 +162,6 @@ public final class DirectMemory {
         void clear() {
             oldestFirst.forEach(DirectMemory::freeBlocks);
             oldestFirst.clear();
-            bytes = 0;
         }
     }
 }

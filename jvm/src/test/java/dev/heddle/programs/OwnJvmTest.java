@@ -415,4 +415,12 @@ class OwnJvmTest {
                     + (System.currentTimeMillis() - millis) / 1000);
         }).with(fault).transcript();
     }
+
+    @Test
+    void aViewOfDirectMemoryOutlivesItsProcess() {
+        List<ByteBuffer> views = new ArrayList<>();
+        new Simulation(() -> views.add(ByteBuffer.allocateDirect(130 << 20).putInt(8, 7).slice(8, 4)))
+                .with("at 1s crash n1", "at 2s recover n1").transcripts(1);
+        assertEquals(List.of(7, 7), views.stream().map(ByteBuffer::getInt).toList());
+    }
 }
