@@ -6,6 +6,7 @@ import dev.heddle.jvm.rewriting.StaticFields;
 import java.lang.StackWalker.StackFrame;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -36,19 +37,22 @@ final class OriginalStack {
 
     static StackTraceElement[] of(StackTraceElement[] real) {
         List<Frame> frames = Stream.of(real).map(element -> new Frame(element, Optional.empty())).toList();
-        return new OriginalStack().restore(frames).stream().map(Frame::element).toArray(StackTraceElement[]::new);
+        return new OriginalStack().restore(frames.iterator(), Integer.MAX_VALUE).stream().map(Frame::element)
+                .toArray(StackTraceElement[]::new);
     }
 
-    /** Returns the frames of the calling thread. */
-    static List<StackFrame> of(StackWalker walker) {
-        List<Frame> frames = walker.walk(
-                real -> real.map(frame -> new Frame(frame.toStackTraceElement(), Optional.of(frame))).toList());
-        return List.copyOf(new OriginalStack().restore(frames));
+    /** Returns the frames of the calling thread. Decoding is slow, so those beyond the wanted depth may be missing. */
+    static List<StackFrame> of(StackWalker walker, int depth) {
+        List<Frame> frames = walker.walk(real -> new OriginalStack().restore(
+                real.map(frame -> new Frame(frame.toStackTraceElement(), Optional.of(frame))).iterator(), depth));
+        return List.copyOf(frames);
     }
 
-    private List<Frame> restore(List<Frame> real) {
-        for (int i = 0; i < real.size(); i++) {
-            Frame frame = real.get(i);
+    private List<Frame> restore(Iterator<Frame> remaining, int depth) {
+        List<Frame> real = new ArrayList<>();
+        for (int i = 0; remaining.hasNext() && sizeAtHeddle.orElse(kept.size()) < depth; i++) {
+            Frame frame = remaining.next();
+            real.add(frame);
             if (SpecialCase.CALLER_OF_MAIN.appliesTo(frame.getClassName())) {
                 skipHeddle();
                 break;
@@ -62,8 +66,12 @@ final class OriginalStack {
                 add(frame);
             }
         }
+        if (!kept.isEmpty()) {
+            return kept;
+        }
         // Code that reads a stack trace expects a top frame.
-        return kept.isEmpty() ? real : kept;
+        remaining.forEachRemaining(real::add);
+        return real;
     }
 
     private static boolean isOfHeddle(String className) {

@@ -74,7 +74,7 @@ public final class StackCalls {
     public static Class<?> callerClass(StackWalker walker) {
         // This call throws if the walker does not retain classes.
         walker.getCallerClass();
-        List<StackFrame> frames = frames(CALLERS);
+        List<StackFrame> frames = SimulatedJvm.outside(() -> OriginalStack.of(CALLERS, 2));
         if (frames.size() < 2) {
             throw new IllegalCallerException("no caller");
         }
@@ -82,6 +82,6 @@ public final class StackCalls {
     }
 
     private static List<StackFrame> frames(StackWalker walker) {
-        return SimulatedJvm.outside(() -> OriginalStack.of(walker));
+        return SimulatedJvm.outside(() -> OriginalStack.of(walker, Integer.MAX_VALUE));
     }
 }
