@@ -16,12 +16,16 @@ import dev.heddle.harness.world.error.HookError;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +80,11 @@ final class JsonBodies {
                         out.nullValue();
                     } else if (plain instanceof Number number) {
                         out.value(number);
+                    } else if (plain instanceof Set<?> unordered) {
+                        // The order of a hash set may differ between JVMs.
+                        Object[] sorted = unordered.toArray();
+                        Arrays.sort(sorted, Comparator.comparing((Object item) -> gson.toJson(item)));
+                        standardAdapter(gson, Object[].class).write(out, sorted);
                     } else {
                         standardAdapter(gson, plain.getClass()).write(out, plain);
                     }
@@ -114,7 +123,9 @@ final class JsonBodies {
                 map.forEach((name, member) -> sorted.put(String.valueOf(name), member));
                 return sorted;
             } else if (value instanceof Collection<?> items) {
-                return items.toArray();
+                boolean ordered = !(items instanceof Set) || items instanceof SortedSet
+                        || items instanceof LinkedHashSet;
+                return ordered ? items.toArray() : items;
             }
             return value != null && isText(value) ? value.toString() : value;
         }

@@ -7,6 +7,8 @@ import dev.heddle.harness.world.error.HookError;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,5 +57,11 @@ class JsonBodiesTest {
         for (String body : List.of("", "ok", "{a:1}", "{} {}")) {
             assertThrows(AssertionError.class, () -> new HttpReply(200, body).json(), body);
         }
+    }
+
+    @Test
+    void sortsOnlySetsWithoutAnOrder() {
+        assertWritten("['a','p']", new HashSet<>(List.of("p", "a")));
+        assertWritten("['p','a']", new LinkedHashSet<>(List.of("p", "a")));
     }
 }

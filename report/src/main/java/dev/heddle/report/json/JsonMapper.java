@@ -4,8 +4,12 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
 import com.google.gson.Strictness;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
 import dev.heddle.harness.support.text.Numerals;
 import java.io.File;
+import java.io.IOException;
+import java.io.StringReader;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -113,13 +117,17 @@ public record JsonMapper(Path directory) {
      */
     @SuppressWarnings("unchecked")
     public static Map<String, Object> parse(String text) {
+        JsonReader reader = GSON.newJsonReader(new StringReader(text));
         try {
-            if (GSON.fromJson(text, Object.class) instanceof Map<?, ?> members) {
+            Object value = GSON.fromJson(reader, Object.class);
+            if (value instanceof Map<?, ?> members && reader.peek() == JsonToken.END_DOCUMENT) {
                 return (Map<String, Object>) members;
             }
             throw new IllegalArgumentException("not a JSON object");
-        } catch (JsonParseException e) {
-            throw new IllegalArgumentException("malformed JSON", e);
+        } catch (JsonParseException | IOException e) {
+            // The reader reveals its line and column only in its description.
+            String position = reader.toString().substring(JsonReader.class.getSimpleName().length());
+            throw new IllegalArgumentException("malformed JSON" + position, e);
         }
     }
 

@@ -72,4 +72,12 @@ class JsonMapperTest {
     void malformedInputIsRejected(String json) {
         assertThrows(IllegalArgumentException.class, () -> MAPPER.read(json.replace('\'', '"'), Sample.class));
     }
+
+    @Test
+    void aSyntaxErrorHasAPosition() {
+        for (String json : List.of("{\n?}", "{}\n{}")) {
+            String message = assertThrows(IllegalArgumentException.class, () -> JsonMapper.parse(json)).getMessage();
+            assertTrue(message.startsWith("malformed JSON at line 2 column "), message);
+        }
+    }
 }
