@@ -107,23 +107,22 @@ public final class Search {
     }
 
     private void work() {
+        Worker.Duties duties = new Worker.Duties(this::take, queue.allowsPostponing());
         boolean abandoned;
         do {
-            abandoned = runWorker();
+            abandoned = runWorker(duties);
         } while (abandoned);
     }
 
     /** Runs executions. Returns true if one had to be abandoned, so that a new worker must take over. */
-    private boolean runWorker() {
-        Worker worker = new Worker(options, profiler, findings, new Worker.Supervisor(
-                number -> !pool.isStopped() && queue.needs(number), this::isSuperseded, this::found, missing));
-        worker.accept(accepted);
+    private boolean runWorker(Worker.Duties duties) {
+        Worker worker = new Worker(options, profiler, findings, new SearchSupervisor());
         workers.add(worker);
         String name = Thread.currentThread().getName();
         Callable<Object> executions = Executors.callable(() -> {
             // A queue shared by several processes identifies workers by name.
             Thread.currentThread().setName(name);
-            worker.run(targets.get(), this::take, queue.allowsPostponing());
+            worker.run(targets.get(), duties);
         });
         try {
             HangGuard.call(executions, List.of(worker.progress()), () -> false, sampler);
@@ -180,8 +179,31 @@ public final class Search {
                 .lasting(WallClock.nanos() - startNanos);
     }
 
-    private boolean isSuperseded(long number) {
-        return lastNeeded.get() <= number;
+    private final class SearchSupervisor implements Worker.Supervisor {
+        @Override
+        public boolean needs(long number) {
+            return !pool.isStopped() && queue.needs(number);
+        }
+
+        @Override
+        public boolean isSuperseded(long number) {
+            return lastNeeded.get() <= number;
+        }
+
+        @Override
+        public boolean accepts(String signature) {
+            return accepted.test(signature);
+        }
+
+        @Override
+        public MissingEvidence missing(Tally tally) {
+            return missing.apply(tally);
+        }
+
+        @Override
+        public void found(FailingExecution failing) {
+            Search.this.found(failing);
+        }
     }
 
     private void keep(FailingExecution failing) {

@@ -24,16 +24,14 @@ import dev.heddle.harness.search.watchdog.Heartbeat;
 import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.LongPredicate;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A worker that runs one search thread's executions, with its own coordinator and target. */
@@ -50,22 +48,40 @@ final class Worker {
     private final Heartbeat heartbeat = new Heartbeat();
     /** The settings with the workload of the worker's own target, since workers may have separate class loaders. */
     private FuzzSettings settings;
-    private Predicate<String> accepted = signature -> false;
-    private boolean sweeping;
     private volatile Coordinator coordinator;
+    /** The number of the running batch or random execution. */
     private volatile long current = -1;
     private volatile Tally tally = Tally.NONE;
 
+    /** The search, as a worker sees it. */
+    interface Supervisor {
+        /** Returns true if optional work with the given number may continue. */
+        boolean needs(long number);
+
+        /** Returns true if the search has ended at or before the execution with the given number. */
+        boolean isSuperseded(long number);
+
+        /** Returns true if the user has accepted the failures with the given signature. */
+        boolean accepts(String signature);
+
+        /** Returns the evidence that a pass needs beyond a tally. */
+        MissingEvidence missing(Tally tally);
+
+        void found(FailingExecution failing);
+    }
+
     /**
-     * The search, as a worker sees it.
+     * The executions of one search thread. If its worker is abandoned, the next worker takes them over.
      *
-     * @param needed tests whether the sweep batch with a given number may continue
-     * @param superseded tests whether the search has ended at or before the execution with a given number
-     * @param failures receives each failure
-     * @param missing returns the evidence that a pass needs beyond a tally
+     * @param numbers returns the next number, or a negative one at the end
+     * @param mayPostpone true if random executions may wait for the trials that a pass needs
+     * @param waiting the numbers whose batches are over, but whose random executions have not begun
      */
-    record Supervisor(LongPredicate needed, LongPredicate superseded, Consumer<FailingExecution> failures,
-            Function<Tally, MissingEvidence> missing) {}
+    record Duties(LongSupplier numbers, boolean mayPostpone, Queue<Long> waiting) {
+        Duties(LongSupplier numbers, boolean mayPostpone) {
+            this(numbers, mayPostpone, new ConcurrentLinkedQueue<>());
+        }
+    }
 
     Worker(SearchOptions options, ExecutionProfiler profiler, Sweep.Findings findings, Supervisor supervisor) {
         this.options = options;
@@ -74,17 +90,8 @@ final class Worker {
         this.supervisor = supervisor;
     }
 
-    /** Sets the test for the signatures of the failures that the user has accepted. */
-    void accept(Predicate<String> signatures) {
-        accepted = signatures;
-    }
-
-    /**
-     * Runs executions until the supplier returns a negative number.
-     *
-     * @param mayPostpone true if random executions may wait for the trials that a pass needs
-     */
-    void run(Target target, LongSupplier numbers, boolean mayPostpone) {
+    /** Runs executions until there are no more numbers. */
+    void run(Target target, Duties duties) {
         settings = options.settings().withWorkload(target.workload());
         List<Invariant> invariants = target.invariants(options.invariants());
         try (Coordinator own = new Coordinator(target, invariants, options.run())) {
@@ -93,16 +100,17 @@ final class Worker {
             Optional<Sweep> sweep = Optional.of(new SweepContext(own, settings, options.header().seed()))
                     .filter(context -> Sweep.appliesTo(own.world(), settings))
                     .map(context -> new Sweep(context, findings, new SweepListener()));
-            List<Long> waiting = new ArrayList<>();
-            for (long i = numbers.getAsLong(); i >= 0; i = numbers.getAsLong()) {
-                current = i;
+            Queue<Long> waiting = duties.waiting;
+            // An abandoned worker may have left some.
+            executeUncounted(waiting);
+            for (long i = duties.numbers.getAsLong(); i >= 0; i = duties.numbers.getAsLong()) {
                 if (waiting.isEmpty()) {
                     tally = tally.plus(ONE_STARTED);
                 }
+                runBatch(sweep, i);
                 waiting.add(i);
-                runBatch(sweep);
                 // The first execution decides which others a pass needs, so it cannot wait.
-                boolean postpones = mayPostpone && i > 0 && sweep.isPresent() && sweep.get().owesTrialsAfter(i);
+                boolean postpones = duties.mayPostpone && i > 0 && sweep.isPresent() && sweep.get().owesTrialsAfter(i);
                 if (!postpones) {
                     executeAll(waiting);
                 }
@@ -115,48 +123,48 @@ final class Worker {
     }
 
     private boolean mayContinue() {
-        return supervisor.needed.test(current) && !supervisor.superseded.test(current);
+        return supervisor.needs(current) && !supervisor.isSuperseded(current);
     }
 
     private MissingEvidence missing() {
-        return mayContinue() ? supervisor.missing.apply(tally) : MissingEvidence.NONE;
+        return mayContinue() ? supervisor.missing(tally) : MissingEvidence.NONE;
     }
 
     private void addUncounted(Matrix cells, Map<String, Long> signatures, SearchCoverage coverage) {
         tally = tally.plus(new Tally(0, 0, 0, 0, SearchStatistics.uncounted(cells, signatures, coverage), 0));
     }
 
-    private void runBatch(Optional<Sweep> sweep) {
-        sweeping = true;
-        boolean surveyed = sweep.isEmpty() || profiler.profile(coordinator.world(), () -> sweep.get().prepare(current));
+    private void runBatch(Optional<Sweep> sweep, long number) {
+        current = number;
+        boolean surveyed = sweep.isEmpty() || profiler.profile(coordinator.world(), () -> sweep.get().prepare(number));
         if (surveyed && !tally.statistics().coverage().remarks().containsAll(SURVEYED.remarks())) {
             addUncounted(Matrix.EMPTY, Map.of(), SURVEYED);
         }
         if (surveyed && sweep.isPresent()) {
-            sweep.get().run(current);
+            sweep.get().run(number);
         }
-        sweeping = false;
     }
 
     /**
-     * Runs and removes the random executions whose batches are over. The first has been counted already. It runs even
-     * if the time is up, so that every search has an execution.
+     * Runs and removes the waiting executions. The first has been counted already. It runs even if the time is up, so
+     * that every search has an execution.
      */
-    private void executeAll(List<Long> waiting) {
-        for (int i = 0; i < waiting.size(); i++) {
-            current = waiting.get(i);
-            boolean superseded = supervisor.superseded.test(current);
-            if (i > 0 && !superseded && !supervisor.needed.test(current)) {
-                continue;
-            }
-            if (i > 0) {
+    private void executeAll(Queue<Long> waiting) {
+        if (!waiting.isEmpty()) {
+            execute(waiting.remove());
+        }
+        executeUncounted(waiting);
+    }
+
+    private void executeUncounted(Queue<Long> waiting) {
+        while (!waiting.isEmpty()) {
+            long number = waiting.remove();
+            // A superseded execution counts, because a trial has taken its place.
+            if (supervisor.isSuperseded(number) || supervisor.needs(number)) {
                 tally = tally.plus(ONE_STARTED);
-            }
-            if (!superseded) {
-                execute(current).ifPresent(supervisor.failures);
+                execute(number);
             }
         }
-        waiting.clear();
     }
 
     private final class SweepListener implements Sweep.Listener {
@@ -167,14 +175,16 @@ final class Worker {
 
         @Override
         public Runnable capture(long batch, Outcome outcome, String trial) {
-            FailingExecution failing = asFailure(batch, outcome, "sweep, " + trial);
+            // A trial has no irrelevant faults, so only its own signature can accept it.
+            FailingExecution failing =
+                    asFailure(batch, outcome, "sweep, " + trial, (signature, schedule) -> signature.toString());
             Tally last = tallyOfLast(failing.signature());
             return () -> {
-                if (supervisor.superseded.test(batch)) {
+                if (supervisor.isSuperseded(batch)) {
                     return;
                 }
-                supervisor.failures.accept(failing);
-                if (supervisor.superseded.test(batch)) {
+                supervisor.found(failing);
+                if (supervisor.isSuperseded(batch)) {
                     // The trial takes the place of the random execution.
                     tally = tally.plus(last);
                 } else if (batch == current) {
@@ -195,18 +205,22 @@ final class Worker {
             addUncounted(Matrix.EMPTY, Map.of(), SearchCoverage.ofLast(coordinator));
             return;
         }
-        FailingExecution failing = asFailure(current, outcome, owed.purpose());
+        FailingExecution failing = asFailure(current, outcome, owed.purpose(), this::asListed);
         SearchStatistics last = SearchStatistics.ofLast(coordinator, failing.signature());
         addUncounted(Matrix.EMPTY, last.signatures(), last.coverage());
-        supervisor.failures.accept(failing);
+        supervisor.found(failing);
     }
 
-    private Optional<FailingExecution> execute(long number) {
+    private void execute(long number) {
+        if (supervisor.isSuperseded(number)) {
+            return;
+        }
+        current = number;
         Outcome outcome = run(new NumberedExecution(options.header().seed(), number), settings);
-        Optional<FailingExecution> failure =
-                outcome instanceof Outcome.Passed ? Optional.empty() : Optional.of(asFailure(current, outcome, ""));
+        Optional<FailingExecution> failure = outcome instanceof Outcome.Passed ? Optional.empty()
+                : Optional.of(asFailure(number, outcome, "", this::asListed));
         tally = tally.plus(tallyOfLast(failure.map(FailingExecution::signature).orElse("")));
-        return failure;
+        failure.ifPresent(supervisor::found);
     }
 
     private Tally tallyOfLast(String signature) {
@@ -225,7 +239,8 @@ final class Worker {
     }
 
     /** Returns the current execution as a failure. Other threads may call this only while the worker is hung. */
-    private FailingExecution asFailure(long number, Outcome outcome, String trial) {
+    private FailingExecution asFailure(long number, Outcome outcome, String trial,
+            BiFunction<FailureSignature, Schedule, String> naming) {
         Header h = options.header();
         try {
             Header own =
@@ -238,19 +253,19 @@ final class Worker {
             String step = violated.liveness() ? "" : coordinator.lastStep();
             FailureSignature signature = FailureSignature.of(violated.violation(), step, schedule);
             return new FailingExecution(
-                    number, outcome, schedule, asListed(signature, schedule), ReplayCost.of(coordinator), trial);
+                    number, outcome, schedule, naming.apply(signature, schedule), ReplayCost.of(coordinator), trial);
         } catch (HookError unwritable) {
             return new FailingExecution(number, new Outcome.Faulty(unwritable), new Schedule(h, List.of()));
         }
     }
 
-    /** Returns the accepted signature that explains a failure, or else its own. A trial has no irrelevant faults. */
+    /** Returns the accepted signature that explains a failure, or else its own. */
     private String asListed(FailureSignature signature, Schedule schedule) {
-        if (sweeping || Retiming.namedFaults(schedule).isEmpty()) {
+        if (Retiming.namedFaults(schedule).isEmpty()) {
             return signature.toString();
         }
         return Stream.concat(Stream.of(signature), signature.withFewerFaults()).map(FailureSignature::toString)
-                .filter(accepted).findFirst().orElse(signature.toString());
+                .filter(supervisor::accepts).findFirst().orElse(signature.toString());
     }
 
     /**
@@ -263,7 +278,7 @@ final class Worker {
         FailingExecution bare = new FailingExecution(hasBegun() ? current : upcoming, outcome,
                 new Schedule(options.header(), List.of()));
         try {
-            return hasBegun() ? HangGuard.call(() -> asFailure(current, outcome, ""), () -> 1) : bare;
+            return hasBegun() ? HangGuard.call(() -> asFailure(current, outcome, "", this::asListed), () -> 1) : bare;
         } catch (Exception unwritable) {
             return bare;
         } finally {

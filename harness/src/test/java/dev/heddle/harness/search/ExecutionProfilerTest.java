@@ -77,8 +77,8 @@ class ExecutionProfilerTest {
             }
         });
         new Worker(SearchSetup.of(Bug.NONE, 2).options(), profiler, new Sweep.Findings(),
-                new Worker.Supervisor(number -> true, number -> false, failure -> {}, tally -> MissingEvidence.NONE))
-                .run(target, LongStream.of(0, 1, -1).iterator()::nextLong, false);
+                new PatientSupervisor())
+                .run(target, new Worker.Duties(LongStream.of(0, 1, -1).iterator()::nextLong, false));
     }
 
     private static StackTraceElement frame(String className, int line) {

@@ -46,8 +46,8 @@ class WorkerTest {
         ToyTarget toy = ToyTarget.of(3, Bug.NONE).withOnStart((world, node) -> seen.add(world.census().isEnabled()));
         Target target = new Checked(toy, toy.nodes(), List.of(new Silent(invariant)));
         new Worker(SearchSetup.of(Bug.NONE, 1).options(), ExecutionProfiler.silent(), new Sweep.Findings(),
-                new Worker.Supervisor(number -> true, number -> false, failure -> {}, tally -> MissingEvidence.NONE))
-                .run(target, LongStream.of(execution, -1).iterator()::nextLong, false);
+                new PatientSupervisor())
+                .run(target, new Worker.Duties(LongStream.of(execution, -1).iterator()::nextLong, false));
         assertEquals(Set.of(counted), seen);
     }
 }

@@ -90,7 +90,8 @@ public final class Sweep {
 
     /** Runs the batch with the given 0-based number, if there is one. It must have been prepared. */
     public void run(long number) {
-        if (plan(number)) {
+        plan(number);
+        if (number < batches.size()) {
             runBatch((int) number);
         }
     }
@@ -133,25 +134,32 @@ public final class Sweep {
                 .sorted(Comparator.comparingInt(FaultTrial::rank)).forEach(unbatched::add);
     }
 
-    /** Plans the batches up to the given number. Returns false if the sweep or the search ends before it. */
-    private boolean plan(long number) {
+    /** Plans the batches up to the given number, unless the sweep or the search ends before it. */
+    private void plan(long number) {
         while (batches.size() <= number) {
             if (!unbatched.isEmpty()) {
                 List<FaultTrial> batch = unbatched.subList(0, Math.min(unbatched.size(), context.settings().trials()));
                 batches.add(List.copyOf(batch));
                 batch.clear();
-            } else if (expanded < batches.size() && batches.get(expanded).get(0).faults().size() == 1
-                    && (findings.secondFaults.containsKey(expanded) || runBatch(expanded))) {
-                addTrials(findings.secondFaults.get(expanded++));
-            } else {
-                return false;
+                continue;
             }
+            if (expanded == batches.size() || batches.get(expanded).get(0).faults().size() != 1) {
+                return;
+            }
+            if (!findings.secondFaults.containsKey(expanded)) {
+                runBatch(expanded);
+            }
+            if (!findings.secondFaults.containsKey(expanded)) {
+                // The search has ended within that batch.
+                return;
+            }
+            addTrials(findings.secondFaults.get(expanded));
+            expanded++;
         }
-        return true;
     }
 
-    /** Runs a batch. Returns false if the search ends first. */
-    private boolean runBatch(int number) {
+    /** Runs a batch and records its second faults, unless the search ends first. */
+    private void runBatch(int number) {
         Batch batch = new Batch(number);
         List<FaultTrial> waiting = new ArrayList<>(batches.get(number));
         while (!waiting.isEmpty() && listener.wantsMore()) {
@@ -163,7 +171,6 @@ public final class Sweep {
         if (waiting.isEmpty()) {
             findings.secondFaults.put(number, batch.secondFaults);
         }
-        return waiting.isEmpty();
     }
 
     private final class Batch {

@@ -19,7 +19,10 @@ import java.util.stream.IntStream;
  * scenarios rely on random ids being unique.
  */
 final class TrialRequests {
-    /** The attempts to draw a request of a particular kind. */
+    /**
+     * The attempts to draw a request of a particular kind. A few are enough: a trial that misses its call is repeated
+     * from a fresh start, with the survey's own requests.
+     */
     private static final int MAX_DRAWS = 32;
 
     private final SweepContext context;
