@@ -45,7 +45,7 @@ public enum CallFault {
                     aim -> new PartitionFault.Partition(List.of(List.of(aim.caller()), List.of(aim.peer()))))),
     CRASH_BEFORE(3,
             new Injection("crash-point", Moment.STEP, CallFault::isLaterWrite,
-                    aim -> aim.crashAt(aim.parties.write().previous(), false)),
+                    aim -> aim.crashAt(aim.parties.write().previous().orElseThrow(), false)),
             before("crash", aim -> new Crash(aim.victim()))),
     CRASH_AFTER(1, afterWrite("crash-point", false), after("crash", aim -> new Crash(aim.victim()))),
     POWER_LOSS_AFTER(2, afterWrite("power-loss-point", true),
@@ -190,7 +190,7 @@ public enum CallFault {
 
     private static Injection afterWrite(String move, boolean losesPower) {
         return new Injection(move, Moment.STEP, CallFault::isWrite,
-                aim -> aim.crashAt(aim.parties.write().point(), losesPower));
+                aim -> aim.crashAt(aim.parties.write().point().orElseThrow(), losesPower));
     }
 
     private static Action pause(Aim aim) {
@@ -210,6 +210,6 @@ public enum CallFault {
     }
 
     private static boolean isLaterWrite(Call call) {
-        return isWrite(call) && call.parties().write().previous() != null;
+        return isWrite(call) && call.parties().write().previous().isPresent();
     }
 }

@@ -49,7 +49,7 @@ public record FaultPlacement(At fault, List<Call> calls) {
         }
         if (fault.event() instanceof CrashPoint crash && write != null && !write.hasFailed()) {
             return call.step().due().map(due -> at(call.step().beforeNanos(),
-                    new CrashPoint((Handover) due.toEvent(), write.point(), crash.losesPower())));
+                    new CrashPoint((Handover) due.toEvent(), write.point().orElseThrow(), crash.losesPower())));
         }
         return switch (point().part()) {
             case REQUEST -> before(call.request());

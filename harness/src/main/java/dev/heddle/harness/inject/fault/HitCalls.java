@@ -74,6 +74,35 @@ public final class HitCalls {
         return fault instanceof TimedNodeFault timed && timed.type().equals(type);
     }
 
+    /**
+     * Returns true if a node or link fault came at the part of the call that it names. Such a fault hits all calls in
+     * progress, although {@link #addTo} names only one.
+     */
+    public boolean interruptedItsCall(At fault) {
+        CallPoint wanted = fault.point().orElseThrow();
+        List<Call> matching = calls().stream()
+                .filter(call -> wanted.call().route().matches(call.route()) && wanted.call().matches(call.id()))
+                .toList();
+        return interruptsCalls(fault.event()) && world.port().calls().faults().all().stream()
+                .filter(injected -> injected.event().equals(At.withoutCall(fault)))
+                .anyMatch(injected -> matching.stream().anyMatch(call -> wasAt(wanted.part(), call, injected.step())));
+    }
+
+    private static boolean wasAt(Part part, Call call, StepTime fault) {
+        if (call.step().number() >= fault.number()) {
+            return false;
+        }
+        Optional<StepTime> requestArrival = arrivalBefore(fault, call.request());
+        Optional<StepTime> replyArrival = arrivalBefore(fault, call.reply());
+        boolean tookEffect = call.request() == null || requestArrival.isPresent();
+        StepTime last = replyArrival.or(() -> requestArrival).orElse(call.step());
+        return switch (part) {
+            case REQUEST -> !tookEffect;
+            case REPLY -> tookEffect && replyArrival.isEmpty();
+            case AFTER -> tookEffect && fault.nanos() - last.nanos() <= AFTER_REQUEST_NANOS;
+        };
+    }
+
     private List<Call> calls() {
         return world.port().calls().all();
     }
@@ -89,7 +118,7 @@ public final class HitCalls {
         }
         if (fault instanceof CrashPoint crash) {
             return writesFrom(step, crash.nodes().get(0)).filter(call -> call.step().number() == step.number())
-                    .filter(call -> crash.point().equals(call.parties().write().point()))
+                    .filter(call -> call.parties().write().point().equals(Optional.of(crash.point())))
                     .findFirst().map(call -> new Progress(call, Part.AFTER, step.number()));
         }
         if (fault instanceof Drop || fault instanceof ThrowFault) {

@@ -11,6 +11,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Similarity;
+import dev.heddle.harness.world.call.CallLog;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -86,13 +87,24 @@ public final class Replayer implements AutoCloseable {
      * call never comes counts as an event that is not possible.
      */
     public Result followingCalls(Schedule schedule, boolean lenient, StepListener listener) {
+        CallLog calls = coordinator.world().port().calls();
+        calls.alwaysKeep(Retiming.namedFaults(schedule).stream()
+                .map(fault -> fault.point().orElseThrow().call().route()).toList());
+        try {
+            return retimed(schedule, lenient, listener);
+        } finally {
+            calls.alwaysKeep(List.of());
+        }
+    }
+
+    private Result retimed(Schedule schedule, boolean lenient, StepListener listener) {
         Retiming retiming = Retiming.afterReplay(coordinator, schedule);
         // The remarks must describe the execution that is judged.
         coordinator.world().port().takeRemarks();
         Result result = lenient ? lenient(retiming.schedule(), listener) : strict(retiming.schedule(), listener);
         SortedSet<Integer> missed = new TreeSet<>(retiming.missing());
         if (result.outcome instanceof Outcome.Passed) {
-            missed.addAll(retiming.missedIn(coordinator.events()));
+            missed.addAll(retiming.missedInLastExecution());
         }
         if (lenient) {
             result.skippedEvents.forEach(number -> missed.add(retiming.originalNumber(number)));

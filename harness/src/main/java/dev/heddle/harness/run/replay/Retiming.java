@@ -142,10 +142,15 @@ public final class Retiming {
         return List.copyOf(missing);
     }
 
-    /** Returns the original positions of the faults that waited for their calls in vain in the given execution. */
-    public List<Integer> missedIn(List<Event> executed) {
-        return named().stream().filter(line -> HitCalls.waitsForCall(line.event.event()))
-                .filter(line -> matchingCalls(line.event, executed).findAny().isEmpty()).map(line -> line.number)
-                .toList();
+    /**
+     * Returns the original positions of the faults that missed their calls in the coordinator's last execution. Even a
+     * moved fault can miss, for example if a later one has been moved before it.
+     */
+    List<Integer> missedInLastExecution() {
+        List<Event> executed = coordinator.events();
+        HitCalls hits = new HitCalls(coordinator.world());
+        return coordinator.observe(() -> named().stream()
+                .filter(line -> matchingCalls(line.event, executed).findAny().isEmpty())
+                .filter(line -> !hits.interruptedItsCall(line.event)).map(line -> line.number).toList());
     }
 }

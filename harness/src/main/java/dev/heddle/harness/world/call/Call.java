@@ -22,7 +22,7 @@ public final class Call {
     private final Parties parties;
     private final CallPurpose purpose;
     private final Circumstances circumstances;
-    private final Supplier<StepTime> clock;
+    private final StepTime step;
     private final String trigger;
     private Supplier<CallStack> stack;
     /** The cached result of {@link #site()}. */
@@ -39,28 +39,37 @@ public final class Call {
      * @param peer the called node's name, or null
      * @param write the position of a disk write, or null for other calls
      */
-    public record Parties(String caller, String peer, DiskWrite write) {}
+    public record Parties(String caller, String peer, DiskWrite write) {
+        CallId.Route route(CallPurpose purpose) {
+            String text = purpose.text().isBlank() ? "call" : purpose.text();
+            return new CallId.Route(caller, Objects.toString(peer, ""), text);
+        }
+    }
+
+    /** The code that made a call: its undecoded stack, and its {@linkplain Call#trigger trigger}. */
+    record CallingCode(Supplier<CallStack> stack, String trigger) {}
 
     /**
      * The position of a write or sync within its step.
      *
-     * @param point the completed operation, or null if it has failed
-     * @param previous the step's previous write or sync, or null
+     * @param point the completed operation, or empty if it has failed
+     * @param previous the step's previous write or sync
      * @param attempt the 1-based position among the step's operations that a disk error can hit
      */
-    public record DiskWrite(DiskPoint point, DiskPoint previous, int attempt) {
+    public record DiskWrite(Optional<DiskPoint> point, Optional<DiskPoint> previous, int attempt) {
         public boolean hasFailed() {
-            return point == null;
+            return point.isEmpty();
         }
     }
 
     /**
      * The state of the execution when a call was made.
      *
+     * @param clock returns the current step, also later on
      * @param awaited true if the request that caused the call had no reply yet
      * @param latest the last request that any client had sent
      */
-    record Circumstances(StepTime step, ClientRequest cause, boolean awaited, ClientRequest latest) {}
+    record Circumstances(Supplier<StepTime> clock, ClientRequest cause, boolean awaited, ClientRequest latest) {}
 
     /** A request or a reply. */
     public static final class Leg {
@@ -95,13 +104,13 @@ public final class Call {
         }
     }
 
-    Call(Parties parties, CallPurpose purpose, Supplier<CallStack> stack, CallLog log) {
+    Call(Parties parties, CallPurpose purpose, CallingCode code, Circumstances circumstances) {
         this.parties = parties;
         this.purpose = purpose;
-        this.stack = stack;
-        clock = log.faults()::now;
-        circumstances = log.circumstances();
-        trigger = log.triggerOn(parties.caller);
+        this.circumstances = circumstances;
+        stack = code.stack;
+        trigger = code.trigger;
+        step = circumstances.clock.get();
     }
 
     /** Marks this call as the reply to a client's command, and returns it. */
@@ -111,8 +120,7 @@ public final class Call {
     }
 
     public CallId.Route route() {
-        String text = purpose.text().isBlank() ? "call" : purpose.text();
-        return new CallId.Route(parties.caller, Objects.toString(parties.peer, ""), text);
+        return parties.route(purpose);
     }
 
     /** Returns the call's identity. This is slow, because it decodes the stack. */
@@ -148,7 +156,7 @@ public final class Call {
 
     /** Returns the step that made the call. */
     public StepTime step() {
-        return circumstances.step;
+        return step;
     }
 
     /** Returns the client's request that caused the call, which may be {@link ClientRequest#NONE}. */
@@ -158,7 +166,7 @@ public final class Call {
 
     /** Returns true if the call was made between its client's request and the reply to it. */
     public boolean precededReply() {
-        return circumstances.awaited && cause().isAnswered();
+        return circumstances.awaited && cause().hasReply();
     }
 
     public boolean isEncrypted() {
@@ -185,8 +193,8 @@ public final class Call {
     }
 
     /** Records the step that delivers the request, and returns this call. */
-    public Call requestedBy(Pending step) {
-        request = new Leg(step, clock);
+    public Call requestedBy(Pending delivery) {
+        request = new Leg(delivery, circumstances.clock);
         return this;
     }
 
@@ -206,7 +214,7 @@ public final class Call {
     }
 
     /** Records the step that delivers the reply. */
-    public void answeredBy(Pending step) {
-        reply = new Leg(step, clock);
+    public void answeredBy(Pending delivery) {
+        reply = new Leg(delivery, circumstances.clock);
     }
 }

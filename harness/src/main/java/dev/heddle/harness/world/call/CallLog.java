@@ -1,5 +1,6 @@
 package dev.heddle.harness.world.call;
 
+import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.RequestKinds;
 import dev.heddle.harness.world.delivery.ClientRequest;
@@ -9,18 +10,14 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Packet;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.StepContext;
-import dev.heddle.harness.world.disk.DiskPoint;
-import dev.heddle.harness.world.disk.NodeDisk;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,13 +29,8 @@ import java.util.function.Supplier;
  * <p>Messages, replies and disk writes are kept only for processes. For plain actors, they are most of the steps.
  */
 public final class CallLog {
-    /** The limits that keep the stacks of a busy execution from exhausting memory. */
+    /** The limit that keeps the stacks of a busy execution from exhausting memory. */
     private static final int MAX_KEPT = 50_000;
-    private static final int MAX_WRITES_PER_STEP = 200;
-    /** The longest time that a library is assumed to take before it makes a call for the application. */
-    private static final long TRIGGER_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** The time after a command in which all steps are searched for application code. */
-    private static final long REQUEST_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final Set<String> LOGGER_METHODS = Set.of("trace", "debug", "info", "warn", "warning", "error");
     private static final Supplier<CallStack> NO_STACK = () -> CallStack.EMPTY;
 
@@ -50,22 +42,21 @@ public final class CallLog {
     private final List<Call> numbered = new ArrayList<>();
     private final List<Call> unnumbered = new ArrayList<>();
     private final Map<Integer, ClientRequest> openRequests = new HashMap<>();
-    private final Map<String, Trigger> triggers = new HashMap<>();
+    private final CallTriggers triggers;
     private final Map<String, Long> sessionNanos = new HashMap<>();
     private Supplier<Supplier<CallStack>> stacks = () -> NO_STACK;
     private Optional<Consumer<Call>> listener = Optional.empty();
     private Function<String, Optional<String>> knownKinds = text -> Optional.empty();
     private boolean tracesTriggers;
     private ClientRequest latest = ClientRequest.NONE;
-    private long requestNanos;
-
-    private record Trigger(String location, long nanos) {}
+    private List<CallId.Route> alwaysKept = List.of();
 
     /** @param simulated true in simulated time */
     public CallLog(StepContext context, History history, boolean simulated) {
         this.context = context;
         this.history = history;
         this.simulated = simulated;
+        triggers = new CallTriggers(context);
     }
 
     /** Sets the function that captures the calling thread's stack, and returns the code that decodes it. */
@@ -98,6 +89,11 @@ public final class CallLog {
         tracesTriggers = false;
     }
 
+    /** Sets the routes whose calls are kept even in a full log, because a replay looks for them. Survives a reset. */
+    public void alwaysKeep(List<CallId.Route> routes) {
+        alwaysKept = List.copyOf(routes);
+    }
+
     /** Begins an execution. */
     public void reset(List<Node> nodes) {
         stopListening();
@@ -109,9 +105,8 @@ public final class CallLog {
         triggers.clear();
         sessionNanos.clear();
         latest = ClientRequest.NONE;
-        requestNanos = 0;
         if (simulated) {
-            nodes.forEach(node -> node.disk().observe(new Writes(node)));
+            nodes.forEach(node -> node.disk().observe(new DiskCalls(node, history, this)));
         }
     }
 
@@ -120,7 +115,7 @@ public final class CallLog {
         return simulated && !context.deviations().areEnabled();
     }
 
-    private boolean wantsEffectsOf(Node node) {
+    boolean wantsEffectsOf(Node node) {
         return isWanted() && (listener.isPresent() || node.host().isProcess());
     }
 
@@ -158,15 +153,32 @@ public final class CallLog {
         boolean toApplication = peer != null && !peer.isServer();
         boolean ofApplication = caller.isClient() ? toApplication : !caller.isServer();
         if (!caller.up() || !ofApplication) {
-            return new Call(parties, purpose, NO_STACK, this);
+            return newCall(parties, purpose, NO_STACK);
         }
-        Call call = new Call(parties, purpose, stacks.get(), this);
-        publish(call, keep);
+        return report(parties, purpose, keep);
+    }
+
+    /** Reports a call. Capturing its stack is slow, so that is skipped if nothing can read it. */
+    Call report(Call.Parties parties, CallPurpose purpose, boolean keep) {
+        boolean kept = keep && hasRoomFor(parties, purpose);
+        Call call = newCall(parties, purpose, kept || listener.isPresent() ? stacks.get() : NO_STACK);
+        publish(call, kept);
         return call;
     }
 
-    private void publish(Call call, boolean keep) {
-        boolean kept = keep && numbered.size() + unnumbered.size() < MAX_KEPT;
+    /** Keeps a call without telling the listener. */
+    void keepUnheard(Call.Parties parties, CallPurpose purpose) {
+        if (hasRoomFor(parties, purpose)) {
+            unnumbered.add(newCall(parties, purpose, stacks.get()));
+        }
+    }
+
+    private boolean hasRoomFor(Call.Parties parties, CallPurpose purpose) {
+        return numbered.size() + unnumbered.size() < MAX_KEPT
+                || alwaysKept.stream().anyMatch(route -> route.matches(parties.route(purpose)));
+    }
+
+    private void publish(Call call, boolean kept) {
         if (listener.isEmpty()) {
             if (kept) {
                 unnumbered.add(call);
@@ -181,8 +193,9 @@ public final class CallLog {
         }
     }
 
-    Call.Circumstances circumstances() {
-        return new Call.Circumstances(faults.now(), request(), request().isOpen(), latest);
+    private Call newCall(Call.Parties parties, CallPurpose purpose, Supplier<CallStack> stack) {
+        return new Call(parties, purpose, new Call.CallingCode(stack, triggers.on(parties.caller())),
+                new Call.Circumstances(faults::now, request(), request().isOpen(), latest));
     }
 
     /** Returns the request that the running code works for. */
@@ -198,8 +211,8 @@ public final class CallLog {
     /** Reports that a client begins an operation. The rest of the step works for it. */
     public void requested(int operation, String text) {
         if (isWanted()) {
-            requestNanos = context.nowNanos();
-            latest = new ClientRequest(latest.number() + 1, () -> kindOf(text), requestNanos);
+            triggers.requested();
+            latest = new ClientRequest(latest.number() + 1, () -> kindOf(text), context.nowNanos());
             openRequests.put(operation, latest);
             workFor(latest);
         }
@@ -211,27 +224,23 @@ public final class CallLog {
         if (request == null) {
             return;
         }
-        request.answer(context.nowNanos());
+        request.reply(context.nowNanos());
         if (wantsEffectsOf(node) && !node.isServer()) {
             ClientRequest current = request();
             workFor(request);
             Call.Parties parties = new Call.Parties(node.name(), null, null);
-            publish(new Call(parties, CallPurpose.ofReplyTo(request.kind()), NO_STACK, this).asReplyToClient(),
-                    node.host().isProcess());
+            CallPurpose purpose = CallPurpose.ofReplyTo(request.kind());
+            publish(newCall(parties, purpose, NO_STACK).asReplyToClient(),
+                    node.host().isProcess() && hasRoomFor(parties, purpose));
             workFor(current);
         }
-    }
-
-    String triggerOn(String node) {
-        Trigger trigger = triggers.get(node);
-        return trigger == null || context.nowNanos() - trigger.nanos > TRIGGER_NANOS ? "" : trigger.location;
     }
 
     /** Called for each new message, timer and task. An application message to another node is a call. */
     public void created(Pending pending) {
         faults.created(pending);
         if (tracesTriggers) {
-            traceTrigger();
+            triggers.trace(() -> stacks.get().get());
         }
         if (pending instanceof Message message && isCall(message)) {
             Node sender = message.from().node();
@@ -244,68 +253,6 @@ public final class CallLog {
         Node sender = message.from().node();
         return sender != null && sender != message.to().node() && wantsEffectsOf(sender)
                 && !(message instanceof Packet) && !message.isProtocol() && !message.isInternal();
-    }
-
-    private void traceTrigger() {
-        // The actors of a library also run the application's code, such as HTTP routes, but mostly for requests.
-        boolean mayBeApplication = context.ranApplication() || context.nowNanos() - requestNanos < REQUEST_NANOS;
-        String line = mayBeApplication && context.running() != null ? stacks.get().get().location() : "";
-        if (!line.isEmpty()) {
-            triggers.put(context.running().node().name(), new Trigger(line, context.nowNanos()));
-        }
-    }
-
-    /** The observer that reports a node's disk writes as calls. */
-    private final class Writes implements NodeDisk.Observer {
-        private final Node node;
-        /** The numbers of operations in the current step, by their ordinals. */
-        private final int[] counts = new int[DiskPoint.Operation.values().length];
-        private long step;
-        private int attempts;
-        private DiskPoint previous;
-
-        Writes(Node node) {
-            this.node = node;
-        }
-
-        @Override
-        public void attemptsWrite(String name, boolean fails) {
-            forgetEarlierStep();
-            attempts++;
-            if (fails && isWanted() && node.host().isProcess() && !node.isServer()) {
-                // Only a schedule needs a failed write. The sweep could not aim a second fault at it.
-                unnumbered.add(write(name, null));
-            }
-        }
-
-        @Override
-        public void completed(DiskPoint.Operation operation, String name) {
-            if (!wantsEffectsOf(node) || node.isServer() || !node.up()) {
-                return;
-            }
-            forgetEarlierStep();
-            DiskPoint point = new DiskPoint(operation, ++counts[operation.ordinal()]);
-            boolean keep = node.host().isProcess() && point.count() <= MAX_WRITES_PER_STEP;
-            if (keep || listener.isPresent()) {
-                publish(write(name, point), keep);
-            }
-            previous = point;
-        }
-
-        private Call write(String name, DiskPoint point) {
-            Call.Parties parties = new Call.Parties(node.name(), null, new Call.DiskWrite(point, previous, attempts));
-            return new Call(parties, new CallPurpose(name, CallPurpose.Consequence.VISIBLE), stacks.get(),
-                    CallLog.this);
-        }
-
-        private void forgetEarlierStep() {
-            if (step != history.steps()) {
-                step = history.steps();
-                Arrays.fill(counts, 0);
-                attempts = 0;
-                previous = null;
-            }
-        }
     }
 
     /** Reports that a server waits this long for a silent node before it hands the node's work to another. */

@@ -8,7 +8,11 @@ import java.util.concurrent.TimeUnit;
 
 /** The counters from which calls get their {@linkplain CallId#occurrence occurrences}. */
 final class CallNumbers {
-    /** The break after which calls without a request are counted anew. Few polls have exactly this period. */
+    /**
+     * The break after which calls without a request are counted anew, so that their numbers do not grow with the
+     * uptime. It is longer than a usual round trip, and shorter than the period of most polls. It is not a round
+     * number, because jitter would decide the numbers of a poll with exactly this period.
+     */
     private static final long BREAK_NANOS = TimeUnit.MILLISECONDS.toNanos(170);
 
     private final Map<Scope, Call> lastCalls = new HashMap<>();

@@ -13,14 +13,17 @@ public final class ClientRequest {
     /** The cause of the startup and of background work. */
     public static final ClientRequest NONE = new ClientRequest(0, () -> "", 0);
 
-    /** The lifetime after a reply. It is not a round number, so that few timers are due just as it ends. */
+    /**
+     * The lifetime after a reply. It covers the work that a handler leaves behind, but ends before the next round of a
+     * loop with a period of one second. It is not a round number, so that few timers are due just as it ends.
+     */
     private static final long AFTER_REPLY_NANOS = TimeUnit.MILLISECONDS.toNanos(700);
     private static final long WITHOUT_REPLY_NANOS = TimeUnit.SECONDS.toNanos(100);
 
     private final int number;
     private final Supplier<String> kind;
     private long expiryNanos;
-    private boolean answered;
+    private boolean replied;
 
     /** @param kind computes the kind of request, which few executions need */
     public ClientRequest(int number, Supplier<String> kind, long nowNanos) {
@@ -40,18 +43,18 @@ public final class ClientRequest {
     }
 
     /** Records the first reply. */
-    public void answer(long nowNanos) {
-        answered = true;
+    public void reply(long nowNanos) {
+        replied = true;
         expiryNanos = nowNanos + AFTER_REPLY_NANOS;
     }
 
-    public boolean isAnswered() {
-        return answered;
+    public boolean hasReply() {
+        return replied;
     }
 
     /** Returns true if a client is waiting for the reply. */
     public boolean isOpen() {
-        return this != NONE && !answered;
+        return this != NONE && !replied;
     }
 
     boolean hasExpired(long nowNanos) {

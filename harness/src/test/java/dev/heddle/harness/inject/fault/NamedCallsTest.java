@@ -7,6 +7,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.world.call.CallLog;
 import dev.heddle.harness.world.call.CallPurpose;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NamedCallsTest {
@@ -121,5 +123,34 @@ class NamedCallsTest {
         assertEquals(Optional.of(first), placeOf("at 0s fail-call n1 update #1 for Pay in A.renamed"));
         assertEquals(Optional.empty(), placeOf("at 0s fail-call n1 update #2 for Pay in A.cash"));
         assertEquals(Optional.empty(), placeOf("at 0s fail-call n1 update #1 for Refund in A.cash"));
+    }
+
+    @Test
+    void aFullLogKeepsOnlyTheCallsThatAReplayLooksFor() {
+        log.alwaysKeep(List.of(new CallId.Route("n1", "", "update")));
+        for (int i = 0; i < 50_000; i++) {
+            log.add(bench.node("n1"), null, CallPurpose.of("poll"));
+        }
+        log.locateBy(() -> {
+            throw new AssertionError("captured the stack of a dropped call");
+        });
+        log.add(bench.node("n1"), null, CallPurpose.of("poll"));
+        request("Pay", "A.debit");
+        bench.runToEnd();
+
+        assertTrue(placeOf("at 0s fail-call n1 update #1 for Pay").isPresent());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"on request n1 update #1 for Pay, true", "on request n1 update #1 for Refund, true",
+        "after call n1 update #1 for Pay, false", "on request n1 update #2 for Pay, false"})
+    void aPauseInterruptsAllCallsInProgressAndNoOthers(String point, boolean interrupted) {
+        request("Pay", "A.debit", "A.credit");
+        request("Refund", "A.debit");
+        bench.follow("at 0s pause n1 1s");
+        bench.runToEnd();
+
+        At fault = (At) Faults.VOCABULARY.parse("at 0s pause n1 1s " + point);
+        assertEquals(interrupted, new HitCalls(bench.world).interruptedItsCall(fault));
     }
 }
