@@ -30,8 +30,9 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
     }
 
     /**
-     * Returns {@code no-progress}: every client command receives a reply, unless a fault hit a node, link or message
-     * that it passed through or waited for. A call that fails with an error is no excuse.
+     * Returns {@code no-progress}: every client command receives a reply, unless a fault may have lost or blocked it.
+     * That is judged by node: the fault must hit the receiver, or a node in direct or indirect contact with it. In a
+     * cluster, the five minutes after a disruption are excused too. A call that fails with an error is no excuse.
      * An error counts as a reply, but if all replies are errors, the search reports the property as not checked.
      *
      * @param within the time allowed for the last reply

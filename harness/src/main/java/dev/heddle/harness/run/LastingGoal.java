@@ -40,6 +40,7 @@ final class LastingGoal {
     private final long withinNanos;
     private long settledNanos;
     private boolean heldAtDeadline;
+    private boolean lastBatchChangedNothing;
     private int batches;
     private int idleBatches;
     private long batchEndNanos;
@@ -51,7 +52,8 @@ final class LastingGoal {
         this.goal = goal;
         this.dueNanos = dueNanos;
         withinNanos = dueNanos - beginNanos;
-        settledNanos = dueNanos + Math.min(withinNanos, MAX_SETTLING_NANOS);
+        // A goal must hold once by its deadline anyway, so with a short deadline it has always held recently.
+        settledNanos = withinNanos <= MAX_SETTLING_NANOS ? dueNanos + withinNanos : dueNanos;
     }
 
     /** Gives the work of a probe or a query as much time as the work of an earlier command. */
@@ -61,6 +63,7 @@ final class LastingGoal {
 
     /** Checks the goal at its deadline, while the recovery phase still waits for other goals. */
     Status checkMeanwhile(World world, long nextTimerNanos) {
+        allowSettlingIfHeld(world, nextTimerNanos);
         if (heldAtDeadline || nextTimerNanos <= dueNanos) {
             return Status.OPEN;
         }
@@ -71,6 +74,7 @@ final class LastingGoal {
 
     /** Checks the goal before the next timer fires. */
     Status check(World world, long nextTimerNanos) {
+        allowSettlingIfHeld(world, nextTimerNanos);
         if (nextTimerNanos > dueNanos) {
             return checkAfterDeadline(world, nextTimerNanos);
         }
@@ -85,6 +89,18 @@ final class LastingGoal {
         return Status.HOLDS;
     }
 
+    /**
+     * Allows time after the deadline if the goal holds shortly before it. A goal that has been false for longer is not
+     * waiting for work that is under way, and a late timer must not repair it.
+     */
+    private void allowSettlingIfHeld(World world, long nextTimerNanos) {
+        long latestNanos = dueNanos + Math.min(withinNanos, MAX_SETTLING_NANOS);
+        boolean nearDeadline = nextTimerNanos > dueNanos - MAX_SETTLING_NANOS && world.nowNanos() <= dueNanos;
+        if (nearDeadline && settledNanos < latestNanos && !goal.isAwaited()) {
+            settledNanos = latestNanos;
+        }
+    }
+
     private Status checkAfterDeadline(World world, long nextTimerNanos) {
         if (nextTimerNanos > settledNanos) {
             return goal.isAwaited() ? Status.MISSED : Status.HOLDS;
@@ -96,9 +112,10 @@ final class LastingGoal {
     private void beginBatch(World world) {
         long waitNanos = Math.max(MIN_BATCH_NANOS, world.lastApplicationTimerBy(dueNanos) - world.nowNanos());
         Map<ReadValue, String> current = goal.readings();
+        lastBatchChangedNothing = batches > 0 && current.equals(readings);
         // A longer wait than any before is a new timer or a backoff, and not the next turn of a loop.
-        boolean news = waitNanos > longestWaitNanos + MIN_BATCH_NANOS || !current.equals(readings);
-        idleBatches = news || batches == 0 ? 0 : idleBatches + 1;
+        boolean news = waitNanos > longestWaitNanos + MIN_BATCH_NANOS || !lastBatchChangedNothing;
+        idleBatches = news ? 0 : idleBatches + 1;
         batches++;
         readings = current;
         longestWaitNanos = Math.max(longestWaitNanos, waitNanos);
@@ -106,8 +123,8 @@ final class LastingGoal {
         batchEndStep = world.history().steps() + MIN_BATCH_STEPS;
     }
 
-    /** Returns true if the timers that the commands and faults left behind have run, and the goal holds. */
-    boolean holdsAfterFirstBatch() {
-        return batches > 1 && !goal.isAwaited();
+    /** Returns true if the goal holds, and its readings have not changed in the last whole batch, or since. */
+    boolean holdsSteadily() {
+        return lastBatchChangedNothing && !goal.isAwaited() && goal.readings().equals(readings);
     }
 }

@@ -1,6 +1,5 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.inject.command.Addressees;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.Crash;
@@ -15,6 +14,7 @@ import dev.heddle.harness.world.delivery.Timer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -32,11 +32,6 @@ final class RecoveryPhaseStrategy implements Strategy {
     static final int MAX_DELIVERIES = 20_000;
     private static final int MAX_PERIODIC_DELIVERIES = 200_000;
 
-    /** The number of initial timers that are each followed by a probe. Each probe can start a retry timer. */
-    private static final int EAGER_PROBES = 100;
-
-    /** The approximate number of later rounds of probes, which are spread over the time until the next deadline. */
-    private static final int PROBE_ROUNDS = 100;
     /** The longest wait for the aftereffects of faults. It is TCP's longest pause, and also ends a hung shutdown. */
     private static final long MAX_AFTEREFFECT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
@@ -53,7 +48,7 @@ final class RecoveryPhaseStrategy implements Strategy {
         LASTING
     }
 
-    private final Workload workload;
+    private final RecoveryProbes probes;
     private final List<Goal> goals;
     private final List<LastingGoal> lasting = new ArrayList<>();
     private final List<Goal> met = new ArrayList<>();
@@ -61,28 +56,23 @@ final class RecoveryPhaseStrategy implements Strategy {
     private List<BooleanSupplier> aftereffects = List.of();
     private GoalDeadlines deadlines;
     private long lastDelivery;
-    private long beginNanos;
     private long overNanos;
     private int started;
-    private int earlierProbes;
-    private int probes;
-    private int probesLeft;
-    private boolean timerFired;
-    private long nextRoundNanos;
-    private Addressees probed;
     private boolean completed;
     private Violation missed;
 
     RecoveryPhaseStrategy(Workload workload, List<Goal> goals) {
-        this.workload = workload;
+        this(new RecoveryProbes(workload, 0), goals);
+    }
+
+    private RecoveryPhaseStrategy(RecoveryProbes probes, List<Goal> goals) {
+        this.probes = probes;
         this.goals = goals;
     }
 
     /** Returns the strategy for the next round's recovery phase. Its probes continue the numbering. */
     RecoveryPhaseStrategy forNextRound() {
-        RecoveryPhaseStrategy next = new RecoveryPhaseStrategy(workload, goals);
-        next.earlierProbes = earlierProbes + probes;
-        return next;
+        return new RecoveryPhaseStrategy(probes.forNextRound(), goals);
     }
 
     /** Returns true if the recovery phase ran to completion, so that liveness properties can be checked. */
@@ -115,7 +105,7 @@ final class RecoveryPhaseStrategy implements Strategy {
             stage = Stage.AFTEREFFECTS;
         }
         if (world.deliveries() >= lastDelivery + periodicDeliveries(world)) {
-            completed = stage == Stage.LASTING && lasting.stream().allMatch(LastingGoal::holdsAfterFirstBatch);
+            completed = stage == Stage.LASTING && lasting.stream().allMatch(LastingGoal::holdsSteadily);
             if (completed) {
                 world.port().remark(LastingGoal.CUT_SHORT);
             }
@@ -146,10 +136,9 @@ final class RecoveryPhaseStrategy implements Strategy {
 
     private void startDeadlines(World world) {
         stage = Stage.AWAITING;
-        beginNanos = world.nowNanos();
+        long beginNanos = world.nowNanos();
         overNanos = beginNanos + (world.phases().recoveryDeadlineNanos() - world.phases().recoveryBeginNanos());
-        probed = new Addressees(world.nodeSet(), workload);
-        probesLeft = probed.size();
+        probes.begin(world);
         deadlines = new GoalDeadlines(goals, beginNanos, overNanos);
         for (Goal goal : goals) {
             if (goal.mustLast()) {
@@ -181,21 +170,16 @@ final class RecoveryPhaseStrategy implements Strategy {
     }
 
     private Action awaitGoals(World world) {
-        Workload.Draw probe = workload.probe(earlierProbes + probes);
-        if ((probe == null || probes > 0) && !deadlines.awaited()) {
+        Optional<Workload.Draw> probe = probes.draw();
+        if ((probe.isEmpty() || probes.hasSent()) && !deadlines.awaited()) {
             return whenAllHold(world);
         }
         Timer due = world.model().dueFirst();
         long dueNanos = due == null ? Long.MAX_VALUE : due.deadlineNanos();
-        if (timerFired) {
-            timerFired = false;
-            planProbes(world.nowNanos(), dueNanos);
-        }
-        if (probe != null && probesLeft > 0) {
-            probesLeft--;
+        probes.plan(world.nowNanos(), dueNanos, deadlines);
+        if (probe.isPresent() && probes.isDue()) {
             world.census().probesBegin();
-            Node receiver = probed.inTurn(probes++, node -> probe.receivers().test(node.name()));
-            return send(new Command(Workload.PROBER, receiver.name(), probe.text()), world);
+            return send(probes.address(probe.get()), world);
         }
         Command query = deadlines.query(dueNanos);
         if (query != null) {
@@ -212,7 +196,7 @@ final class RecoveryPhaseStrategy implements Strategy {
                 return complete();
             }
         }
-        timerFired = true;
+        probes.timerFires();
         return due;
     }
 
@@ -261,19 +245,5 @@ final class RecoveryPhaseStrategy implements Strategy {
     private Action complete() {
         completed = true;
         return null;
-    }
-
-    /**
-     * Sets the number of probes before the next timer. A round covers all nodes, since perhaps only one of them will
-     * reply.
-     */
-    private void planProbes(long nowNanos, long dueNanos) {
-        if (probes < probed.size() + EAGER_PROBES) {
-            probesLeft = 1;
-        } else if (dueNanos > nextRoundNanos) {
-            long deadlineNanos = deadlines.nextNanos();
-            nextRoundNanos = Math.min(deadlineNanos, nowNanos + (deadlineNanos - beginNanos) / PROBE_ROUNDS);
-            probesLeft = probed.size();
-        }
     }
 }

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,12 +32,13 @@ final class ClientHistory {
     private final History history;
     private final FaultMarks marks;
     private final List<Origin> origins = new ArrayList<>();
+    private final BitSet arrived = new BitSet();
     private final BitSet answered = new BitSet();
     private final BitSet turnedAway = new BitSet();
     private int operations;
 
     /** The node at which an operation began, with its incarnation at that time. */
-    record Origin(Node node, int incarnation, FaultMarks.MarkTime time) {}
+    record Origin(Node node, int incarnation, FaultMarks.MarkTime time, String text) {}
 
     ClientHistory(History history, FaultMarks marks) {
         this.marks = marks;
@@ -49,6 +51,7 @@ final class ClientHistory {
         handled.clear();
         asExpected.clear();
         origins.clear();
+        arrived.clear();
         answered.clear();
         turnedAway.clear();
         exchanges.clear();
@@ -63,16 +66,17 @@ final class ClientHistory {
     Message invoked(Endpoint client, Node node, String text, TargetSystem system) {
         int operation = operation(client, system.operation(text));
         if (operation == origins.size()) {
-            beginsAt(node);
+            beginsAt(node, text);
         }
         events.add(new ClientEvent.Invoked(operation, client.name(), node.index(), text, roleAt(node)));
         Message message = message(client, node, text, operation, system);
         message.belongsTo(operation);
+        message.onArrival(() -> arrived.set(operation));
         return message;
     }
 
-    private void beginsAt(Node node) {
-        origins.add(new Origin(node, node.incarnation(), marks.now()));
+    private void beginsAt(Node node, String text) {
+        origins.add(new Origin(node, node.incarnation(), marks.now(), text));
     }
 
     void turnedAway(int operation) {
@@ -87,9 +91,26 @@ final class ClientHistory {
         return origins.get(operation);
     }
 
-    /** Returns the origins of the earlier operations that have no reply yet, oldest first. */
-    Stream<Origin> unansweredBefore(int operation) {
-        return IntStream.range(0, operation).filter(earlier -> !answered.get(earlier)).mapToObj(origins::get);
+    /** Returns the origins of the earlier operations that have arrived and have no reply yet, oldest first. */
+    Stream<Origin> openBefore(int operation) {
+        return IntStream.range(0, operation).filter(this::isOpen).mapToObj(origins::get);
+    }
+
+    private boolean isOpen(int operation) {
+        boolean wasTaken = handled.get(operation) || arrived.get(operation) && !turnedAway.get(operation);
+        return wasTaken && !answered.get(operation);
+    }
+
+    /** Returns the origin of the last earlier command with the same receiver and text that got a reply. */
+    Optional<Origin> lastAnsweredLike(int operation) {
+        Origin own = origins.get(operation);
+        if (own.node().isClient()) {
+            // Equal calls of a session may go to different servers.
+            return Optional.empty();
+        }
+        return IntStream.range(0, operation).filter(answered::get).mapToObj(origins::get)
+                .filter(earlier -> earlier.node() == own.node() && earlier.text().equals(own.text()))
+                .reduce((earlier, later) -> later);
     }
 
     private static ClientEvent.Role roleAt(Node receiver) {
@@ -99,7 +120,9 @@ final class ClientHistory {
     /** Records a call made by a session and returns its operation number. */
     int called(String session, Node machine, String text) {
         events.add(new ClientEvent.Invoked(operations, session, machine.index(), text, ClientEvent.Role.CALL));
-        beginsAt(machine);
+        beginsAt(machine, text);
+        // A call is not followed to its server, so it may have arrived.
+        arrived.set(operations);
         return operations++;
     }
 
@@ -133,6 +156,7 @@ final class ClientHistory {
     Message duplicated(Message message) {
         Message copy = message.duplicate();
         if (message.operation() != Response.NO_OPERATION) {
+            copy.onArrival(() -> arrived.set(message.operation()));
             Node node = message.to().node();
             events.add(new ClientEvent.Invoked(
                     message.operation(), message.from().name(), node.index(), message.text(), roleAt(node)));

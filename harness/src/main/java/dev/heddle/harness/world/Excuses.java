@@ -1,6 +1,7 @@
 package dev.heddle.harness.world;
 
 import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.SqlErrors;
 import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.harness.world.ClientHistory.Origin;
@@ -10,8 +11,10 @@ import dev.heddle.harness.world.delivery.FaultMarks.MarkTime;
 import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.error.InjectedException;
+import dev.heddle.harness.world.phase.PhaseView;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -25,6 +28,21 @@ public final class Excuses {
      * downing a node and waiting for its lease takes about three minutes.
      */
     private static final long AFTERMATH_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    private static final Remark PAUSED_START = failedMain("a startup failure that was attributed to a pause");
+    private static final Remark LOST_CONTACT = failedMain("a startup failure that was attributed to a network fault");
+    private static final Remark LEFT_CLUSTER = failedMain("an exception from main while its node left the cluster");
+    private static final Remark OUTAGE = new Remark(Remark.Topic.SOUGHT, "an uncaught exception from a lost database"
+            + " connection (attributed to an injected fault; verify recovery with an eventually property)");
+
+    /** The stages of a process that decide which failures are expected. */
+    public enum ProcessStage {
+        /** The startup code is running. */
+        STARTING,
+        RUNNING,
+        /** The process is leaving its cluster, which stops its actors. */
+        LEAVING
+    }
 
     private final FaultMarks marks;
     private final Contacts contacts;
@@ -43,13 +61,43 @@ public final class Excuses {
      * exits. This has no time limit, because a broken connection can lie unnoticed in a pool for any time.
      */
     public boolean coverTroubleOn(Node node) {
-        return marks.isMarked(node) || contacts.reachOf(node).stream().anyMatch(marks::isMarked);
+        if (marks.isMarked(node)) {
+            return true;
+        }
+        // Through a shared service, a slow or dead node can hold locks, and a wrong clock can take over a lease.
+        return contacts.reachOf(node).stream().anyMatch(marks::isMarkedBeyondSkew)
+                || contacts.peersOf(node).stream().anyMatch(marks::isMarked);
     }
 
-    /** Returns true if a fault explains that a server's main method throws before it opens its port. */
-    public boolean coverFailedStart(Node node, Throwable thrown) {
+    /** Returns true if a process is leaving its cluster, or if a pause may have let its startup timeouts expire. */
+    public boolean coverStoppingLibrary(Node node, ProcessStage stage) {
+        return stage == ProcessStage.LEAVING || stage == ProcessStage.STARTING && node.wasPaused();
+    }
+
+    /** Returns true if a fault has broken a connection or a lookup of a node's current process. */
+    public boolean coverLostContact(Node node) {
+        return node.host().hasLostContact();
+    }
+
+    /**
+     * Returns the remark that excuses an exception from a main method, if there is one.
+     *
+     * @param beforeListening true if the process is a server that has yet to open its port
+     */
+    public Optional<Remark> forFailedMain(Node node, Throwable thrown, ProcessStage stage, boolean beforeListening) {
+        if (coverStoppingLibrary(node, stage)) {
+            return Optional.of(stage == ProcessStage.LEAVING ? LEFT_CLUSTER : PAUSED_START);
+        }
+        if (coverOutage(node, thrown)) {
+            return Optional.of(OUTAGE);
+        }
         // The type says little here, because frameworks such as Hibernate do not propagate the cause.
-        return thrown instanceof Exception && node.host().hasLostContact();
+        boolean gaveUp = beforeListening && thrown instanceof Exception && coverLostContact(node);
+        return gaveUp ? Optional.of(LOST_CONTACT) : Optional.empty();
+    }
+
+    private static Remark failedMain(String what) {
+        return new Remark(Remark.Topic.SOUGHT, what + " (verify recovery with Property.staysAvailable)");
     }
 
     /** Returns true if a restart or a storage fault may have damaged a node's files. */
@@ -57,10 +105,15 @@ public final class Excuses {
         return marks.isMarked(node) && (node.incarnation() > 1 || node.disk().isFaulty());
     }
 
+    /** Returns the remark that excuses an uncaught exception, if there is one. */
+    Optional<Remark> forUncaught(Node node, Throwable thrown) {
+        return coverOutage(node, thrown) ? Optional.of(OUTAGE) : Optional.empty();
+    }
+
     /** Returns true if a driver reports an unreachable database server, and a fault explains that. */
-    boolean coverOutage(Node node, Throwable thrown, List<Node> nodes) {
+    private boolean coverOutage(Node node, Throwable thrown) {
         // A failed lookup keeps a node from ever contacting its database, so all databases count.
-        List<Node> databases = nodes.stream().filter(Node::limitsConnections).toList();
+        List<Node> databases = contacts.databases();
         if (databases.isEmpty() || !coverTroubleOn(node)) {
             return false;
         }
@@ -75,15 +128,19 @@ public final class Excuses {
      * Returns true if a client's exception is an I/O error, a timeout or an error status, and a fault explains it.
      *
      * @param afterErrorStatus true if the client's last call returned an error status, which it may turn into any
-     *     exception
+     *     exception: reading a field that an error body lacks throws a {@link NullPointerException}
      */
     public boolean coverClientException(Node client, Throwable thrown, boolean afterErrorStatus) {
-        if (!coverTroubleOn(client) || CauseChain.anyMatch(thrown, Excuses::isAssertion)) {
+        if (CauseChain.anyMatch(thrown, Excuses::isAssertion)) {
             return false;
         }
-        return afterErrorStatus || CauseChain.anyMatch(thrown, Excuses::isFailedCall)
-                || SqlErrors.meansUnavailable(thrown) || SqlErrors.meansFull(thrown)
-                || InjectedException.causes(thrown);
+        if (afterErrorStatus) {
+            // Even a small skew can make a server reject a write, because of another server's timestamp.
+            return contacts.reachOf(client).stream().anyMatch(marks::isMarked);
+        }
+        boolean callFailed = CauseChain.anyMatch(thrown, Excuses::isFailedCall) || SqlErrors.meansUnavailable(thrown)
+                || SqlErrors.meansFull(thrown) || InjectedException.causes(thrown);
+        return callFailed && coverTroubleOn(client);
     }
 
     private static boolean isAssertion(Throwable thrown) {
@@ -99,42 +156,75 @@ public final class Excuses {
                 .anyMatch(type -> types.appliesTo(type.getName()));
     }
 
+    /** Records that a library stops an actor after an error. If a fault caused the error, it has hit the actor. */
+    public void libraryStopsActorOn(Node node) {
+        if (coverTroubleOn(node)) {
+            marks.add(node, Harm.ACTOR_FAILURE);
+        }
+    }
+
     /** Returns true if a fault has recently failed an actor on a node, which explains that the actor is gone. */
     boolean coverStoppedActor(Node node) {
-        return isInAftermath(marks.latest(node, Harm.ACTOR_FAILURE), marks.now());
+        return isFeltSince(node, Harm.ACTOR_FAILURE, marks.now());
     }
 
     /**
      * Returns true if a fault hit something that a request passed through or waited for. An {@link Harm#ERROR} does
      * not count once the application has the request, because it can still reply.
      */
-    boolean coverMissingReply(int operation, long recoveryBeginNanos) {
+    boolean coverMissingReply(int operation, PhaseView phases) {
         Origin origin = clients.origin(operation);
         List<Node> reach = contacts.reachOf(origin.node());
         if (reach.stream().noneMatch(marks::isMarked)) {
             return false;
         }
-        // A server that a fault has held up closes the connections that seem idle, before the application sees them.
-        if (clients.wasTurnedAway(operation)
-                && reach.stream().anyMatch(node -> isInAftermath(marks.latest(node, Harm.ERROR), origin.time()))) {
+        if (reach.stream().anyMatch(node -> keptWaiting(node, phases.recoveryBeginNanos()))) {
             return true;
         }
-        // The request may wait in a stash or a queue, behind an earlier one that was hit.
-        MarkTime since = clients.unansweredBefore(operation)
-                .filter(earlier -> reach.contains(earlier.node()))
-                .filter(earlier -> earlier.incarnation() == earlier.node().incarnation())
-                .findFirst().orElse(origin).time();
-        return reach.stream().anyMatch(node -> mayHaveLostWork(node, since) || keptWaiting(node, recoveryBeginNanos));
+        List<Node> workers = contacts.workersOf(origin.node());
+        MarkTime since = exposedSince(operation, workers);
+        if (workers.stream().anyMatch(node -> lostWork(node, since))) {
+            return true;
+        }
+        // The remaining faults lose nothing themselves, so they do not explain a reply that was long overdue.
+        long recoveryNanos = phases.isRecovering() ? phases.recoveryDeadlineNanos() - phases.recoveryBeginNanos() : 0;
+        long overdueNanos = origin.time().nanos() + Math.max(AFTERMATH_NANOS, recoveryNanos);
+        if (simulatedTime && reach.stream().noneMatch(node -> marks.wasMarkedBy(node, overdueNanos))) {
+            return false;
+        }
+        // A server that a fault has held up closes the connections that seem idle, before the application sees them.
+        if (clients.wasTurnedAway(operation) && reach.stream().anyMatch(node -> mayHaveTimedOut(node, origin.time()))) {
+            return true;
+        }
+        return workers.stream().anyMatch(node -> mayHaveMovedWork(node, since));
     }
 
-    private boolean mayHaveLostWork(Node node, MarkTime since) {
-        MarkTime loss = marks.latest(node, Harm.LOSS);
-        if (loss.step() >= since.step() || marks.latest(node, Harm.ACTOR_FAILURE).step() >= since.step()) {
-            return true;
+    /** Returns the time from which a loss can block a request, which may wait in a stash behind an earlier one. */
+    private MarkTime exposedSince(int operation, List<Node> workers) {
+        MarkTime oldest = clients.openBefore(operation)
+                .filter(earlier -> workers.contains(earlier.node()))
+                .filter(earlier -> earlier.incarnation() == earlier.node().incarnation())
+                .findFirst().orElse(clients.origin(operation)).time();
+        // Only an equal command shows that the way was free. Any other may have gone to another entity.
+        return clients.lastAnsweredLike(operation).map(Origin::time)
+                .filter(overtaking -> overtaking.step() > oldest.step()).orElse(oldest);
+    }
+
+    private boolean lostWork(Node node, MarkTime since) {
+        return marks.latest(node, Harm.LOSS).step() >= since.step()
+                || marks.latest(node, Harm.ACTOR_FAILURE).step() >= since.step();
+    }
+
+    private boolean mayHaveTimedOut(Node node, MarkTime since) {
+        return isFeltSince(node, Harm.ERROR, since) || isFeltSince(node, Harm.SMALL_SKEW, since);
+    }
+
+    /** Returns true if a request may have reached a deposed leader, or a shard that was being handed off. */
+    private boolean mayHaveMovedWork(Node node, MarkTime since) {
+        if (isFeltSince(node, Harm.LOSS, since) || isFeltSince(node, Harm.DISRUPTION, since)) {
+            return contacts.coordinates(node);
         }
-        // A request can reach a deposed leader, or a shard that is being handed off, long after the fault itself.
-        return contacts.coordinates(node)
-                && (isInAftermath(loss, since) || isInAftermath(marks.latest(node, Harm.DISRUPTION), since));
+        return isFeltSince(node, Harm.SMALL_SKEW, since) && contacts.runsOwnProtocol(node);
     }
 
     /** Returns false once the node has given up on its silent connections in time: then it has seen an error. */
@@ -142,7 +232,9 @@ public final class Excuses {
         return marks.latest(node, Harm.SILENCE).nanos() >= recoveryBeginNanos;
     }
 
-    private boolean isInAftermath(MarkTime mark, MarkTime time) {
+    /** Returns true if a harm or its aftermath affected a node at the given time, or at any later time. */
+    private boolean isFeltSince(Node node, Harm harm, MarkTime time) {
+        MarkTime mark = marks.latest(node, harm);
         // In asynchronous time, the reaction to a fault can take any time.
         return mark.exists() && (!simulatedTime || time.nanos() - mark.nanos() <= AFTERMATH_NANOS);
     }

@@ -34,6 +34,7 @@ import dev.heddle.harness.world.log.ApplicationLog;
 import dev.heddle.harness.world.log.Note;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -293,25 +294,15 @@ public final class Port {
 
     /** Reports an exception that escaped from a handler. Consequences of injected faults are ignored. */
     public void failed(Failure uncaught) {
-        if (uncaught.node() < 0 || !excusesOutage(nodes.get(uncaught.node()), uncaught.cause())) {
+        Optional<Remark> excuse = uncaught.node() < 0 ? Optional.empty()
+                : excuses.forUncaught(nodes.get(uncaught.node()), uncaught.cause());
+        excuse.ifPresent(this::remark);
+        if (excuse.isEmpty()) {
             failures.failed(uncaught);
             if (failures.failure() == uncaught) {
                 log().notes().addThrow(uncaught.cause());
             }
         }
-    }
-
-    /**
-     * Returns true, and records a remark, if an exception indicates that a fault has made a database server
-     * unreachable.
-     */
-    public boolean excusesOutage(Node node, Throwable thrown) {
-        boolean excused = excuses.coverOutage(node, thrown, nodes);
-        if (excused) {
-            remark(new Remark(Remark.Topic.SOUGHT, "an uncaught exception from a lost database connection (attributed"
-                    + " to an injected fault; verify recovery with an eventually property)"));
-        }
-        return excused;
     }
 
     /** Reports a server outside the JVM, or the JDK. An execution is reproducible only with the same major version. */

@@ -68,13 +68,17 @@ class LastingGoalTest {
     }
 
     private boolean holdsInTheEnd() {
+        assertTrue(isDecided());
+        return balance >= 0;
+    }
+
+    private boolean isDecided() {
         RecoveryPhaseStrategy recovery =
                 new RecoveryPhaseStrategy(ToyTarget.of(1, Bug.NONE).workload(), List.of(new NotOverdrawn()));
         for (Action next = new BeginRecovery(DEADLINE_MILLIS); next != null; next = recovery.choose(bench.world)) {
             bench.apply(next);
         }
-        assertTrue(recovery.completed());
-        return balance >= 0;
+        return recovery.completed();
     }
 
     @ParameterizedTest
@@ -123,5 +127,21 @@ class LastingGoalTest {
         ToyTimer restart = after(60_000, () -> after(DEADLINE_MILLIS - 1_000, () -> balance++));
         bench.world.port().marks().addAftereffect(restart::armed);
         assertTrue(holdsInTheEnd());
+    }
+
+    @Test
+    void aTimerAfterTheDeadlineDoesNotRepairOldDamage() {
+        after(1_000, () -> balance--);
+        after(DEADLINE_MILLIS + 10_000, () -> balance++);
+        assertFalse(holdsInTheEnd());
+    }
+
+    @Test
+    void aGoalThatStillChangesAtTheDeliveryLimitIsUndecided() {
+        balance = 1_000_000;
+        for (int i = 0; i < 5; i++) {
+            every(1, () -> balance--);
+        }
+        assertFalse(isDecided());
     }
 }

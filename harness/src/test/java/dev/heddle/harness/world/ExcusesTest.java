@@ -33,7 +33,11 @@ class ExcusesTest {
     }
 
     private int request() {
-        bench.apply(new Command("c1", "n1", "get"));
+        return request("get");
+    }
+
+    private int request(String text) {
+        bench.apply(new Command("c1", "n1", text));
         bench.runToEnd();
         return requests++;
     }
@@ -143,6 +147,101 @@ class ExcusesTest {
         assertFalse(mayThrow(new NumberFormatException(), false));
         assertFalse(mayThrow(new StreamCorruptedException(), false));
         assertFalse(mayThrow(new AssertionError(new IOException()), true));
+    }
+
+    @Test
+    void noRequestWaitsBehindOneThatNeverArrived() {
+        bench.apply(new Command("c1", "n1", "get"));
+        int lost = requests++;
+        bench.drop(bench.world.network().active(0).get(0));
+        assertTrue(isExcused(lost));
+        assertFalse(isExcused(request()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"get a, false", "get b, true"})
+    void noRequestWaitsBehindOneThatAnEqualRequestHasOvertaken(String overtaking, boolean excused) {
+        request("put a");
+        port.marks().add(bench.node("n1"), Harm.LOSS);
+        port.returned(request(overtaking), "c1", bench.node("n1"), null);
+        assertEquals(excused, isExcused(request("get a")));
+    }
+
+    private void shareService() {
+        bench.node("n3").markAsService();
+        heartbeat("n1", "n3");
+        heartbeat("n2", "n3");
+    }
+
+    @Test
+    void aCrashLosesWorkBehindABrokerButNotBehindADatabase() {
+        shareService();
+        int request = request();
+        bench.crash("n2");
+        assertTrue(isExcused(request));
+        bench.node("n3").limitConnections();
+        assertFalse(isExcused(request));
+        port.marks().addWhile(bench.node("n3"), Harm.SILENCE, () -> true);
+        bench.apply(new BeginRecovery(1_000));
+        assertTrue(isExcused(request));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"+500ms, false", "+5000ms, true"})
+    void onlyALargeSkewActsThroughASharedService(String offset, boolean excused) {
+        shareService();
+        assertTrue(bench.follow("skew n2 " + offset));
+        assertEquals(excused, port.excuses().coverTroubleOn(bench.node("n1")));
+        assertEquals(excused, mayThrow(new IOException(), false));
+        assertTrue(mayThrow(new NullPointerException(), true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-500ms, false", "-5000ms, true"})
+    void aSmallSkewDisruptsOnlyTheApplicationsOwnProtocol(String offset, boolean excused) {
+        port.contacts().joinsCluster(bench.node("n1"));
+        assertTrue(bench.follow("skew n2 " + offset));
+        int request = request();
+        assertEquals(excused, isExcused(request));
+        heartbeat("n1", "n2");
+        assertTrue(isExcused(request));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "6, false"})
+    void aPauseDoesNotExcuseAReplyThatWasLongOverdue(int minutes, boolean excused) {
+        heartbeat("n1", "n2");
+        int request = request();
+        letMinutesPass(minutes);
+        assertTrue(bench.follow("pause n2 10s"));
+        bench.apply(new BeginRecovery(1_000));
+        assertEquals(excused, isExcused(request));
+    }
+
+    @Test
+    void aForwardedCommandIsNoProtocol() {
+        bench.send("c1", "n1", "get", () -> bench.send("n1", "n2", "get"));
+        bench.world.endStep();
+        bench.runToEnd();
+        assertEquals(2, port.contacts().reachOf(bench.node("n1")).size());
+        assertFalse(port.contacts().coordinates(bench.node("n1")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STARTING, false, true", "RUNNING, false, false", "LEAVING, true, true"})
+    void anExcusedExceptionFromMainHasARemark(Excuses.ProcessStage stage, boolean beforePause, boolean afterPause) {
+        Throwable thrown = new TimeoutException();
+        assertEquals(beforePause, port.excuses().forFailedMain(bench.node("n1"), thrown, stage, true).isPresent());
+        assertTrue(bench.follow("pause n1 10s"));
+        assertEquals(afterPause, port.excuses().forFailedMain(bench.node("n1"), thrown, stage, true).isPresent());
+    }
+
+    @Test
+    void anAftereffectIsForgottenOnlyOnceItIsOver() {
+        port.marks().addAftereffect(() -> false);
+        port.marks().addAftereffect(() -> true, () -> false);
+        request();
+        assertEquals(1, port.marks().aftereffects().size());
     }
 
     private boolean mayThrow(Throwable thrown, boolean afterErrorStatus) {

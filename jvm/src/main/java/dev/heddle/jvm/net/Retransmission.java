@@ -92,7 +92,7 @@ public final class Retransmission {
             // A peer that is back is noticed only at the next attempt.
             Timer attempt = next;
             port.marks().addAftereffect(
-                    () -> attempt.armed() && !connection.isOver() && connection.transmitter.reachesPeer());
+                    () -> attempt.armed() && !connection.isOver(), connection.transmitter::reachesPeer);
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.heddle.harness.world.host.Impairment;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -30,6 +31,8 @@ final class Transmitter {
     private long usedNanos;
     /** The request for which this end last wrote. */
     private ClientRequest request = ClientRequest.NONE;
+    /** True while the last mark of silence lasts, so that further dropped segments need none of their own. */
+    private BooleanSupplier isSilenced = () -> false;
 
     Transmitter(Connection connection) {
         this.connection = connection;
@@ -121,10 +124,15 @@ final class Transmitter {
         if (node.isService() && !node.limitsConnections()) {
             return;
         }
+        if (isSilenced.getAsBoolean()) {
+            port.marks().add(node, Harm.SILENCE);
+            return;
+        }
         int incarnation = node.incarnation();
         boolean wasEstablished = connection.isEstablished();
-        port.marks().addWhile(node, Harm.SILENCE, () -> node.incarnation() == incarnation && !connection.isOver()
-                && connection.isEstablished() == wasEstablished);
+        isSilenced = () -> node.incarnation() == incarnation && !connection.isOver()
+                && connection.isEstablished() == wasEstablished;
+        port.marks().addWhile(node, Harm.SILENCE, isSilenced);
     }
 
     /** Returns true if the other machine would acknowledge a segment. */

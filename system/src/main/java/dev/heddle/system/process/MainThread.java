@@ -8,6 +8,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.StableText;
+import dev.heddle.harness.world.Excuses;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.disk.ProcessEnded;
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -108,9 +110,13 @@ final class MainThread {
         } catch (ProcessEnded | HookError known) {
             throw known;
         } catch (Throwable thrown) {
-            boolean wasStopped = host.isStopping() && !host.mainOutlivesCluster();
-            if (wasStopped || InjectedException.causes(thrown) || port.excusesOutage(node, thrown)
-                    || excusesLostContact(thrown)) {
+            if (InjectedException.causes(thrown)) {
+                host.mainFailed();
+                return;
+            }
+            Optional<Remark> excuse = excuseFor(thrown);
+            if (excuse.isPresent()) {
+                port.remark(excuse.get());
                 host.mainFailed();
                 return;
             }
@@ -131,17 +137,10 @@ final class MainThread {
         returned(started);
     }
 
-    /**
-     * Returns true, and records a remark, if a server gives up before it opens its port, after a fault has hit one of
-     * its connections or lookups.
-     */
-    private boolean excusesLostContact(Throwable thrown) {
-        boolean excused = port.excuses().coverFailedStart(node, thrown) && host.health.hasYetToListen();
-        if (excused) {
-            port.remark(new Remark(Remark.Topic.SOUGHT, "a startup failure that was attributed to a network fault"
-                    + " (verify recovery with Property.staysAvailable)"));
-        }
-        return excused;
+    private Optional<Remark> excuseFor(Throwable thrown) {
+        // A main method that has shut its own cluster member down is responsible for what follows.
+        Excuses.ProcessStage stage = host.mainOutlivesCluster() ? Excuses.ProcessStage.RUNNING : host.stage();
+        return port.excuses().forFailedMain(node, thrown, stage, host.health.hasYetToListen());
     }
 
     private void blameScenarioIfStarting(Throwable thrown) {
@@ -173,7 +172,7 @@ final class MainThread {
      * After a fault that the process may have noticed, or in any execution but the first, a failure is a violation.
      */
     private boolean mayAlwaysFail() {
-        return host.isInFirstExecution() && !node.host().hasLostContact()
+        return host.isInFirstExecution() && !port.excuses().coverLostContact(node)
                 && (!host.isExcused() || port.nowNanos() == begunNanos);
     }
 

@@ -3,6 +3,7 @@ package dev.heddle.system.process;
 import dev.heddle.api.ScenarioSpec;
 import dev.heddle.harness.schedule.event.TimerKind;
 import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.Excuses;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.EnvironmentTimer;
@@ -81,12 +82,16 @@ public final class ProcessHost implements NodeProcess {
         plugin.started(result);
     }
 
-    /**
-     * Returns true if the process is leaving its group, or was paused during start-up, so that start-up timeouts may
-     * expire. In both cases, failures are expected.
-     */
+    /** Returns true if failures of the actor library are {@linkplain Excuses#coverStoppingLibrary expected}. */
     public boolean isStopping() {
-        return starting && process.node().wasPaused() || plugin.isLeaving();
+        return world.port().excuses().coverStoppingLibrary(process.node(), stage());
+    }
+
+    Excuses.ProcessStage stage() {
+        if (plugin.isLeaving()) {
+            return Excuses.ProcessStage.LEAVING;
+        }
+        return starting ? Excuses.ProcessStage.STARTING : Excuses.ProcessStage.RUNNING;
     }
 
     /** See {@link World#isFirstExecution}. */

@@ -9,7 +9,6 @@ import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Endpoint;
-import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.HookError;
@@ -87,8 +86,8 @@ final class FailureReports {
 
     /** Records that Akka handles an error by stopping an actor, so that the application has no chance to reply. */
     private void markLibraryFailure() {
-        if (isExcused()) {
-            port.marks().add(port.running().node(), Harm.ACTOR_FAILURE);
+        if (port.running() != null) {
+            port.excuses().libraryStopsActorOn(port.running().node());
         }
     }
 

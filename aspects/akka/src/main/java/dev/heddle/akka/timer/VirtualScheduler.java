@@ -96,8 +96,12 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         }
         long first = deadline(plan, delayNanos);
         long due = nowNanos(plan) + Math.max(0, delayNanos);
-        PeriodicTimer timer = new PeriodicTimer(plan, firings -> firings == 0 ? first
-                : fixedRate ? tickAfter(due + firings * periodNanos) : deadline(plan, periodNanos));
+        PeriodicTimer timer = new PeriodicTimer(plan, firings -> {
+            if (firings == 0) {
+                return first;
+            }
+            return fixedRate ? tickAfter(due + firings * periodNanos) : deadline(plan, periodNanos);
+        });
         timer.arm(SimulatedThread.currentOwner(), 0);
         plan.process().track("periodic timers", timer::isRunning);
         return timer;

@@ -8,6 +8,7 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.FaultMarks;
 import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
@@ -20,8 +21,10 @@ import java.util.regex.Pattern;
  *
  * @param drifts true if both of the node's clocks run fast or slow until then, false if the wall clock jumps
  */
-record Skew(String node, long aheadMillis, boolean drifts) implements NodeAction {
+record Skew(String node, long aheadMillis, boolean drifts) implements NodeAction, FaultMarks.SelfMarking {
     private static final long NANOS_PER_MILLI = 1_000_000;
+    /** The largest offset that keeps any two clocks within a second of each other. */
+    private static final long MAX_SMALL_MILLIS = 500;
     private static final Pattern REST = Pattern.compile("([^ ]+) (\\+0|[+-][1-9][0-9]{0,8})ms");
     /** The probability that a skew event resets a clock to the true time. */
     private static final double CORRECTIONS = 0.25;
@@ -75,7 +78,13 @@ record Skew(String node, long aheadMillis, boolean drifts) implements NodeAction
 
     @Override
     public void applyTo(World world, Node own) {
-        world.port().marks().addWhile(own, Harm.DISRUPTION, world.phases()::isBeforeRecovery);
+        FaultMarks marks = world.port().marks();
+        if (Math.abs(aheadMillis) <= MAX_SMALL_MILLIS) {
+            marks.addWhile(own, Harm.SMALL_SKEW, world.phases()::isBeforeRecovery);
+        } else {
+            marks.add(own, Harm.ERROR);
+            marks.addWhile(own, Harm.DISRUPTION, world.phases()::isBeforeRecovery);
+        }
         long offsetNanos = aheadMillis * NANOS_PER_MILLI;
         world.operator().setClock(own, drifts
                 ? own.clock().driftingTo(offsetNanos, world.nowNanos())

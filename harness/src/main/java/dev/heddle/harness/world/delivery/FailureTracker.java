@@ -65,15 +65,20 @@ public final class FailureTracker {
             return;
         }
         faultFree = false;
-        // Each fault can cause errors on the nodes that it names. One that does worse harm adds its own marks.
+        Action fault = action;
+        if (action instanceof Intervention timed) {
+            faultLastsUntil(StepContext.EPOCH_NANOS + timed.nanos());
+            fault = timed.action();
+        }
+        if (fault instanceof FaultMarks.SelfMarking) {
+            return;
+        }
+        // A fault can cause errors on the nodes that it names. One that does worse harm adds its own marks.
         List<String> named = event.nodes();
         for (Node node : nodes.all()) {
             if (named.contains(node.name())) {
                 marks.add(node, Harm.ERROR);
             }
-        }
-        if (action instanceof Intervention timed) {
-            faultLastsUntil(StepContext.EPOCH_NANOS + timed.nanos());
         }
     }
 

@@ -15,9 +15,14 @@ public final class FaultMarks {
     private final History history;
     /** The last time at which each node suffered each harm. */
     private final MarkTime[][] latest;
+    private final long[] firstNanos;
     private final BitSet marked = new BitSet();
+    private final BitSet markedBeyondSkew = new BitSet();
     private final List<LastingMark> lasting = new ArrayList<>();
-    private final List<BooleanSupplier> aftereffects = new ArrayList<>();
+    private final List<Aftereffect> aftereffects = new ArrayList<>();
+
+    /** A fault that adds all its marks itself. Any other leaves an {@link Harm#ERROR} on the nodes that it names. */
+    public interface SelfMarking {}
 
     /** A point in an execution. Many steps can have the same time, so only the step gives the order. */
     public record MarkTime(long step, long nanos) {
@@ -30,10 +35,17 @@ public final class FaultMarks {
 
     private record LastingMark(Node node, Harm harm, BooleanSupplier lasts) {}
 
+    private record Aftereffect(BooleanSupplier lasts, BooleanSupplier matters) {
+        boolean holdsDeadlines() {
+            return lasts.getAsBoolean() && matters.getAsBoolean();
+        }
+    }
+
     public FaultMarks(int nodes, StepContext context, History history) {
         this.context = context;
         this.history = history;
         latest = new MarkTime[nodes][HARMS];
+        firstNanos = new long[nodes];
     }
 
     public void clear() {
@@ -41,6 +53,7 @@ public final class FaultMarks {
             Arrays.fill(ofNode, MarkTime.NEVER);
         }
         marked.clear();
+        markedBeyondSkew.clear();
         lasting.clear();
         aftereffects.clear();
     }
@@ -52,7 +65,13 @@ public final class FaultMarks {
     /** Records a harm that happens now. */
     public void add(Node node, Harm harm) {
         latest[node.index()][harm.ordinal()] = now();
-        marked.set(node.index());
+        if (!isMarked(node)) {
+            firstNanos[node.index()] = context.nowNanos();
+            marked.set(node.index());
+        }
+        if (harm != Harm.SMALL_SKEW) {
+            markedBeyondSkew.set(node.index());
+        }
     }
 
     /** Records a harm that begins now, and lasts as long as a condition holds. */
@@ -85,14 +104,25 @@ public final class FaultMarks {
         }
     }
 
-    /** Brings the lasting marks up to date. Called before each command, fault, repair and change of phase. */
+    /** Renews what lasts, and forgets what is over. Called before each command, fault, repair and change of phase. */
     public void refresh() {
+        aftereffects.removeIf(effect -> !effect.lasts.getAsBoolean());
         lasting.removeIf(mark -> !mark.lasts.getAsBoolean());
         lasting.forEach(mark -> add(mark.node, mark.harm));
     }
 
     public boolean isMarked(Node node) {
         return marked.get(node.index());
+    }
+
+    /** Returns true if a node has suffered more than a {@link Harm#SMALL_SKEW}. */
+    public boolean isMarkedBeyondSkew(Node node) {
+        return markedBeyondSkew.get(node.index());
+    }
+
+    /** Returns true if a node got its first mark no later than the given time. */
+    public boolean wasMarkedBy(Node node, long nanos) {
+        return isMarked(node) && firstNanos[node.index()] <= nanos;
     }
 
     /** Returns the last time at which a node is known to have suffered a harm. */
@@ -110,11 +140,18 @@ public final class FaultMarks {
      * before a restart. The deadlines of a recovery phase start after it.
      */
     public void addAftereffect(BooleanSupplier lasts) {
-        aftereffects.add(lasts);
+        addAftereffect(lasts, () -> true);
+    }
+
+    /** Records an aftereffect that counts only while a second condition holds, which may come and go. */
+    public void addAftereffect(BooleanSupplier lasts, BooleanSupplier matters) {
+        aftereffects.add(new Aftereffect(lasts, matters));
     }
 
     /** Returns a new list of the {@linkplain #addAftereffect aftereffects}, some of which may be over. */
     public List<BooleanSupplier> aftereffects() {
-        return new ArrayList<>(aftereffects);
+        List<BooleanSupplier> conditions = new ArrayList<>();
+        aftereffects.forEach(effect -> conditions.add(effect::holdsDeadlines));
+        return conditions;
     }
 }

@@ -2,6 +2,8 @@ package dev.heddle.harness.world.delivery;
 
 /** The ways in which a fault can affect a node. */
 public enum Harm {
+    /** The node's clocks are off, but by too little to end a lease or to mislead a cluster's failure detector. */
+    SMALL_SKEW,
     /** Something fails or is slow, but the application is told, or gets its result in the end. */
     ERROR,
     /** The node or one of its links is unavailable for a while, so that its peers may move its work elsewhere. */

@@ -35,8 +35,6 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     ClientRequest request = ClientRequest.NONE;
     /** The code that runs just before this event is first delivered. */
     Runnable arrivalListener = () -> {};
-    /** True for a client's command, and for the messages and tasks that it causes without a timer in between. */
-    boolean servesCommand;
     /** The incarnation of the receiver's node in which this event is queued, or 0 if it is not queued. */
     int queuedIn;
     /** The code that handles this event, or null unless the event is {@linkplain Port#ready ready}. */

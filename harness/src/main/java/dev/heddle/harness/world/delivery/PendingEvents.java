@@ -198,17 +198,9 @@ public final class PendingEvents {
         pending.serial = history.size();
         pending.cause = context.handled();
         pending.request = context.request();
-        pending.servesCommand = servesCommand(pending);
         if (history.forgets()) {
             pending.forgetHistory();
         }
         history.created(pending);
-    }
-
-    private static boolean servesCommand(Pending pending) {
-        if (pending instanceof Message message && message.from().node() == null) {
-            return true;
-        }
-        return !(pending instanceof Timer) && pending.cause != null && pending.cause.servesCommand;
     }
 }
