@@ -1,6 +1,9 @@
 package dev.heddle.runner;
 
+import dev.heddle.harness.inject.command.SentRequests;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
+import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
@@ -139,11 +142,17 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         return resultOf(replayer, replayer.followingCalls(schedule, lenient, listener(second)), second);
     }
 
+    private static void remarkOnObsoleteCommand(Coordinator coordinator) {
+        new SentRequests(coordinator.world(), coordinator.target().workload().catalog()).obsoleteCommand()
+                .ifPresent(kind -> coordinator.world().port().remark(new Remark(Remark.Topic.OBSOLETE_COMMAND, kind)));
+    }
+
     private StepListener listener(ExecutionRecorder recorder) {
         return recorded ? recorder : StepListener.NONE;
     }
 
     private Result resultOf(Replayer replayer, Replayer.Result result, ExecutionRecorder recorder) {
+        remarkOnObsoleteCommand(replayer.coordinator());
         World world = replayer.coordinator().world();
         List<Event> executed = replayer.coordinator().events();
         if (Retiming.namedFaults(schedule).isEmpty()) {

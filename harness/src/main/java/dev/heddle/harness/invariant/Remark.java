@@ -39,6 +39,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         SURVEYED,
         /** A kind of request that succeeded in a survey, so that the sweep knows its calls. */
         SURVEYED_REQUEST,
+        /** The kind of a replayed command that the scenario no longer sends, and that the system did not accept. */
+        OBSOLETE_COMMAND,
         /** The name of a fault that took effect. */
         FAULT,
         /** A blocked call, with its caller. */

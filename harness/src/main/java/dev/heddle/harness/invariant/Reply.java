@@ -6,10 +6,12 @@ package dev.heddle.harness.invariant;
  * @param text the reply as shown in traces and explanations
  * @param value the reply for the target's own invariants; the engine does not look at it
  * @param error true if the reply only reports a system failure, like HTTP status 503
- * @param status the HTTP status, or {@link #NO_STATUS}
+ * @param status the HTTP status, {@link #REFUSAL} or {@link #NO_STATUS}
  */
 public record Reply(String text, Object value, boolean error, int status) {
     public static final int NO_STATUS = 0;
+    /** The status of a message that turns a command away, such as an error in a {@code StatusReply}. */
+    public static final int REFUSAL = -1;
 
     /** Creates a non-error reply from a string. */
     public Reply(String text) {
@@ -18,6 +20,10 @@ public record Reply(String text, Object value, boolean error, int status) {
 
     /** Returns true if the request was turned away, as with the HTTP statuses 302 and 404. */
     public boolean rejection() {
-        return status >= 300 && status < 500;
+        return status == REFUSAL || status >= 300 && status < 500;
+    }
+
+    public Reply asRefusal() {
+        return new Reply(text, value, error, REFUSAL);
     }
 }

@@ -59,6 +59,7 @@ public final class Port {
     private final StepContext context;
     private final ApplicationLog log;
     private final CallLog calls;
+    private final BooleanSupplier recovering;
     private final SortedSet<Remark> remarks = new TreeSet<>();
     final SortedMap<String, String> servers = new TreeMap<>();
 
@@ -73,6 +74,7 @@ public final class Port {
         excuses = world.excuses;
         context = world.context;
         log = world.log();
+        recovering = () -> world.cluster().isInRecoveryPhase();
         calls = new CallLog(context, pendingEvents.history(), pendingEvents.time().isSimulated());
     }
 
@@ -234,6 +236,10 @@ public final class Port {
     /** Reports a session's HTTP request or its response, whichever library has sent the request. */
     public void exchanged(WireExchange exchange) {
         clients.exchanges.add(exchange);
+    }
+
+    public boolean isInRecoveryPhase() {
+        return recovering.getAsBoolean();
     }
 
     public List<WireExchange> exchanges() {

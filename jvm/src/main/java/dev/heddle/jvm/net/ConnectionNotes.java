@@ -72,6 +72,10 @@ final class ConnectionNotes {
         if (end.client() == null || !end.client().isClient()) {
             return;
         }
+        if (end.isClient() && end.port.isInRecoveryPhase()) {
+            // The request may be a property's query, which can rightly get a 404.
+            return;
+        }
         if (end.isClient()) {
             HttpNotes.requestIn(data).ifPresent(request -> {
                 sessionRequests.add(request);

@@ -1,6 +1,7 @@
 package dev.heddle.runner.obligation;
 
 import dev.heddle.harness.inject.command.RequestResults;
+import dev.heddle.harness.invariant.Reply;
 
 /** The obligation that a kind of request succeeded at least once. */
 record RequestServed(String subject) implements Obligation {
@@ -16,14 +17,20 @@ record RequestServed(String subject) implements Obligation {
             return missing("it was never sent; increase the time limit or the number of executions");
         }
         return switch (best.outcome()) {
-            case SUCCEEDED, HANDLED -> Assessment.met(this);
-            case REJECTED -> missing("it got " + best.reply() + "; correct the request or, if that status is intended,"
-                    + " declare it with .expectsStatus(\"" + subject + "\", STATUS)");
-            case FAILED, FAILED_AFTER_FAULT -> missing("it got only errors, such as " + best.reply()
+            case SUCCEEDED, HANDLED, REJECTED_AS_EXPECTED -> Assessment.met(this);
+            case REJECTED -> missing("it got " + best.reply() + "; correct the request" + orDeclare(best.status()));
+            case FAILED, FAILED_AFTER_FAULT -> missing("all its replies were errors, such as " + best.reply()
                     + "; correct the request, or add Property.staysAvailable to see why");
             case SENT -> missing("it was not handled, or got no reply; check that its receiver is running and accepts"
                     + " it, or add Property.repliesToEachCommand to see why");
         };
+    }
+
+    private String orDeclare(int status) {
+        if (status == Reply.REFUSAL || status == Reply.NO_STATUS) {
+            return "";
+        }
+        return " or, if that status is intended, declare it with .expectsStatus(\"" + subject + "\", " + status + ")";
     }
 
     private Assessment missing(String clause) {

@@ -1,5 +1,6 @@
 package dev.heddle.runner.run;
 
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.run.Outcome;
@@ -70,7 +71,7 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
                 .with(lenient.otherServers());
         Optional<Event> lost = lostEvent(divergence, lenient);
         if (result.kind() == CaseResult.Kind.PASSED && lost.isPresent()) {
-            return stale(lost.get()).with(lenient.otherServers());
+            return stale(whyLost(lost.get())).with(lenient.otherServers());
         }
         return result.kind() != CaseResult.Kind.PASSED ? result : CaseResult.skipped(
                 "shows no violation, but no longer replays exactly: " + where,
@@ -91,9 +92,12 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
         return saved.schedule().events().get(number - 1);
     }
 
-    private CaseResult stale(Event lost) {
-        String cause = At.pointOf(lost).map(point -> "the call '" + point.call().words() + "' never comes")
+    private static String whyLost(Event lost) {
+        return At.pointOf(lost).map(point -> "the call '" + point.call().words() + "' never comes")
                 .orElse("'" + At.plain(lost).line() + "' can no longer happen");
+    }
+
+    private CaseResult stale(String cause) {
         String problem = "the schedule is stale, because " + cause;
         String name = file().getFileName().toString();
         if (waivers.cover(ObligationType.REPLAYED, name)) {
@@ -128,7 +132,9 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
         }
         Verdict verdict = result.verdict(waivers);
         if (verdict.passed()) {
-            return CaseResult.passed(List.of());
+            return Remark.Topic.OBSOLETE_COMMAND.textsIn(result.caveats().remarks()).stream().findFirst()
+                    .map(kind -> stale("the scenario no longer sends '" + kind + "', and the system turns it away"))
+                    .orElse(CaseResult.passed(List.of()));
         }
         return CaseResult.inconclusive(List.of(verdict.reason(), origin)).with(CaseResult.replaying(command()));
     }

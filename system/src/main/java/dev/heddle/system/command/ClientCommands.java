@@ -98,9 +98,9 @@ public final class ClientCommands {
     public RequestCatalog catalog(int maxCommands, Map<String, Integer> statuses) {
         CommandSampler sampler = new CommandSampler(maxCommands);
         if (commands instanceof DrawnCommands drawn) {
-            sources.forEach(source -> sampler.sample(draws -> drawn.text(source, draws)));
+            sources.forEach(source -> sampler.sample(draws -> drawn.text(source, draws), source.nodes()));
         } else if (commands != null) {
-            sampler.sample(draws -> Hooks.call("Commands.next", () -> commands.next(draws)));
+            sampler.sample(draws -> Hooks.call("Commands.next", () -> commands.next(draws)), List.of());
         }
         return sampler.catalog(statuses);
     }

@@ -1,11 +1,14 @@
 package dev.heddle.cases;
 
+import akka.actor.AbstractActor;
+import akka.pattern.StatusReply;
 import com.sun.net.httpserver.HttpServer;
 import dev.heddle.api.Fault;
 import dev.heddle.api.HttpReply;
 import dev.heddle.api.ProcessScenario;
 import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
+import dev.heddle.api.akka.Actors;
 import dev.heddle.api.http.HttpService;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -46,6 +49,35 @@ public final class Routes {
 
     static Scenario refusedWithTheJdk() {
         return service().client("ann", session -> get("http://n1:8080/private"));
+    }
+
+    static Scenario refusedTwice() {
+        return service().client("ann", session -> {
+            session.http().post("/private").expect(401);
+            session.http().header("Authorisation", "misspelled").post("/private");
+        });
+    }
+
+    static Scenario refusedInACall() {
+        return service().client("ann", session -> session.call("GET /private", () -> get("http://n1:8080/private")));
+    }
+
+    static Scenario refusedByAnActor() {
+        return Scenario.of(Actors.node("till", n -> new Picky())).clientsSend(rng -> "pay 0");
+    }
+
+    static Scenario refusedSometimes() {
+        return Scenario.of(Actors.node("till", n -> new Picky())).clientsSend(rng -> "pay " + rng.between(0, 2));
+    }
+
+    /** An actor that replies only to refuse a command. */
+    static final class Picky extends AbstractActor {
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .matchEquals("pay 0", any -> getSender().tell(StatusReply.error("too little"), getSelf()))
+                    .matchAny(any -> {}).build();
+        }
     }
 
     static Scenario expectedInSession() {

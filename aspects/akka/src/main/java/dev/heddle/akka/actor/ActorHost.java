@@ -172,7 +172,8 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null) {
             Activity.current().replied(client);
-            port.respond(new Response(from, client, operation, reply(message, ErrorReplies.isError(message))));
+            Reply reply = reply(message, ErrorReplies.isError(message));
+            port.respond(new Response(from, client, operation, ErrorReplies.isRefusal(message) ? reply.asRefusal() : reply));
         }
     }
 }

@@ -24,4 +24,10 @@ final class ErrorReplies {
         }
         return false;
     }
+
+    /** Returns true for an application-level rejection; see {@link #isError}. */
+    static boolean isRefusal(Object reply) {
+        return reply.getClass().getName().equals(STATUS_REPLY) && Internals.read(reply, Try.class).isFailure()
+                && !isError(reply);
+    }
 }

@@ -1,18 +1,9 @@
 package dev.heddle.harness.inject.command;
 
-import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Reply;
-import dev.heddle.harness.support.secret.Secrets;
-import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.RequestKinds;
-import dev.heddle.harness.world.Port;
-import dev.heddle.harness.world.WireExchange;
 import dev.heddle.harness.world.World;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,10 +17,8 @@ import java.util.function.BinaryOperator;
  */
 public record RequestResults(SortedMap<String, Best> commands, SortedMap<String, Best> calls) {
     public static final RequestResults NONE = new RequestResults(new TreeMap<>(), new TreeMap<>());
-    private static final Best SUCCESS = new Best(RequestOutcome.SUCCEEDED, "");
-    private static final int MAX_REPLY_LENGTH = 120;
-    private static final BinaryOperator<Best> BETTER =
-            BinaryOperator.maxBy(Comparator.comparing(Best::outcome).thenComparing(Best::reply));
+    static final BinaryOperator<Best> BETTER =
+            BinaryOperator.maxBy(Comparator.comparing(Best::outcome).thenComparing(Best::reply).thenComparingInt(Best::status));
 
     /** The results of a request. A later one says more about its kind, and replaces an earlier one. */
     public enum RequestOutcome {
@@ -39,67 +28,27 @@ public record RequestResults(SortedMap<String, Best> commands, SortedMap<String,
         /** A handler accepted the request. That is a success only unless this kind turns out to have replies. */
         HANDLED,
         FAILED,
+        /** A session expected this rejection. It does not cover a request that is rejected unexpectedly. */
+        REJECTED_AS_EXPECTED,
         REJECTED,
         SUCCEEDED;
 
         public boolean isSuccess() {
-            return this == HANDLED || this == SUCCEEDED;
+            return this == HANDLED || this == REJECTED_AS_EXPECTED || this == SUCCEEDED;
         }
     }
 
     /** @param reply the beginning of an unsuccessful reply, or an empty string */
-    public record Best(RequestOutcome outcome, String reply) {}
-
-    /** Returns the results of an execution. Probes and queries do not count, because they are Heddle's own. */
-    public static RequestResults of(World world, RequestCatalog catalog) {
-        RequestResults results = new RequestResults(new TreeMap<>(), new TreeMap<>());
-        Map<Integer, List<Reply>> replies = new HashMap<>();
-        for (ClientEvent event : world.clients()) {
-            if (event instanceof ClientEvent.Replied replied) {
-                replies.computeIfAbsent(event.operation(), first -> new ArrayList<>()).add(replied.reply());
-            }
+    public record Best(RequestOutcome outcome, String reply, int status) {
+        public Best(RequestOutcome outcome, String reply) {
+            this(outcome, reply, Reply.NO_STATUS);
         }
-        Judge judge = new Judge(catalog, world.port(), replies,
-                world.faultFree() ? RequestOutcome.FAILED : RequestOutcome.FAILED_AFTER_FAULT);
-        for (ClientEvent event : world.clients()) {
-            if (event.begins(ClientEvent.Role.CALL)) {
-                String kind = RequestKinds.of(Secrets.mask(event.text()));
-                results.calls.merge(kind, judge.resultOf(event.operation(), kind), BETTER);
-            } else if (event.begins(ClientEvent.Role.COMMAND) && !event.client().equals(Workload.PROBER)) {
-                catalog.kindOf(event.text())
-                        .ifPresent(
-                                kind -> results.commands.merge(kind, judge.resultOf(event.operation(), kind), BETTER));
-            }
-        }
-        for (WireExchange exchange : world.port().exchanges()) {
-            String kind = RequestKinds.of(Secrets.mask(exchange.request()));
-            Best result = exchange.reply().map(reply -> judge.resultOf(reply, kind))
-                    .orElse(new Best(RequestOutcome.SENT, ""));
-            results.calls.merge(kind, result, BETTER);
-        }
-        return new RequestResults(results.commands, generalized(results.calls));
     }
 
-    private record Judge(RequestCatalog catalog, Port port, Map<Integer, List<Reply>> replies, RequestOutcome ofError) {
-        Best resultOf(int operation, String kind) {
-            if (port.gotExpectedStatus(operation)) {
-                return SUCCESS;
-            }
-            boolean handled = port.wasHandled(operation) && !catalog.asked().contains(kind);
-            Best best = new Best(handled ? RequestOutcome.HANDLED : RequestOutcome.SENT, "");
-            for (Reply reply : replies.getOrDefault(operation, List.of())) {
-                best = BETTER.apply(best, resultOf(reply, kind));
-            }
-            return best;
-        }
-
-        Best resultOf(Reply reply, String kind) {
-            if (catalog.isSuccess(kind, reply)) {
-                return SUCCESS;
-            }
-            return new Best(reply.error() ? ofError : RequestOutcome.REJECTED,
-                    Excerpt.of(Secrets.mask(reply.text()), MAX_REPLY_LENGTH));
-        }
+    /** Returns the results of the execution that has just ended. */
+    public static RequestResults of(World world, RequestCatalog catalog) {
+        SentRequests sent = new SentRequests(world, catalog);
+        return new RequestResults(sent.commands(), generalized(sent.calls()));
     }
 
     /** Returns the results of both. The order of the operands does not matter. */

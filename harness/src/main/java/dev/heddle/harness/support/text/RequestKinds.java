@@ -3,9 +3,9 @@ package dev.heddle.harness.support.text;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +25,8 @@ public final class RequestKinds {
     private static final String VARIABLE = "{name}";
     private static final Pattern HTTP =
             Pattern.compile("(?<method>[A-Z]+ )(?:https?://[^/ ]+)?(?<port>(?::\\d+)?)(?<path>/[^\\s?#\"]*)");
-    private static final Pattern FIXED_SEGMENT = Pattern.compile("[\\p{L}_.:-]*|v\\d|\\{name}");
+    /** Matches the segments of a path that are not ids: words, versions, and abbreviations such as "b2b". */
+    private static final Pattern FIXED_SEGMENT = Pattern.compile("[\\p{L}_.:-]*|v\\d|[a-z]\\d\\d?[a-z]|\\{name}");
     private static final Pattern CLASS_NAME = Pattern.compile("\\b\\p{Lu}[\\w.$]*(?=[\\[({])");
     private static final Pattern BETWEEN_WORDS = Pattern.compile("(?<=[/ ])|(?=[/ ])");
     private static final String BRACKETS = "[({";
@@ -118,10 +119,21 @@ public final class RequestKinds {
                 .allMatch(i -> pattern.get(i).equals(VARIABLE) || pattern.get(i).equals(words.get(i)));
     }
 
-    /** Returns true for a kind such as {@code POST /transfers/ann/ann}. */
-    public static boolean repeatsWord(String kind) {
-        List<String> words = wordsOf(kind).stream().filter(word -> word.matches("\\p{L}.*")).toList();
-        return Set.copyOf(words).size() < words.size();
+    /** Returns a pattern whose ids {@linkplain #covers cover} any word. */
+    public static String withWordsAsIds(String kind) {
+        return kind.replace("/" + ID, "/" + VARIABLE);
+    }
+
+    /** Returns true for a pair such as {@code POST /transfers/ann/ann} and {@code POST /transfers/ann/bob}. */
+    public static boolean repeatsValueOf(String kind, String other) {
+        List<String> words = wordsOf(kind);
+        List<String> others = wordsOf(other);
+        if (words.size() != others.size()) {
+            return false;
+        }
+        List<String> differing = IntStream.range(0, words.size()).filter(i -> !words.get(i).equals(others.get(i)))
+                .mapToObj(words::get).toList();
+        return differing.size() == 1 && !differing.contains(ID) && Collections.frequency(words, differing.get(0)) > 1;
     }
 
     private static List<String> wordsOf(String kind) {

@@ -47,7 +47,7 @@ class EarnedPassTest {
             handlesAFailedFuture      |  0 | no violation
             handlesAFailedTask        |  0 | no violation
             oneOfTwoFails             | 14 | worker did not come up
-            servesOnlyErrors          | 14 | never succeeded: it got
+            servesOnlyErrors          | 14 | never succeeded: all its replies were errors
             findsNoPage               | 14 | never succeeded: it got
             onlyRedirects             | 14 | never succeeded: it got
             findsSomePages            |  0 | no violation
@@ -175,6 +175,10 @@ class EarnedPassTest {
             refusedInSession  | --executions 3                | 14 | the request 'POST /private' never succeeded
             refusedWithTheJdk | --executions 3                | 14 | 'GET /private' never succeeded: it got HTTP 401
             rareCall          | --executions 1 --trials 99    | 10 | available violated
+            refusedTwice      | --executions 3                | 14 | .expectsStatus("POST /private", 401)
+            refusedInACall    | --executions 3                | 14 | 'GET /private' never succeeded: it got HTTP 401
+            refusedByAnActor  | --executions 3                | 14 | the request 'pay' never succeeded: it got
+            refusedSometimes  | --executions 9                |  0 | pay succeeded
             expectedInSession | --executions 1                |  0 | POST /private succeeded
             manyKinds         | --executions 1 --trials 0     |  0 | and 8 more succeeded
             idleFault         | --executions 3                | 14 | no fault took effect (enabled: service)
@@ -231,6 +235,26 @@ class EarnedPassTest {
 
         assertEquals(ExitCode.INCONCLUSIVE, run.exit(), run::toString);
         assertTrue(run.out().contains("app did not come up"), run::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/private/7, 0", "/private/old/7, 14"})
+    void aScheduleIsStaleIfItsRouteHasMoved(String path, int exit) throws IOException {
+        Path schedule = Files.writeString(out.resolve("moved.schedule"), """
+                heddle-schedule 2
+                target: dev.heddle.cases.Routes#refused
+                nodes: 1
+                network: fifo
+                seed: 1
+                timing: simulated
+
+                at 1s command c1 -> n1 POST %s
+                at 5s end
+                """.formatted(path));
+
+        CliRun run = CliRun.withTestClasses("replay", "--as-test", schedule.toString());
+
+        assertEquals(exit, run.exit(), run::toString);
     }
 
     @Test
