@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.SqlErrors;
 import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.harness.world.ClientHistory.Origin;
+import dev.heddle.harness.world.call.CallLog;
 import dev.heddle.harness.world.delivery.Contacts;
 import dev.heddle.harness.world.delivery.FaultMarks;
 import dev.heddle.harness.world.delivery.FaultMarks.MarkTime;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -172,7 +174,7 @@ public final class Excuses {
      * Returns true if a fault hit something that a request passed through or waited for. An {@link Harm#ERROR} does
      * not count once the application has the request, because it can still reply.
      */
-    boolean coverMissingReply(int operation, PhaseView phases) {
+    boolean coverMissingReply(int operation, PhaseView phases, CallLog calls) {
         Origin origin = clients.origin(operation);
         List<Node> reach = contacts.reachOf(origin.node());
         if (reach.stream().noneMatch(marks::isMarked)) {
@@ -183,7 +185,10 @@ public final class Excuses {
         }
         List<Node> workers = contacts.workersOf(origin.node());
         MarkTime since = exposedSince(operation, workers);
-        if (workers.stream().anyMatch(node -> lostWork(node, since))) {
+        // An HTTP server that died before it responded has accepted no work, and its caller has got an error.
+        Predicate<Node> reportedLoss =
+                node -> contacts.speakOnlyHttp(origin.node(), node) && calls.hasOnlyFailedCalls(operation, node);
+        if (workers.stream().anyMatch(node -> lostWork(node, since) && !reportedLoss.test(node))) {
             return true;
         }
         // The remaining faults lose nothing themselves, so they do not explain a reply that was long overdue.
@@ -221,7 +226,14 @@ public final class Excuses {
 
     /** Returns true if a request may have reached a deposed leader, or a shard that was being handed off. */
     private boolean mayHaveMovedWork(Node node, MarkTime since) {
-        if (isFeltSince(node, Harm.LOSS, since) || isFeltSince(node, Harm.DISRUPTION, since)) {
+        if (isFeltSince(node, Harm.LOSS, since)) {
+            return contacts.coordinates(node);
+        }
+        // A hand-off takes two. Periodic messages that no other node ever acts on, such as metrics, move nothing.
+        if (contacts.protocolSenders() < 2) {
+            return false;
+        }
+        if (isFeltSince(node, Harm.DISRUPTION, since)) {
             return contacts.coordinates(node);
         }
         return isFeltSince(node, Harm.SMALL_SKEW, since) && contacts.runsOwnProtocol(node);

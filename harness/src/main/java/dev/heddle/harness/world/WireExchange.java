@@ -9,7 +9,11 @@ import java.util.Optional;
  * @param request the method and the target
  * @param status {@link Reply#NO_STATUS} if the request has only been sent
  */
-public record WireExchange(String request, int status) {
+public record WireExchange(String request, int status, boolean sentInRecovery) {
+    public WireExchange withStatus(int responded) {
+        return new WireExchange(request, responded, sentInRecovery);
+    }
+
     public Optional<Reply> reply() {
         if (status == Reply.NO_STATUS) {
             return Optional.empty();

@@ -69,7 +69,7 @@ public final class WorldView implements MonitoredSystem.MonitorView {
 
     @Override
     public boolean excusesMissingReply(int operation) {
-        return world.excuses.coverMissingReply(operation, world.phases());
+        return world.excuses.coverMissingReply(operation, world.phases(), world.port().calls());
     }
 
     @Override

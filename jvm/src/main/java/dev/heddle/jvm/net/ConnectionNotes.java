@@ -27,7 +27,7 @@ final class ConnectionNotes {
     private final Queue<Integer> writes = new LinkedList<>();
     private int consumed;
     /** The unanswered HTTP requests of an end that belongs to a session. */
-    private final Queue<String> sessionRequests = new LinkedList<>();
+    private final Queue<WireExchange> sessionRequests = new LinkedList<>();
     /** The exchanges of a client's end, or null before its first write. */
     private HttpNotes http;
 
@@ -72,21 +72,18 @@ final class ConnectionNotes {
         if (end.client() == null || !end.client().isClient()) {
             return;
         }
-        if (end.isClient() && end.port.isInRecoveryPhase()) {
-            // The request may be a property's query, which can rightly get a 404.
-            return;
-        }
         if (end.isClient()) {
             HttpNotes.requestIn(data).ifPresent(request -> {
-                sessionRequests.add(request);
-                end.port.exchanged(new WireExchange(request, Reply.NO_STATUS));
+                WireExchange sent = new WireExchange(request, Reply.NO_STATUS, end.port.isInRecoveryPhase());
+                sessionRequests.add(sent);
+                end.port.exchanged(sent);
             });
             return;
         }
-        Queue<String> unanswered = end.peer().notes.sessionRequests;
+        Queue<WireExchange> unanswered = end.peer().notes.sessionRequests;
         if (!unanswered.isEmpty()) {
             HttpNotes.statusIn(data)
-                    .ifPresent(status -> end.port.exchanged(new WireExchange(unanswered.remove(), status)));
+                    .ifPresent(status -> end.port.exchanged(unanswered.remove().withStatus(status)));
         }
     }
 

@@ -47,6 +47,7 @@ final class RunningSession implements Session {
     private int loops;
     private final long connectsBefore;
     private final long contactsBefore;
+    private final int exchangesBefore;
     private Reply last;
     /** The operation that each reply belongs to. */
     private final Map<HttpReply, Integer> operations = new IdentityHashMap<>();
@@ -66,6 +67,7 @@ final class RunningSession implements Session {
         seed = plan.seed();
         rng = new Rng(seed);
         connectsBefore = machine.host().connects();
+        exchangesBefore = all.port.exchanges().size();
         contactsBefore = machine.host().peerContacts();
     }
 
@@ -80,8 +82,15 @@ final class RunningSession implements Session {
 
     /** Returns true if the last call returned a status that a fault can cause. */
     boolean lastCallGotErrorStatus() {
-        return last != null
-                && (last.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR || last.status() == TOO_MANY_REQUESTS);
+        if (last != null && last.status() != Reply.NO_STATUS) {
+            return isErrorStatus(last.status());
+        }
+        // The client's own library has made the call. Its connection does not show which session it belongs to.
+        return all.port.exchanges().stream().skip(exchangesBefore).anyMatch(one -> isErrorStatus(one.status()));
+    }
+
+    private static boolean isErrorStatus(int status) {
+        return status >= HttpURLConnection.HTTP_INTERNAL_ERROR || status == TOO_MANY_REQUESTS;
     }
 
     /** Returns true if the client's machine has reached a peer during this session, perhaps for another session. */

@@ -106,6 +106,10 @@ public final class SentRequests {
     private Map<String, Best> onConnections() {
         Map<String, Best> results = new TreeMap<>();
         for (WireExchange exchange : world.port().exchanges()) {
+            if (exchange.sentInRecovery()) {
+                // The request may be a property's query, which can rightly get a 404.
+                continue;
+            }
             String kind = RequestKinds.of(Secrets.mask(exchange.request()));
             results.merge(kind, ofReplies(exchange.reply().stream().toList(), kind), RequestResults.BETTER);
         }

@@ -15,11 +15,13 @@ import dev.heddle.harness.search.interleaving.Survey;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.SimulatedTime;
+import dev.heddle.harness.world.delivery.Timer;
 import dev.heddle.harness.world.host.Impairment;
 import dev.heddle.harness.world.thread.Granularity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +35,7 @@ public final class Round implements Strategy {
 
     /** The limits within which a system must become ready. */
     private static final Limits UNTIL_READY = Limits.ofTime(Duration.ofMinutes(10));
+    private static final long MAX_OVERRUN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
      * The length and pace of a round.
@@ -56,6 +59,11 @@ public final class Round implements Strategy {
 
     /** The fraction of the limits after which the perturbations end. */
     private final double length;
+    /**
+     * True if an idle round does not wait for a timer beyond its end. Waiting reaches late timers, but it also
+     * postpones the deadlines of the recovery phase, which such a timer should miss.
+     */
+    private final boolean endsOnTime;
     private long maxDeliveries;
 
     /** Null before the first choice. */
@@ -79,6 +87,7 @@ public final class Round implements Strategy {
         boolean recovers = bounds.recoveryMillis() > 0 && end.chance(bounds.recoveryShare());
         recovery = recovers ? new BeginRecovery(bounds.recoveryMillis()) : null;
         length = recovers ? end.nextDouble() : 1;
+        endsOnTime = recovers && end.chance(Profile.OFTEN);
         maxDeliveries = (long) (length * limits.deliveries());
     }
 
@@ -189,7 +198,9 @@ public final class Round implements Strategy {
                 source.plan(world, agenda);
             }
         }
-        return agenda.next();
+        Action next = agenda.next();
+        boolean overruns = next instanceof Timer && world.time().nextNanos() - agenda.endNanos() > MAX_OVERRUN_NANOS;
+        return endsOnTime && overruns ? null : next;
     }
 
     /** Returns the start of the recovery phase, a step that is due before it, or null to end the execution. */

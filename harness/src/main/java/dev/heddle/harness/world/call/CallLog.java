@@ -1,5 +1,6 @@
 package dev.heddle.harness.world.call;
 
+import dev.heddle.harness.schedule.SessionPlan;
 import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.RequestKinds;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The place where adapters report calls. Every scenario in simulated time keeps its calls, so that a schedule can name
@@ -71,6 +73,9 @@ public final class CallLog {
 
     /** Returns the kind of a command or of a session's call. */
     public String kindOf(String request) {
+        if (SessionPlan.parse(request).isPresent()) {
+            return "a session";
+        }
         return Secrets.mask(knownKinds.apply(request).orElseGet(() -> RequestKinds.of(request)));
     }
 
@@ -117,6 +122,14 @@ public final class CallLog {
 
     boolean wantsEffectsOf(Node node) {
         return isWanted() && (listener.isPresent() || node.host().isProcess());
+    }
+
+    /** Returns true if an open request has called a peer, and each such connection has ended without a reply. */
+    public boolean hasOnlyFailedCalls(int operation, Node peer) {
+        ClientRequest request = openRequests.get(operation);
+        List<Call> calls = Stream.concat(numbered.stream(), unnumbered.stream())
+                .filter(call -> call.cause() == request && peer.name().equals(call.parties().peer())).toList();
+        return !calls.isEmpty() && calls.stream().noneMatch(call -> call.reply() != null || call.isOpen());
     }
 
     public FaultLog faults() {

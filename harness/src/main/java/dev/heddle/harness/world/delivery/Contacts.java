@@ -166,6 +166,20 @@ public final class Contacts {
         return nodes.stream().anyMatch(other -> arePeers(node, other) && mayBeProtocol(between(node, other)));
     }
 
+    /** Returns the number of nodes that have sent their peers something that may belong to a protocol. */
+    public long protocolSenders() {
+        return nodes.stream().filter(from -> nodes.stream().anyMatch(to -> sendsProtocol(from, to))).count();
+    }
+
+    private boolean sendsProtocol(Node from, Node to) {
+        int kinds = traffic[from.index()][to.index()];
+        return arePeers(from, to) && (mayBeProtocol(kinds) || (kinds & LIBRARY) != 0);
+    }
+
+    public boolean speakOnlyHttp(Node a, Node b) {
+        return (between(a, b) & (HTTP | UNPROMPTED | LIBRARY)) == HTTP;
+    }
+
     private static boolean mayBeProtocol(int kinds) {
         boolean unknownBytes = (kinds & BYTES) != 0 && (kinds & HTTP) == 0;
         return unknownBytes || (kinds & UNPROMPTED) != 0;

@@ -15,8 +15,10 @@ import dev.heddle.api.Scenario;
 import dev.heddle.api.akka.Actors;
 import dev.heddle.api.http.HttpService;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
 /** Programs that a fault must not excuse, and their correct twins. */
@@ -169,5 +172,61 @@ final class AfterFaults {
             timers.scheduleAtFixedRate(() -> {}, 0, 20, TimeUnit.MILLISECONDS);
             timers.schedule(() -> refunds.client().add(1), 8, TimeUnit.MINUTES);
         }).uses(refunds).eventually("no-refund", Duration.ofMinutes(10), s -> s.of(refunds).value() == 0);
+    }
+
+    /** Nothing happens between the end of the round and the timer. */
+    static Scenario syncsTooLate() {
+        var syncs = Scenario.fake(Counter.class, MemoryCounter::new);
+        return Scenario.processes(1, () -> Executors.newSingleThreadScheduledExecutor()
+                .schedule(() -> syncs.client().add(1), 10, TimeUnit.MINUTES))
+                .uses(syncs).eventually("synced", MINUTE, s -> s.of(syncs).value() > 0);
+    }
+
+    static Scenario reportsCrashedPeer() {
+        return callingPeer(true);
+    }
+
+    static Scenario forgetsCrashedPeer() {
+        return callingPeer(false);
+    }
+
+    private static Scenario callingPeer(boolean reports) {
+        var back = Scenario.process("back", arguments -> serve(exchange -> {
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+            exchange.sendResponseHeaders(200, -1);
+        }));
+        var front = Scenario.process("front", arguments -> serve(exchange -> {
+            try (Socket socket = new Socket("back", 8080)) {
+                socket.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+                if (socket.getInputStream().read() > 0 || reports) {
+                    exchange.sendResponseHeaders(200, -1);
+                }
+            } catch (IOException unreachable) {
+                exchange.sendResponseHeaders(503, -1);
+            }
+        }));
+        return Scenario.processes(front, back).clientsSend(front, rng -> "GET /").maxCommands(8)
+                .check(repliesToEachCommand(MINUTE)).tolerates(Fault.CRASH);
+    }
+
+    static Scenario throwsOnAnErrorStatus() {
+        return withOwnClient(503);
+    }
+
+    static Scenario losesAPage() {
+        return withOwnClient(404);
+    }
+
+    private static Scenario withOwnClient(int statusAfterFault) {
+        return Scenario
+                .processes(1, () -> serve(exchange -> exchange.sendResponseHeaders(fetchRates() ? 200 : statusAfterFault, -1)))
+                .uses(HttpService.of("http://rates:80", request -> new HttpReply(200, "1")))
+                .client("ann", session -> {
+                    var call = (HttpURLConnection) URI.create("http://n1:8080/").toURL().openConnection();
+                    if (call.getResponseCode() == 503) {
+                        throw new IllegalStateException("unavailable");
+                    }
+                    call.getInputStream().close();
+                }).tolerates(Fault.SERVICE);
     }
 }

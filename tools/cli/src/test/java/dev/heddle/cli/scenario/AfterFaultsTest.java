@@ -27,6 +27,9 @@ class AfterFaultsTest {
             deafAfterRestart,    no-progress, --executions 100
             forgetsFailedCall,   no-progress, --executions 30
             forgetsFailedCall,   no-progress, --executions 30 --faults hang
+            forgetsCrashedPeer,  no-progress, --executions 200
+            syncsTooLate,        synced,      --executions 10
+            losesAPage,    client-assertions, --executions 10
             losesMainThread,     migrated,    --executions 5
             outlivesCluster,     restarted,   --executions 1
             refundsBehindTicker, no-refund,   --executions 1
@@ -39,7 +42,7 @@ class AfterFaultsTest {
 
     @ParameterizedTest
     @CsvSource({"forwards, 500", "reportsFailedCall, 100", "losesMainThreadWithProbe, 5", "outlivesClusterWithProbe, 1",
-        "exitsWithCluster, 1"})
+        "exitsWithCluster, 1", "reportsCrashedPeer, 200", "throwsOnAnErrorStatus, 10"})
     void aCorrectProgramPasses(String scenario, int executions) {
         CliRun run = fuzz(scenario, "--executions " + executions);
         assertEquals(ExitCode.OK, run.exit(), run::toString);
