@@ -65,6 +65,21 @@ public final class EditedServices {
         });
     }
 
+    /** The edit "fee" adds a similar call before the one that must fail. */
+    static Scenario namedCredit(Setup setup) {
+        return serving(setup, (service, id) -> {
+            if (service.edit.equals("fee")) {
+                service.bookSurely("debit" + id);
+            }
+            service.bookSurely("debit" + id);
+            service.credit(id);
+        });
+    }
+
+    private void credit(String id) {
+        book("credit" + id);
+    }
+
     /** Retries the credit under a new key, although the first attempt may have succeeded. */
     static Scenario newKey(Setup setup) {
         return serving(setup, (service, id) -> {

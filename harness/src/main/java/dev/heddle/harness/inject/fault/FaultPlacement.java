@@ -12,6 +12,7 @@ import dev.heddle.harness.world.delivery.Pending;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The inverse of {@link HitCalls}: the place of a fault that names its call, in an execution that lacks the fault.
@@ -28,8 +29,37 @@ public record FaultPlacement(At fault, List<Call> calls) {
      * @param earliestNanos the time from which faults are allowed
      */
     public Optional<At> find(long earliestNanos) {
+        return renumbered().orElse(this).findAsNumbered(earliestNanos);
+    }
+
+    /**
+     * Returns the fault with another occurrence, if that one alone still comes from the recorded methods. A similar
+     * call has then been added before it, and has taken its number.
+     */
+    private Optional<FaultPlacement> renumbered() {
         CallId wanted = point().call();
-        return calls.stream().filter(call -> wanted.route().matches(call.route()) && wanted.matches(call.id()))
+        List<CallId> sameMethods = calls.stream().filter(call -> wanted.route().matches(call.route())).map(Call::id)
+                .filter(id -> id.request().equals(wanted.request()) && id.methods().equals(wanted.methods()))
+                .distinct().toList();
+        if (wanted.methods().isEmpty() || sameMethods.size() != 1 || !isTakenByOtherMethods(wanted)) {
+            return Optional.empty();
+        }
+        CallPoint moved = new CallPoint(point().part(), sameMethods.get(0));
+        return Optional.of(new FaultPlacement(new At(fault.nanos(), fault.event(), Optional.of(moved)), calls));
+    }
+
+    private boolean isTakenByOtherMethods(CallId wanted) {
+        List<Call> matching = matching(wanted).toList();
+        return !matching.isEmpty() && matching.stream().allMatch(call -> wanted.methodsMissingFrom(call.id()) > 0);
+    }
+
+    private Stream<Call> matching(CallId wanted) {
+        return calls.stream().filter(call -> wanted.route().matches(call.route()) && wanted.matches(call.id()));
+    }
+
+    private Optional<At> findAsNumbered(long earliestNanos) {
+        CallId wanted = point().call();
+        return matching(wanted)
                 .flatMap(call -> placedAt(call).map(placed -> new Place(call.id(), placed)).stream())
                 .filter(place -> place.fault.nanos() >= earliestNanos)
                 .min(Comparator.comparingLong((Place place) -> wanted.methodsMissingFrom(place.call))

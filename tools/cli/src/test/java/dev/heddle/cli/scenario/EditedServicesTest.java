@@ -91,4 +91,11 @@ class EditedServicesTest {
         Files.writeString(accepted, Files.readString(accepted).replace("/entries #2", "/entries"));
         assertEquals(ExitCode.VIOLATION, CliRun.fuzzCase("EditedServices#halfTransfer", out, options).exit());
     }
+
+    @Test
+    void aScheduleFollowsItsCallIfASimilarOneIsAddedBeforeIt() throws IOException {
+        CliRun run = replay(find("namedCredit", "--faults service"), "fee", "--no-explanation");
+
+        assertEquals(ExitCode.VIOLATION, run.exit(), run::toString);
+    }
 }
