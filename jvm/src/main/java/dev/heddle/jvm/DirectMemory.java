@@ -7,6 +7,7 @@ import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,17 +18,15 @@ import java.util.TreeSet;
  * The memory that one process has allocated outside of the heap. The garbage collector cannot free it after a crash,
  * because the execution's history still refers to the objects of the process.
  *
- * <p>A fake or a property may still read such memory. So a buffer is freed early only if emptying it prevents that,
- * which is not true once it has a view. Other memory lasts until the execution ends.
+ * <p>A fake or a property may still read such memory. Emptying a buffer prevents that, but not for its views. So
+ * buffers with views, such as the chunks of a pool, are freed much later, and blocks only when the execution ends.
  */
 public final class DirectMemory {
-    /** The buffers without views, by address, because a set would assign identity hashes. */
-    private final Map<Long, WeakReference<ByteBuffer>> buffers = new TreeMap<>();
+    private final Buffers plain = new Buffers();
+    private final Buffers viewed = new Buffers();
     /** The addresses of the blocks from {@code Unsafe} that have not been freed. */
     private final Set<Long> blocks = new TreeSet<>();
-    /** The sizes of the buffers, including collected ones, so that the collector cannot decide when one is emptied. */
-    private long allocatedBytes;
-    private int sizeAfterPruning;
+    
 
     DirectMemory() {}
 
@@ -48,17 +47,8 @@ public final class DirectMemory {
     @Intercept.Call(value = "java.nio.ByteBuffer.allocateDirect", by = Intercept.Callers.CODE_UNDER_TEST)
     public static ByteBuffer allocateDirect(int capacity) {
         ByteBuffer buffer = ByteBuffer.allocateDirect(capacity);
-        ofCaller().ifPresent(memory -> memory.add(buffer));
+        ofCaller().ifPresent(memory -> memory.plain.add(buffer));
         return buffer;
-    }
-
-    private void add(ByteBuffer buffer) {
-        buffers.put(addressOf(buffer), new WeakReference<>(buffer));
-        allocatedBytes += buffer.capacity();
-        if (buffers.size() > 2 * sizeAfterPruning) {
-            SimulatedJvm.runOutside(() -> buffers.values().removeIf(reference -> reference.refersTo(null)));
-            sizeAfterPruning = buffers.size();
-        }
     }
 
     private static long addressOf(ByteBuffer buffer) {
@@ -83,21 +73,52 @@ public final class DirectMemory {
             return;
         }
         for (SimulatedProcess process : carrier.jvm.processes) {
-            process.directMemory.leaveToCollector((ByteBuffer) buffer);
+            process.directMemory.markAsViewed((ByteBuffer) buffer);
         }
         for (DirectMemory memory : carrier.jvm.orphanedMemory.oldestFirst) {
-            memory.leaveToCollector((ByteBuffer) buffer);
+            memory.markAsViewed((ByteBuffer) buffer);
         }
     }
 
-    private void leaveToCollector(ByteBuffer buffer) {
-        if (buffers.isEmpty()) {
+    private void markAsViewed(ByteBuffer buffer) {
+        if (plain.buffers.isEmpty()) {
             return;
         }
-        WeakReference<ByteBuffer> known = buffers.remove(addressOf(buffer));
+        WeakReference<ByteBuffer> known = plain.buffers.remove(addressOf(buffer));
         if (known != null && known.refersTo(buffer)) {
-            allocatedBytes -= buffer.capacity();
+            plain.allocatedBytes -= buffer.capacity();
+            viewed.add(buffer);
         }
+    }
+
+    private static final class Buffers {
+        /** The buffers by address, because a set would assign identity hashes. */
+        private final Map<Long, WeakReference<ByteBuffer>> buffers = new TreeMap<>();
+        /** The total size, including collected buffers, so that the collector cannot decide when one is emptied. */
+        private long allocatedBytes;
+        private int sizeAfterPruning;
+
+    private void add(ByteBuffer buffer) {
+        buffers.put(addressOf(buffer), new WeakReference<>(buffer));
+        allocatedBytes += buffer.capacity();
+        if (buffers.size() > 2 * sizeAfterPruning) {
+            SimulatedJvm.runOutside(() -> buffers.values().removeIf(reference -> reference.refersTo(null)));
+            sizeAfterPruning = buffers.size();
+        }
+    }
+
+    private void free() {
+        for (WeakReference<ByteBuffer> reference : buffers.values()) {
+            ByteBuffer buffer = reference.get();
+            if (buffer != null) {
+                // An empty buffer throws if it is read after all, instead of crashing the JVM.
+                Memory.UNSAFE.putInt(buffer.limit(0), BufferFields.CAPACITY, 0);
+                Memory.UNSAFE.invokeCleaner(buffer);
+            }
+        }
+        buffers.clear();
+        allocatedBytes = 0;
+    }
     }
 
     @Intercept.Call(value = "sun.misc.Unsafe.allocateMemory", by = Intercept.Callers.CODE_UNDER_TEST)
@@ -127,34 +148,27 @@ public final class DirectMemory {
         blocks.forEach(Memory.UNSAFE::freeMemory);
     }
 
-    private void freeBuffers() {
-        for (WeakReference<ByteBuffer> reference : buffers.values()) {
-            ByteBuffer buffer = reference.get();
-            if (buffer != null) {
-                // An empty buffer throws if it is read after all, instead of crashing the JVM.
-                Memory.UNSAFE.putInt(buffer.limit(0), BufferFields.CAPACITY, 0);
-                Memory.UNSAFE.invokeCleaner(buffer);
-            }
-        }
-        buffers.clear();
-        allocatedBytes = 0;
-    }
-
     /** The memory of the processes that have crashed. It is freed late, because a fake may have kept a buffer. */
     static final class Orphaned {
         private static final long MAX_BYTES = 256L << 20;
+        private static final long MAX_VIEWED_BYTES = 512L << 20;
 
         private final Deque<DirectMemory> oldestFirst = new ArrayDeque<>();
 
         void add(DirectMemory memory) {
             oldestFirst.add(memory);
-            long bytes = oldestFirst.stream().mapToLong(orphan -> orphan.allocatedBytes).sum();
-            for (DirectMemory oldest : oldestFirst) {
-                if (bytes <= MAX_BYTES) {
+            freeOldest(oldestFirst.stream().map(orphan -> orphan.plain).toList(), MAX_BYTES);
+            freeOldest(oldestFirst.stream().map(orphan -> orphan.viewed).toList(), MAX_VIEWED_BYTES);
+        }
+
+        private static void freeOldest(List<Buffers> ofProcesses, long maxBytes) {
+            long bytes = ofProcesses.stream().mapToLong(buffers -> buffers.allocatedBytes).sum();
+            for (Buffers oldest : ofProcesses) {
+                if (bytes <= maxBytes) {
                     return;
                 }
                 bytes -= oldest.allocatedBytes;
-                SimulatedJvm.runOutside(oldest::freeBuffers);
+                SimulatedJvm.runOutside(oldest::free);
             }
         }
 

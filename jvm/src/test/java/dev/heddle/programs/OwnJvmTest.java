@@ -417,6 +417,17 @@ class OwnJvmTest {
     }
 
     @Test
+    void slicedPoolsDoNotPileUp() {
+        List<ByteBuffer> pools = new ArrayList<>();
+        new Simulation(() -> {
+            ByteBuffer pool = ByteBuffer.allocateDirect(260 << 20);
+            pool.slice().put((byte) 1);
+            pools.add(pool);
+        }).with("at 1s crash n1", "at 2s recover n1", "at 3s crash n1").transcripts(1);
+        assertEquals(0, pools.get(0).capacity());
+    }
+
+    @Test
     void aViewOfDirectMemoryOutlivesItsProcess() {
         List<ByteBuffer> views = new ArrayList<>();
         new Simulation(() -> views.add(ByteBuffer.allocateDirect(130 << 20).putInt(8, 7).slice(8, 4)))
