@@ -26,7 +26,6 @@ public final class DirectMemory {
     private final Buffers viewed = new Buffers();
     /** The addresses of the blocks from {@code Unsafe} that have not been freed. */
     private final Set<Long> blocks = new TreeSet<>();
-    
 
     DirectMemory() {}
 
@@ -98,27 +97,27 @@ public final class DirectMemory {
         private long allocatedBytes;
         private int sizeAfterPruning;
 
-    private void add(ByteBuffer buffer) {
-        buffers.put(addressOf(buffer), new WeakReference<>(buffer));
-        allocatedBytes += buffer.capacity();
-        if (buffers.size() > 2 * sizeAfterPruning) {
-            SimulatedJvm.runOutside(() -> buffers.values().removeIf(reference -> reference.refersTo(null)));
-            sizeAfterPruning = buffers.size();
-        }
-    }
-
-    private void free() {
-        for (WeakReference<ByteBuffer> reference : buffers.values()) {
-            ByteBuffer buffer = reference.get();
-            if (buffer != null) {
-                // An empty buffer throws if it is read after all, instead of crashing the JVM.
-                Memory.UNSAFE.putInt(buffer.limit(0), BufferFields.CAPACITY, 0);
-                Memory.UNSAFE.invokeCleaner(buffer);
+        private void add(ByteBuffer buffer) {
+            buffers.put(addressOf(buffer), new WeakReference<>(buffer));
+            allocatedBytes += buffer.capacity();
+            if (buffers.size() > 2 * sizeAfterPruning) {
+                SimulatedJvm.runOutside(() -> buffers.values().removeIf(reference -> reference.refersTo(null)));
+                sizeAfterPruning = buffers.size();
             }
         }
-        buffers.clear();
-        allocatedBytes = 0;
-    }
+
+        private void free() {
+            for (WeakReference<ByteBuffer> reference : buffers.values()) {
+                ByteBuffer buffer = reference.get();
+                if (buffer != null) {
+                    // An empty buffer throws if it is read after all, instead of crashing the JVM.
+                    Memory.UNSAFE.putInt(buffer.limit(0), BufferFields.CAPACITY, 0);
+                    Memory.UNSAFE.invokeCleaner(buffer);
+                }
+            }
+            buffers.clear();
+            allocatedBytes = 0;
+        }
     }
 
     @Intercept.Call(value = "sun.misc.Unsafe.allocateMemory", by = Intercept.Callers.CODE_UNDER_TEST)

@@ -48,7 +48,8 @@ final class CommandSampler {
         Map<String, String> general = generalize(commands.stream().map(RequestKinds::of).distinct().toList());
         Map<String, List<String>> byPattern = commands.stream().collect(Collectors
                 .groupingBy(command -> general.get(RequestKinds.of(command)), TreeMap::new, Collectors.toList()));
-        byPattern.forEach((pattern, similar) -> all.add(new Samples(pattern, similar, receivers, need(pattern, byPattern))));
+        byPattern.forEach(
+                (pattern, similar) -> all.add(new Samples(pattern, similar, receivers, need(pattern, byPattern))));
     }
 
     private static CommandKind.Need need(String pattern, Map<String, List<String>> ofGenerator) {

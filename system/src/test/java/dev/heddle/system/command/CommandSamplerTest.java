@@ -55,7 +55,7 @@ class CommandSamplerTest {
     void aCommandWithAReplyAddressNeedsAReply() {
         assertEquals(List.of(CommandKind.Need.REPLY, CommandKind.Need.HANDLER),
                 sample(-1, random -> random.oneOf("Get[replyTo=client]", "Put[owner=\"client\"]")).entries().stream()
-.map(CommandKind::need).toList());
+                        .map(CommandKind::need).toList());
     }
 
     @Test

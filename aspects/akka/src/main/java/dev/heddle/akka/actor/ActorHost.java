@@ -173,7 +173,8 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
         if (from != null) {
             Activity.current().replied(client);
             Reply reply = reply(message, ErrorReplies.isError(message));
-            port.respond(new Response(from, client, operation, ErrorReplies.isRefusal(message) ? reply.asRefusal() : reply));
+            port.respond(
+                    new Response(from, client, operation, ErrorReplies.isRefusal(message) ? reply.asRefusal() : reply));
         }
     }
 }

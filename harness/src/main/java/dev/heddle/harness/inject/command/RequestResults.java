@@ -18,7 +18,8 @@ import java.util.function.BinaryOperator;
 public record RequestResults(SortedMap<String, Best> commands, SortedMap<String, Best> calls) {
     public static final RequestResults NONE = new RequestResults(new TreeMap<>(), new TreeMap<>());
     static final BinaryOperator<Best> BETTER =
-            BinaryOperator.maxBy(Comparator.comparing(Best::outcome).thenComparing(Best::reply).thenComparingInt(Best::status));
+            BinaryOperator.maxBy(
+                    Comparator.comparing(Best::outcome).thenComparing(Best::reply).thenComparingInt(Best::status));
 
     /** The results of a request. A later one says more about its kind, and replaces an earlier one. */
     public enum RequestOutcome {

@@ -53,8 +53,7 @@ public enum SpecialCase {
     /** The exceptions that extend a {@link #FAILED_CALL}, although they report data that arrived and is wrong. */
     MALFORMED_DATA("*.jackson.", "*.MalformedJson", "*.JsonEncodingException", "*.InvalidProtocolBuffer",
             "java.io.ObjectStreamException;", "java.io.UTFDataFormatException;", "java.io.CharConversionException;",
-            "java.net.MalformedURLException;", "java.nio.charset.", "java.util.zip.",
-            // The JDK's URLConnection reports a 404 in this way.
+            "java.net.MalformedURLException;", "java.nio.charset.", "java.util.zip.", // The JDK's URLConnection reports a 404 in this way.
             "java.io.FileNotFoundException;"),
     /** Copies of libraries inside a project's packages. */
     RELOCATED("*.shaded.", "*.shade.", "*.repackaged."),

@@ -219,7 +219,9 @@ final class AfterFaults {
 
     private static Scenario withOwnClient(int statusAfterFault) {
         return Scenario
-                .processes(1, () -> serve(exchange -> exchange.sendResponseHeaders(fetchRates() ? 200 : statusAfterFault, -1)))
+                .processes(1,
+                        () -> serve(
+                                exchange -> exchange.sendResponseHeaders(fetchRates() ? 200 : statusAfterFault, -1)))
                 .uses(HttpService.of("http://rates:80", request -> new HttpReply(200, "1")))
                 .client("ann", session -> {
                     var call = (HttpURLConnection) URI.create("http://n1:8080/").toURL().openConnection();
