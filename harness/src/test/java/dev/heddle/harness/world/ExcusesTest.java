@@ -94,6 +94,8 @@ class ExcusesTest {
         assertTrue(bench.follow("pause n1 10s"));
         assertFalse(isExcused(request));
         heartbeat("n1", "n2");
+        assertFalse(isExcused(request), "n2 has never acted on the heartbeats");
+        heartbeat("n2", "n1");
         assertTrue(isExcused(request));
     }
 
@@ -200,6 +202,7 @@ class ExcusesTest {
     @CsvSource({"-500ms, false", "-5000ms, true"})
     void aSmallSkewDisruptsOnlyTheApplicationsOwnProtocol(String offset, boolean excused) {
         port.contacts().joinsCluster(bench.node("n1"));
+        port.contacts().joinsCluster(bench.node("n2"));
         assertTrue(bench.follow("skew n2 " + offset));
         int request = request();
         assertEquals(excused, isExcused(request));
@@ -210,6 +213,7 @@ class ExcusesTest {
     @ParameterizedTest
     @CsvSource({"1, true", "6, false"})
     void aPauseDoesNotExcuseAReplyThatWasLongOverdue(int minutes, boolean excused) {
+        heartbeat("n2", "n1");
         heartbeat("n1", "n2");
         int request = request();
         letMinutesPass(minutes);

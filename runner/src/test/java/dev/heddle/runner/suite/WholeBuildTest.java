@@ -128,12 +128,12 @@ class WholeBuildTest {
     }
 
     @Test
-    void concurrentTestsThatGotNoTimeAreMentioned() throws IOException {
+    void concurrentTestsThatGotNoTimeAreInconclusive() throws IOException {
         List<TestVerdict> verdicts = List.copyOf(run("Mixed", new InterleavingPlan(1, null, 30, 1)).values());
         String markdown = Files.readString(new RunSummary(verdicts, directory).writeMarkdown(Verdict.PASS));
 
-        assertTrue(notes.toString().contains("time ran out before 2 concurrent tests ran"), notes::toString);
-        assertTrue(markdown.contains("time ran out before 2 concurrent tests ran"), markdown);
+        assertEquals(2, verdicts.stream().filter(test -> test.outcome() == Kind.INCONCLUSIVE).count());
+        assertTrue(markdown.contains("2 inconclusive") && markdown.contains("the time ran out"), markdown);
     }
 
     @Test

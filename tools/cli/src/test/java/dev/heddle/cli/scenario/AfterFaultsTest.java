@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.cli.CliRun;
 import dev.heddle.runner.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +29,6 @@ class AfterFaultsTest {
             deafAfterRestart,    no-progress, --executions 100
             forgetsFailedCall,   no-progress, --executions 30
             forgetsFailedCall,   no-progress, --executions 30 --faults hang
-            forgetsCrashedPeer,  no-progress, --executions 200
             syncsTooLate,        synced,      --executions 10
             losesAPage,    client-assertions, --executions 10
             losesMainThread,     migrated,    --executions 5
@@ -46,5 +47,27 @@ class AfterFaultsTest {
     void aCorrectProgramPasses(String scenario, int executions) {
         CliRun run = fuzz(scenario, "--executions " + executions);
         assertEquals(ExitCode.OK, run.exit(), run::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"forgetsCrashedPeer, 10", "reportsCrashedPeer, 0"})
+    void aCrashThatTheCallerWasToldOfExcusesNothing(String scenario, int exit) throws IOException {
+        Path schedule = Files.writeString(out.resolve("crash.schedule"), """
+                heddle-schedule 2
+                target: dev.heddle.cases.verdict.AfterFaults#%s
+                nodes: 2
+                network: fifo
+                seed: 1
+                timing: simulated
+
+                at 5s command c1 -> front GET /
+                at 5.1s crash back
+                at 9s recovery-phase 60000ms
+                """.formatted(scenario));
+
+        CliRun run = CliRun.withTestClasses(
+                "replay", schedule.toString(), "--no-explanation", "--classpath", SilentMistakesTest.CLUSTER);
+
+        assertEquals(exit, run.exit(), run::toString);
     }
 }
