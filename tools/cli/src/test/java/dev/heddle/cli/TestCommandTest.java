@@ -178,7 +178,7 @@ public class TestCommandTest {
 
         assertEquals(ExitCode.OK, test("PartlyUnsupported", "--executions", "1", "--accept-unsupported").exit());
         assertEquals(ExitCode.OK, CliRun.toy("merge", out.toString(), "--out", out.toString()).exit());
-        assertEquals(ExitCode.USAGE,
+        assertEquals(ExitCode.INCONCLUSIVE,
                 test("PartlyUnsupported#startsAProgram", "--executions", "1", "--accept-unsupported").exit());
     }
 

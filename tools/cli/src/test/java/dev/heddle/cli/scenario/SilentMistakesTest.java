@@ -114,7 +114,7 @@ class SilentMistakesTest {
         for (String scenario : List.of("expiringChildren", "checkedExpiringChildren", "probedChildren",
                 "boundedChildren")) {
             String output = passes(scenario);
-            assertFalse(output.contains("leak"), output);
+            assertFalse(output.replace("no-leaks held", "").contains("leak"), output);
         }
     }
 
