@@ -130,6 +130,7 @@ private object HeddleJvm {
   def requireSuccess(exit: Int): Unit = exit match {
     case ExitCode.OK => ()
     case ExitCode.VIOLATION => fail("Heddle found a failure; see above")
+    case ExitCode.INCONCLUSIVE => fail("Heddle's run is inconclusive; see above for the missing evidence")
     case ExitCode.INTERRUPTED => fail("Heddle was interrupted")
     case _ => fail(s"Heddle exited with code $exit; see above")
   }
