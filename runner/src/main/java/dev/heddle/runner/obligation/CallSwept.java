@@ -25,7 +25,7 @@ record CallSwept(String subject, List<Matrix.CellStatus> trials) implements Obli
             return Assessment.met(this);
         }
         if (trials.contains(Matrix.CellStatus.NOT_TRIED)) {
-            return Assessment.missing(this, "the time ran out before the call '" + subject + "' had failed once;"
+            return Assessment.missing(this, "the time ran out before a fault was tried at '" + subject + "';"
                     + " increase the time limit" + estimate(observed));
         }
         if (trials.contains(Matrix.CellStatus.UNDECIDED)) {

@@ -32,13 +32,17 @@ public record EvidenceLines(SearchEvidence evidence) {
         }
         list(new Observed(evidence.tally()).unsurveyedRequests()).ifPresent(kinds -> lines
                 .add("not swept: any calls of " + kinds + ", which succeeded only in random executions"));
-        names(all, Assessment.State.WAIVED).ifPresent(names -> lines.add("waived: " + names));
+        boolean sweepWaived =
+                all.stream()
+                        .anyMatch(one -> one.type() == ObligationType.SWEPT && one.state() == Assessment.State.WAIVED);
+        String implied = sweepWaived ? " (setting executions or trials also waives swept)" : "";
+        names(all, Assessment.State.WAIVED).ifPresent(names -> lines.add("waived: " + names + implied));
         names(all, Assessment.State.DEFERRED)
                 .ifPresent(names -> lines.add("left to the other shards, which 'merge' checks: " + names));
         return lines;
     }
 
-    /** Returns a sentence for each unmet obligation, and one that says how to waive the first. */
+    /** Returns a sentence for each unmet obligation, and one that says how to waive them. */
     public List<String> ofInconclusive() {
         List<Assessment> unmet = evidence.unmet();
         List<String> lines = new ArrayList<>();
@@ -50,8 +54,9 @@ public record EvidenceLines(SearchEvidence evidence) {
             }
         }
         // A search that has not run, or whose system has not started, needs a fix and no waiver.
-        unmet.stream().findFirst().filter(first -> !first.type().isPrecondition())
-                .ifPresent(first -> lines.add(Waivers.advice(first.name())));
+        if (unmet.stream().anyMatch(one -> !one.type().isPrecondition())) {
+            lines.add(Waivers.advice(waivers(unmet)));
+        }
         return lines;
     }
 
@@ -64,7 +69,16 @@ public record EvidenceLines(SearchEvidence evidence) {
     }
 
     private static Optional<String> names(List<Assessment> all, Assessment.State state) {
-        return list(all.stream().filter(one -> one.state() == state).map(Assessment::name));
+        return list(waivers(all.stream().filter(one -> one.state() == state).toList()).stream());
+    }
+
+    /** Returns names that cover the obligations. Calls go by their type, as the time decides which of them are left. */
+    private static List<String> waivers(List<Assessment> some) {
+        return some.stream().map(one -> isOutOfTime(one) ? one.type().id() : one.name()).distinct().toList();
+    }
+
+    private static boolean isOutOfTime(Assessment one) {
+        return one.type() == ObligationType.SWEPT && one.state() != Assessment.State.REFUTED;
     }
 
     private static Optional<String> list(Stream<String> names) {

@@ -15,7 +15,7 @@ record FaultActed(List<String> faults) implements Obligation {
         if (observed.texts(Remark.Topic.FAULT).stream().anyMatch(faults::contains)) {
             return Assessment.met(this);
         }
-        return Assessment.missing(this, "no fault took effect (enabled: " + String.join(", ", faults) + "); increase"
-                + " the time limit or the number of executions, or tolerate a fault that can hit this system");
+        return Assessment.missing(this, "no fault took effect (enabled: " + String.join(", ", faults) + "); tolerate"
+                + " a fault that can hit this system or, if these can, search longer");
     }
 }

@@ -1,6 +1,7 @@
 package dev.heddle.runner.obligation;
 
 import dev.heddle.harness.inject.command.RequestResults;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Reply;
 
 /** The obligation that a kind of request succeeded at least once. */
@@ -20,10 +21,16 @@ record RequestServed(String subject) implements Obligation {
             case SUCCEEDED, HANDLED, REJECTED_AS_EXPECTED -> Assessment.met(this);
             case REJECTED -> missing("it got " + best.reply() + "; correct the request" + orDeclare(best.status()));
             case FAILED, FAILED_AFTER_FAULT -> missing("all its replies were errors, such as " + best.reply()
-                    + "; correct the request, or add Property.staysAvailable to see why");
+                    + "; " + remedyForErrors(observed));
             case SENT -> missing("it was not handled, or got no reply; check that its receiver is running and accepts"
                     + " it, or add Property.repliesToEachCommand to see why");
         };
+    }
+
+    private static String remedyForErrors(Observed observed) {
+        return observed.texts(Remark.Topic.BLOCKED_CALL).stream().findFirst()
+                .map(call -> "Heddle blocked a call when the application " + call + ", so a service may be missing")
+                .orElse("correct the request, or add Property.staysAvailable to see why");
     }
 
     private String orDeclare(int status) {

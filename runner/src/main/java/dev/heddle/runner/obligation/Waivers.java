@@ -31,8 +31,8 @@ public record Waivers(List<String> names) {
         return names.contains(type.id()) || names.contains(type.nameFor(subject));
     }
 
-    /** Returns a sentence that says how a scenario waives an obligation. */
-    public static String advice(String name) {
-        return "to pass without this evidence, add .waives(\"" + name + "\") to the scenario";
+    /** Returns a sentence that says how a scenario waives some obligations. */
+    public static String advice(List<String> names) {
+        return "to pass without this evidence, add .waives(\"" + String.join("\", \"", names) + "\") to the scenario";
     }
 }

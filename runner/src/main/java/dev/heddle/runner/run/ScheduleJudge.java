@@ -109,7 +109,7 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
                 "if its bug is fixed, retire it:", "  " + remove,
                 "otherwise renew it, with your usual options (in a build, search with -Dheddle.keep=true):",
                 "  " + remove + " && heddle fuzz " + target + " --keep",
-                Waivers.advice(ObligationType.REPLAYED.nameFor(name))));
+                Waivers.advice(List.of(ObligationType.REPLAYED.nameFor(name)))));
     }
 
     private Replay.Result replay(boolean lenient) {

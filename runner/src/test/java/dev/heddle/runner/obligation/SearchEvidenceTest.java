@@ -140,6 +140,15 @@ class SearchEvidenceTest {
     }
 
     @Test
+    void theAdviceWaivesAllThatIsMissing() {
+        transfer = RequestResults.RequestOutcome.SENT;
+        trial = Matrix.CellStatus.NOT_TRIED;
+
+        assertEquals(Waivers.advice(List.of("served:POST /transfers", "swept")),
+                new EvidenceLines(evidence()).ofInconclusive().get(2));
+    }
+
+    @Test
     void anUnknownTypeCannotBeWaived() {
         assertThrows(IllegalArgumentException.class, () -> new Waivers(List.of("serve:GET /")));
     }

@@ -124,9 +124,11 @@ public final class SentRequests {
         if (catalog.isSuccess(kind, reply)) {
             return SUCCESS;
         }
+        String declared =
+                catalog.statuses().containsKey(kind) ? " instead of the declared " + catalog.statuses().get(kind) : "";
         RequestOutcome ofError = world.faultFree() ? RequestOutcome.FAILED : RequestOutcome.FAILED_AFTER_FAULT;
         return new Best(reply.error() ? ofError : RequestOutcome.REJECTED,
-                Excerpt.of(Secrets.mask(reply.text()), MAX_REPLY_LENGTH), reply.status());
+                Excerpt.of(Secrets.mask(reply.text()), MAX_REPLY_LENGTH) + declared, reply.status());
     }
 
     /** Leaves out probes, because they are Heddle's own. */
