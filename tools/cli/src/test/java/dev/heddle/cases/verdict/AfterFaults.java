@@ -15,6 +15,7 @@ import dev.heddle.api.Scenario;
 import dev.heddle.api.akka.Actors;
 import dev.heddle.api.http.HttpService;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -197,12 +198,13 @@ final class AfterFaults {
         }));
         var front = Scenario.process("front", arguments -> serve(exchange -> {
             try (Socket socket = new Socket("back", 8080)) {
+                socket.setSoTimeout(2_000);
                 socket.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8));
-                if (socket.getInputStream().read() > 0 || reports) {
-                    exchange.sendResponseHeaders(200, -1);
+                exchange.sendResponseHeaders(socket.getInputStream().read() > 0 ? 200 : 503, -1);
+            } catch (IOException failed) {
+                if (reports || failed instanceof ConnectException) {
+                    exchange.sendResponseHeaders(503, -1);
                 }
-            } catch (IOException unreachable) {
-                exchange.sendResponseHeaders(503, -1);
             }
         }));
         return Scenario.processes(front, back).clientsSend(front, rng -> "GET /").maxCommands(8)
