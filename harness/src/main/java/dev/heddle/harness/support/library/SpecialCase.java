@@ -50,11 +50,14 @@ public enum SpecialCase {
             "*.HttpClosedException", "*.HttpError", "*.SttpClientException", "org.http4s.client.UnexpectedStatus",
             "*.RetriableException", "*.RetryableException", "*.R2dbcTransient", "*.R2dbcNonTransientResource",
             "*$SessionExpired"),
-    /** The exceptions that extend a {@link #FAILED_CALL}, although they report data that arrived and is wrong. */
+    /**
+     * The exceptions that extend a {@link #FAILED_CALL}, although they report data that arrived and is wrong.
+     *
+     * <p>The last is the way in which the JDK's URLConnection reports a 404.
+     */
     MALFORMED_DATA("*.jackson.", "*.MalformedJson", "*.JsonEncodingException", "*.InvalidProtocolBuffer",
             "java.io.ObjectStreamException;", "java.io.UTFDataFormatException;", "java.io.CharConversionException;",
-            "java.net.MalformedURLException;", "java.nio.charset.", "java.util.zip.", // The JDK's URLConnection reports a 404 in this way.
-            "java.io.FileNotFoundException;"),
+            "java.net.MalformedURLException;", "java.nio.charset.", "java.util.zip.", "java.io.FileNotFoundException;"),
     /** Copies of libraries inside a project's packages. */
     RELOCATED("*.shaded.", "*.shade.", "*.repackaged."),
     /** Libraries that come with the actor library or with tests. Users do not expect them to be searched for races. */
