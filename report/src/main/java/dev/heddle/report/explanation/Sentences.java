@@ -174,7 +174,12 @@ final class Sentences {
         if (ofNode && done.size() == 1 && done.get(0).kind() == Kind.CHANGE && !done.get(0).about().isEmpty()) {
             continueBurst(step, actor, done);
         }
-        String opening = handover == null ? happeningIn(step) : ofNode ? "" : occasion(handover, actor);
+        String opening = "";
+        if (handover == null) {
+            opening = happeningIn(step);
+        } else if (!ofNode) {
+            opening = occasion(handover, actor);
+        }
         if (handover instanceof Run run && execution.has(step, Kind.FAILED_CALL)) {
             opening = '"' + (run.kind() == TaskKind.CALLBACK ? run.kind().subject(run.task()) : run.task())
                     + "\" fails in transit";
