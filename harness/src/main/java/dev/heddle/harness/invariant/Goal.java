@@ -33,4 +33,7 @@ public interface Goal {
     default Map<ReadValue, String> readings() {
         return Map.of();
     }
+
+    /** Leaves the invariant undecided in this execution. The clause gives the reason and the remedy. */
+    default void giveUp(String clause) {}
 }

@@ -178,6 +178,12 @@ public final class Monitors {
         }
 
         @Override
+        public void giveUp(String clause) {
+            undecided[monitor] = true;
+            cluster.remark(new Remark(Remark.Topic.OBSTACLE, invariants.get(monitor).id(), clause));
+        }
+
+        @Override
         public boolean mustLast() {
             return ask(monitor, false, () -> monitors[monitor].mustLast(shown[monitor]));
         }

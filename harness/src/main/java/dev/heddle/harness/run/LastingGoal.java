@@ -38,6 +38,7 @@ final class LastingGoal {
     final Goal goal;
     private final long dueNanos;
     private final long withinNanos;
+    private final GoalSamples samples = new GoalSamples();
     private long settledNanos;
     private boolean heldAtDeadline;
     private boolean lastBatchChangedNothing;
@@ -96,12 +97,27 @@ final class LastingGoal {
     private void allowSettlingIfHeld(World world, long nextTimerNanos) {
         long latestNanos = dueNanos + Math.min(withinNanos, MAX_SETTLING_NANOS);
         boolean nearDeadline = nextTimerNanos > dueNanos - MAX_SETTLING_NANOS && world.nowNanos() <= dueNanos;
-        if (nearDeadline && settledNanos < latestNanos && !goal.isAwaited()) {
-            settledNanos = latestNanos;
+        if (!nearDeadline) {
+            return;
+        }
+        boolean holds = !goal.isAwaited();
+        samples.add(holds, Math.min(nextTimerNanos, dueNanos) - world.nowNanos());
+        if (holds) {
+            settledNanos = Math.max(settledNanos, latestNanos);
         }
     }
 
     private Status checkAfterDeadline(World world, long nextTimerNanos) {
+        Status status = statusAfterDeadline(world, nextTimerNanos);
+        // Slow periodic work looks exactly like a condition that keeps breaking, so neither verdict would be safe.
+        if (status == Status.HOLDS && world.nowNanos() > dueNanos && samples.flaps()) {
+            goal.giveUp("it keeps becoming false again, and holds only for moments; fix that or, if periodic work"
+                    + " is the cause, let the condition allow for that work");
+        }
+        return status;
+    }
+
+    private Status statusAfterDeadline(World world, long nextTimerNanos) {
         if (nextTimerNanos > settledNanos) {
             return goal.isAwaited() ? Status.MISSED : Status.HOLDS;
         }

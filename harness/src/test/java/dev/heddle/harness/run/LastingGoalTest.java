@@ -30,11 +30,17 @@ class LastingGoalTest {
     private final Bench bench = new Bench(1, NetworkKind.FIFO, Timing.SIMULATED);
     private int balance;
     private int ticks;
+    private boolean gaveUp;
 
     private final class NotOverdrawn implements Goal {
         @Override
         public boolean isAwaited() {
             return balance < 0;
+        }
+
+        @Override
+        public void giveUp(String clause) {
+            gaveUp = true;
         }
 
         @Override
@@ -78,7 +84,7 @@ class LastingGoalTest {
         for (Action next = new BeginRecovery(DEADLINE_MILLIS); next != null; next = recovery.choose(bench.world)) {
             bench.apply(next);
         }
-        return recovery.completed();
+        return recovery.completed() && !gaveUp;
     }
 
     @ParameterizedTest
@@ -143,5 +149,16 @@ class LastingGoalTest {
             every(1, () -> balance--);
         }
         assertFalse(isDecided());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, false", "10000, true"})
+    void aGoalThatHoldsOnlyForMomentsIsUndecided(int heldMillis, boolean decided) {
+        balance = -1;
+        after(5_000, () -> every(20_000, () -> {
+            balance++;
+            after(heldMillis, () -> balance--);
+        }));
+        assertEquals(decided, isDecided());
     }
 }
