@@ -50,6 +50,7 @@ public enum CallFault {
     CRASH_AFTER(1, afterWrite("crash-point", false), after("crash", aim -> new Crash(aim.victim()))),
     POWER_LOSS_AFTER(2, afterWrite("power-loss-point", true),
             after("power-loss", aim -> new Crash(aim.victim(), true))),
+    PEER_CRASH(1, new Injection("crash", Moment.REQUEST, CallFault::hasPeer, aim -> new Crash(aim.peer()))),
     PAUSE_BEFORE(4, before("pause", CallFault::pause)),
     PAUSE_AFTER(3, after("pause", CallFault::pause)),
     SHUTDOWN_BEFORE(4, before("shutdown", aim -> new Shutdown(aim.victim()))),
@@ -109,7 +110,7 @@ public enum CallFault {
         }
 
         /** Returns the node that a node fault hits: the caller, or the called node if the caller is a client. */
-        public String victim() {
+        private String victim() {
             return world.node(caller()).isClient() ? peer() : caller();
         }
 
@@ -135,8 +136,13 @@ public enum CallFault {
 
     /** Returns true if the fault has taken effect only if its node has restarted. */
     public boolean restartsNode() {
-        return Set.of(CRASH_BEFORE, CRASH_AFTER, POWER_LOSS_AFTER, SHUTDOWN_BEFORE, SHUTDOWN_AFTER, UPGRADE_AFTER)
-                .contains(this);
+        return Set.of(CRASH_BEFORE, CRASH_AFTER, POWER_LOSS_AFTER, PEER_CRASH, SHUTDOWN_BEFORE, SHUTDOWN_AFTER,
+                UPGRADE_AFTER).contains(this);
+    }
+
+    /** Returns the node that this fault hits, if it is a node fault. */
+    public Node victimOf(Aim aim) {
+        return aim.world.node(this == PEER_CRASH ? aim.peer() : aim.victim());
     }
 
     /** Returns true if the caller gets an error, and so need not detect the fault by a timeout. */
@@ -155,6 +161,7 @@ public enum CallFault {
         boolean applies = switch (this) {
             case POWER_LOSS_AFTER -> victim.disk().hasFiles()
                     && (isWrite(call) || call.isReplyToClient() || world.node(call.parties().caller()).isClient());
+            case PEER_CRASH -> isBetweenProcesses(call, world);
             case SHUTDOWN_BEFORE, SHUTDOWN_AFTER -> victim.host().isProcess();
             case UPGRADE_AFTER -> victim.deployed() != AppVersion.ONLY;
             default -> true;
@@ -199,6 +206,15 @@ public enum CallFault {
 
     private static boolean hasPeer(Call call) {
         return call.parties().peer() != null;
+    }
+
+    /** Returns true if one of the application's processes has called another, and waited for its reply. */
+    private static boolean isBetweenProcesses(Call call, World world) {
+        if (!hasPeer(call) || call.reply() == null || call.parties().peer().equals(call.parties().caller())) {
+            return false;
+        }
+        return Stream.of(call.parties().caller(), call.parties().peer()).map(world::node)
+                .noneMatch(node -> node.isServer() || node.isClient());
     }
 
     private static boolean isMessage(Call call) {

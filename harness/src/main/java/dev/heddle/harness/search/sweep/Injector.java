@@ -90,7 +90,7 @@ final class Injector {
         world.history().choseFault(plan.injection().move());
         injected = fault;
         caller = parties.caller();
-        victim = world.node(aim.victim());
+        victim = plan.fault().victimOf(aim);
         incarnation = victim.incarnation();
         injectedNanos = nanos;
         repairDue = new Deadline(nanos + durationNanos, context.after(Span.OUTAGE, nanos).deliveries());

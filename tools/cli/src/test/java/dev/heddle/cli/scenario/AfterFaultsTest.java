@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,5 +70,12 @@ class AfterFaultsTest {
                 "replay", schedule.toString(), "--no-explanation", "--classpath", SilentMistakesTest.CLUSTER);
 
         assertEquals(exit, run.exit(), run::toString);
+    }
+
+    @Test
+    void theSweepCrashesACalledProcess() {
+        CliRun run = CliRun.fuzzCase("verdict.AfterFaults#forgetsCrashedPeer", out, "--no-minimize --executions 3");
+        assertEquals(ExitCode.VIOLATION, run.exit(), run::toString);
+        assertTrue(run.out().contains("sweep, 'peer crash'"), run::toString);
     }
 }
