@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -52,14 +53,15 @@ public final class CommittedRows {
 
     private final ProcessTree server;
     private final ServiceProcess host;
-    private final Map<DatabaseQuery, CachedResult> results = new HashMap<>();
+    /** The results by database and SQL. The keys are strings, which cache their hashes. */
+    private final Map<String, Map<String, CachedResult>> results = new HashMap<>();
     /** True for the queries whose results depend only on committed rows. */
     private final Map<DatabaseQuery, Boolean> stored = new HashMap<>();
     private AdminSession session;
 
     private record DatabaseQuery(String database, String sql) {}
 
-    private record CachedResult(QueryResult result, long commits, long turns, long micros) {}
+    private record CachedResult(QueryResult result, BooleanSupplier isCurrent) {}
 
     /**
      * A statement that is waiting for a lock.
@@ -86,12 +88,13 @@ public final class CommittedRows {
      * @throws HookError if the query is invalid
      */
     public List<List<Object>> rows(String database, String sql) {
-        DatabaseQuery query = new DatabaseQuery(database, sql);
-        CachedResult cached = results.get(query);
-        if (cached == null || !isCurrent(cached, query)) {
-            cached = new CachedResult(evaluate(query), server.commits(), server.turns(),
-                    LockstepService.nowMicros(host));
-            results.put(query, cached);
+        Map<String, CachedResult> ofDatabase = results.computeIfAbsent(database, first -> new HashMap<>());
+        CachedResult cached = ofDatabase.get(sql);
+        if (cached == null || !cached.isCurrent.getAsBoolean()) {
+            DatabaseQuery query = new DatabaseQuery(database, sql);
+            QueryResult result = evaluate(query);
+            cached = new CachedResult(result, validity(query, result));
+            ofDatabase.put(sql, cached);
         }
         if (cached.result.error().isPresent()) {
             throw new NodeDownException(List.of(),
@@ -100,13 +103,18 @@ public final class CommittedRows {
         return cached.result.rows();
     }
 
-    private boolean isCurrent(CachedResult cached, DatabaseQuery query) {
-        if (fails(cached.result, BUSY)) {
-            return cached.turns == server.turns();
+    /** Returns the condition under which a new result cannot have changed. */
+    private BooleanSupplier validity(DatabaseQuery query, QueryResult result) {
+        long turns = server.turns();
+        if (fails(result, BUSY)) {
+            return () -> server.turns() == turns;
         }
-        return stored.getOrDefault(query, true)
-                ? cached.commits == server.commits()
-                : cached.turns == server.turns() && cached.micros == LockstepService.nowMicros(host);
+        if (stored.getOrDefault(query, true)) {
+            long commits = server.commits();
+            return () -> server.commits() == commits;
+        }
+        long micros = LockstepService.nowMicros(host);
+        return () -> server.turns() == turns && LockstepService.nowMicros(host) == micros;
     }
 
     private QueryResult evaluate(DatabaseQuery query) {

@@ -48,7 +48,7 @@ public final class ReadStates implements States {
     private final Cluster cluster;
     private final List<String> nodes;
     private final Definition scenario;
-    private final Map<ReadValue, Object> read = new LinkedHashMap<>();
+    private final List<Reading> read = new ArrayList<>();
     /** The nodes and servers that the property has asked for by name. They are listed in its violation. */
     private final Set<String> named = new LinkedHashSet<>();
     /** The property's monitor state, or null if it has none. */
@@ -153,7 +153,7 @@ public final class ReadStates implements States {
                     String name = nodes.get(node);
                     found.add(() -> own ? actor : copy(actor, name));
                     copies |= !own;
-                    read.put(new ReadValue(Clause.of("%s on %s", type.getSimpleName(), name), Clause.NONE, name),
+                    read(new ReadValue(Clause.of("%s on %s", type.getSimpleName(), name), Clause.NONE, name),
                             new ActorView(actor, actor, 1));
                 }
             }
@@ -164,7 +164,7 @@ public final class ReadStates implements States {
 
     private void readNamed(ReadValue identity, Object value) {
         named.add(identity.node());
-        read.put(identity, value);
+        read(identity, value);
     }
 
     private static ReadValue stateOf(NodeSpec<?> node) {
@@ -234,7 +234,7 @@ public final class ReadStates implements States {
     }
 
     public <T> T read(ReadValue identity, T value) {
-        read.put(identity, value);
+        read.add(new Reading(identity, value));
         return value;
     }
 
@@ -317,7 +317,7 @@ public final class ReadStates implements States {
                 }
             }
         }
-        read.put(CLIENTS, replies);
+        read(CLIENTS, replies);
         return noted(new Subjects.Subject("a reply", type), Collections.unmodifiableList(replies), replied);
     }
 
@@ -329,7 +329,7 @@ public final class ReadStates implements States {
         } else if (memory != null) {
             read(Clause.of("memory"), memory);
         }
-        Clause values = Clause.join("; ", read.entrySet().stream().map(this::describe).toList());
+        Clause values = Clause.join("; ", lastValues().entrySet().stream().map(this::describe).toList());
         return Violation.of(id, names, values.isEmpty() ? Clause.of("the property does not hold") : values);
     }
 
@@ -349,10 +349,10 @@ public final class ReadStates implements States {
      */
     Map<ReadValue, String> readings(boolean lastStep) {
         if (!lastStep && !cluster.ranApplication()) {
-            read.values().removeIf(value -> value instanceof ActorView view && view.starts() != SERVICE);
+            read.removeIf(reading -> reading.value instanceof ActorView view && view.starts() != SERVICE);
         }
         Map<ReadValue, String> texts = new LinkedHashMap<>();
-        read.forEach((name, value) -> {
+        lastValues().forEach((name, value) -> {
             if (value instanceof ActorView view && view.state() instanceof Map<?, ?> parts) {
                 parts.forEach((key, part) -> texts.put(name.part(key), cluster.text(part)));
             } else if (value instanceof NodeView view) {
@@ -363,6 +363,15 @@ public final class ReadStates implements States {
         });
         texts.replaceAll((value, text) -> Secrets.mask(value.name().words(), text));
         return texts;
+    }
+
+    private record Reading(ReadValue identity, Object value) {}
+
+    /** Returns the last reading of each value. Most checks pass, so hashing the names waits until here. */
+    private Map<ReadValue, Object> lastValues() {
+        Map<ReadValue, Object> values = new LinkedHashMap<>();
+        read.forEach(reading -> values.put(reading.identity, reading.value));
+        return values;
     }
 
     private Clause describe(Map.Entry<ReadValue, Object> read) {
