@@ -139,6 +139,11 @@ final class LastingGoal {
         batchEndStep = world.history().steps() + MIN_BATCH_STEPS;
     }
 
+    /** Returns true if all timers that were pending at some point have run, and nothing new has happened. */
+    boolean hasBeenIdle() {
+        return idleBatches > 0;
+    }
+
     /** Returns true if the goal holds, and its readings have not changed in the last whole batch, or since. */
     boolean holdsSteadily() {
         return lastBatchChangedNothing && !goal.isAwaited() && goal.readings().equals(readings);

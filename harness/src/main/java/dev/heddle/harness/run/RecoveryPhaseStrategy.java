@@ -58,6 +58,7 @@ final class RecoveryPhaseStrategy implements Strategy {
     private long lastDelivery;
     private long overNanos;
     private int started;
+    private boolean triedToEndEarly;
     private boolean completed;
     private Violation missed;
 
@@ -228,7 +229,29 @@ final class RecoveryPhaseStrategy implements Strategy {
                 open.remove();
             }
         }
-        return missed != null || lasting.isEmpty() ? complete() : world.model().dueFirst();
+        if (missed != null || lasting.isEmpty()) {
+            return complete();
+        }
+        boolean idle = lasting.stream().allMatch(LastingGoal::hasBeenIdle);
+        if (idle && world.phases().continuesAfterRecovery() && !triedToEndEarly) {
+            return endEarly(world);
+        }
+        return world.model().dueFirst();
+    }
+
+    /**
+     * Leaves the later turns of periodic timers to the execution's last recovery phase. Only a pass may end early,
+     * because a failed round is the last one in its schedule, and must replay in the same way.
+     */
+    private Action endEarly(World world) {
+        triedToEndEarly = true;
+        List<Goal> open = goals.stream().filter(goal -> !met.contains(goal)).toList();
+        if (open.stream().anyMatch(goal -> goal.violation() != null)) {
+            return world.model().dueFirst();
+        }
+        met.addAll(open);
+        world.port().remark(LastingGoal.CUT_SHORT);
+        return complete();
     }
 
     /** Runs a goal's final check. */

@@ -161,4 +161,13 @@ class LastingGoalTest {
         }));
         assertEquals(decided, isDecided());
     }
+
+    @Test
+    void onlyTheLastRoundRunsIdleTimersSeveralTimes() {
+        every(10, () -> ticks++);
+        every(30_000, () -> {});
+        bench.world.operator().continueAfterRecovery();
+        assertTrue(holdsInTheEnd());
+        assertTrue(ticks >= 3_000 && ticks < 6_000, "ticks: " + ticks);
+    }
 }
