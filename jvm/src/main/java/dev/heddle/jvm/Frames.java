@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.DataRace.Side.Context;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.harness.world.call.CallStack;
+import dev.heddle.harness.world.call.CallingTool;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.jvm.lines.Literals;
 import dev.heddle.jvm.rewriting.StaticFields;
@@ -197,8 +198,10 @@ final class Frames {
             List<StackTraceElement> frames =
                     own(stack).filter(frame -> frame.getLineNumber() > 0 && isApplication.test(frame.getClassName()))
                             .toList();
-            return frames.isEmpty() ? CallStack.EMPTY
-                    : CallStack.of(frames, calleeOf(stack[List.of(stack).indexOf(frames.get(0)) - 1]));
+            List<StackTraceElement> all = List.of(stack);
+            int libraryFrames = frames.isEmpty() ? all.size() : all.indexOf(frames.get(0));
+            String callee = frames.isEmpty() ? "" : calleeOf(all.get(libraryFrames - 1));
+            return CallStack.of(frames, callee, CallingTool.on(all, libraryFrames));
         });
     }
 

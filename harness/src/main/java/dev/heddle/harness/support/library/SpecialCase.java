@@ -58,6 +58,14 @@ public enum SpecialCase {
     MALFORMED_DATA("*.jackson.", "*.MalformedJson", "*.JsonEncodingException", "*.InvalidProtocolBuffer",
             "java.io.ObjectStreamException;", "java.io.UTFDataFormatException;", "java.io.CharConversionException;",
             "java.net.MalformedURLException;", "java.nio.charset.", "java.util.zip.", "java.io.FileNotFoundException;"),
+    /** Logging libraries. The sweep leaves their files and connections alone. */
+    LOGGER("org.slf4j.", "ch.qos.logback.core.", "net.logstash.logback.", "org.apache.logging.log4j.core.",
+            "org.apache.log4j.", "java.util.logging.", "org.jboss.logmanager.", "org.tinylog.", "scribe.writer.",
+            "org.apache.juli."),
+    /** Tools that create or migrate a schema. The sweep hits only a few of their many calls. */
+    MIGRATION_TOOL("org.flywaydb.", "liquibase.", "play.api.db.evolutions.", "org.hibernate.tool.schema.",
+            "org.springframework.jdbc.datasource.init.", "org.apache.ibatis.migration.", "io.ebean.migration.",
+            "*.jdbc.testkit.internal.SchemaUtils"),
     /** Copies of libraries inside a project's packages. */
     RELOCATED("*.shaded.", "*.shade.", "*.repackaged."),
     /** Libraries that come with the actor library or with tests. Users do not expect them to be searched for races. */

@@ -169,6 +169,10 @@ public final class Call {
         return circumstances.awaited && cause().hasReply();
     }
 
+    public boolean isMigration() {
+        return stack().tool() == CallingTool.MIGRATION;
+    }
+
     public boolean isEncrypted() {
         return purpose.equals(CallPurpose.ENCRYPTED);
     }

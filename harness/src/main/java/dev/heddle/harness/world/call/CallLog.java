@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,7 +32,6 @@ import java.util.stream.Stream;
 public final class CallLog {
     /** The limit that keeps the stacks of a busy execution from exhausting memory. */
     private static final int MAX_KEPT = 50_000;
-    private static final Set<String> LOGGER_METHODS = Set.of("trace", "debug", "info", "warn", "warning", "error");
     private static final Supplier<CallStack> NO_STACK = () -> CallStack.EMPTY;
 
     private final StepContext context;
@@ -153,7 +151,7 @@ public final class CallLog {
     }
 
     private static boolean isLogging(Call call) {
-        return call.parties().write() != null && LOGGER_METHODS.contains(call.stack().callee());
+        return call.stack().tool() == CallingTool.LOGGER;
     }
 
     /** Reports a call by the running code. The peer is null for a service without a node. */

@@ -10,10 +10,12 @@ import java.util.regex.Pattern;
  * @param methods names such as {@code Bank.add}
  * @param locations source locations such as {@code Bank.java:12}
  * @param callee the name of the library method that the innermost frame calls
+ * @param tool the tool on whose behalf the call is made
  */
-public record CallStack(List<String> methods, List<String> locations, String callee) {
+public record CallStack(List<String> methods, List<String> locations, String callee, CallingTool tool) {
+
     /** The stack of a call that a library makes by itself. */
-    public static final CallStack EMPTY = new CallStack(List.of(), List.of(), "");
+    public static final CallStack EMPTY = new CallStack(List.of(), List.of(), "", CallingTool.NONE);
 
     private static final int MAX_METHODS = 5;
     /** The parts that Java and Scala compilers add to the names of lambdas and anonymous classes. */
@@ -21,10 +23,10 @@ public record CallStack(List<String> methods, List<String> locations, String cal
             Pattern.compile("lambda\\$|\\$+anonfun\\$|\\$+anon\\b|\\$adapted|\\$[0-9][0-9a-f]*|\\$$");
 
     /** Returns the stack with the given application frames. A lambda counts as the method that contains it. */
-    public static CallStack of(List<StackTraceElement> frames, String callee) {
+    public static CallStack of(List<StackTraceElement> frames, String callee, CallingTool tool) {
         return new CallStack(frames.stream().map(CallStack::methodOf).distinct().limit(MAX_METHODS).toList(),
                 frames.stream().map(frame -> frame.getFileName() + ":" + frame.getLineNumber()).distinct().toList(),
-                callee);
+                callee, tool);
     }
 
     private static String methodOf(StackTraceElement frame) {

@@ -12,6 +12,7 @@ import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.world.call.CallLog;
 import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.call.CallStack;
+import dev.heddle.harness.world.call.CallingTool;
 import dev.heddle.harness.world.delivery.Task;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ class NamedCallsTest {
         if (!methods.isEmpty()) {
             Exchange exchange = new Exchange(methods.subList(1, methods.size()));
             bench.world.port().submit(exchange);
-            log.locateBy(() -> () -> new CallStack(methods.subList(0, 1), List.of(), ""));
+            log.locateBy(() -> () -> new CallStack(methods.subList(0, 1), List.of(), "", CallingTool.NONE));
             log.add(bench.node("n1"), null, CallPurpose.of("update")).requestedBy(exchange);
         }
     }

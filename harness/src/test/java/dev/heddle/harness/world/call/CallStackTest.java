@@ -13,6 +13,6 @@ class CallStackTest {
     void aMethodKeepsItsNameIfTheCompilerRenumbersIt(String type, String method) {
         StackTraceElement frame = new StackTraceElement(type, method, "Bank.java", 7);
 
-        assertEquals(List.of("Bank.pay"), CallStack.of(List.of(frame, frame), "").methods());
+        assertEquals(List.of("Bank.pay"), CallStack.of(List.of(frame, frame), "", CallingTool.NONE).methods());
     }
 }
