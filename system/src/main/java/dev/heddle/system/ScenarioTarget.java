@@ -23,6 +23,7 @@ import dev.heddle.system.reflection.Hooks;
 import dev.heddle.system.scenario.DefinedScenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -115,6 +116,12 @@ final class ScenarioTarget implements Target {
     @Override
     public Preferences preferences() {
         return definition.preferences();
+    }
+
+    /** Leaves out the default number of sessions, which only limits how many overlap. */
+    @Override
+    public int maxCommands() {
+        return Objects.requireNonNullElse(definition.spec.maxCommands, Integer.MAX_VALUE);
     }
 
     @Override

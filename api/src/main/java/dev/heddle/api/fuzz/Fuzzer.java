@@ -32,7 +32,7 @@ public interface Fuzzer {
         return set("executions", value);
     }
 
-    /** Sets the time limit of the search; none by default. */
+    /** Sets the time limit of the search; by default one to ten minutes, or none if the executions are set. */
     default Fuzzer time(Duration value) {
         return set("time", value);
     }

@@ -14,6 +14,7 @@ import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.search.FailingExecution;
 import dev.heddle.harness.search.Search;
 import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.TimeBudget;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.search.watchdog.Watchdog;
@@ -73,7 +74,7 @@ record Verdict(int exitCode, String report) {
         FuzzSettings settings = new FuzzSettings(target.workload(), 1, -1, Set.of(), Map.of());
         Search search = new Search(() -> target(scenario, options), new SearchOptions(
                 Header.of(scenario, 1, 1).withTiming(target.preferences().timing()), invariants, run(target),
-                settings, 6, Long.MAX_VALUE, 1, false));
+                settings, 6, TimeBudget.UNLIMITED, 1, false));
         try {
             var finds = search.run(() -> {}).failures();
             return finds.isEmpty() ? new Verdict(0, "") : of(finds.get(0), target);

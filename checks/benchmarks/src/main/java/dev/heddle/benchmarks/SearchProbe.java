@@ -7,6 +7,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.search.Search;
 import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.TimeBudget;
 import java.util.stream.Collectors;
 
 /** A probe that counts the deliveries in a whole search of the Raft target. */
@@ -27,7 +28,7 @@ final class SearchProbe implements RateProbe {
                 RunOptions.on(NetworkKind.FIFO),
                 ExecutionProbe.settings(target),
                 Long.MAX_VALUE,
-                nanos,
+                TimeBudget.of(nanos),
                 jobs,
                 true);
         return new Search(Throughput::raft, options).run(() -> {}).tally().deliveries();

@@ -9,6 +9,7 @@ import dev.heddle.harness.search.ExecutionQueue;
 import dev.heddle.harness.search.FailingExecution;
 import dev.heddle.harness.search.Search;
 import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.TimeBudget;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.ScenarioSource;
@@ -110,7 +111,7 @@ final class HeddleRunner implements AutoCloseable {
                 target.faults(), target.preferences().weights());
         RunOptions run = RunOptions.of(header).withLimits(target.preferences().limits());
         return new SearchOptions(header, invariants, run, settings,
-                Long.MAX_VALUE, Long.MAX_VALUE, 1, true);
+                Long.MAX_VALUE, TimeBudget.UNLIMITED, 1, true);
     }
 
     @Override

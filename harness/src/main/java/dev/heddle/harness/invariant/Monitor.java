@@ -22,6 +22,14 @@ public interface Monitor {
         return false;
     }
 
+    /**
+     * Returns false while the system owes something that further commands could bring about, and thereby hide that it
+     * had stalled. Called outside the recovery phase, but not in a replay, so it must not affect later results.
+     */
+    default boolean isSettled(Cluster cluster) {
+        return !awaits(cluster);
+    }
+
     /** Returns true if the property must still hold after the timers that are due by its deadline have run. */
     default boolean mustLast(Cluster cluster) {
         return false;

@@ -198,6 +198,11 @@ public final class Monitors {
         return ask(monitor, false, () -> monitors[monitor].awaits(shown[monitor]));
     }
 
+    /** Returns true if all monitors are {@linkplain Monitor#isSettled settled}. */
+    public boolean areSettled() {
+        return IntStream.range(0, monitors.length).allMatch(i -> ask(i, false, () -> monitors[i].isSettled(shown[i])));
+    }
+
     /** Records that a recovery phase reached its delivery limit, which leaves the waiting monitors undecided. */
     public void cutOff(List<Goal> met) {
         for (int i = 0; i < monitors.length; i++) {

@@ -39,6 +39,10 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         SURVEYED,
         /** A kind of request that succeeded in a survey, so that the sweep knows its calls. */
         SURVEYED_REQUEST,
+        /** The number of a batch of the sweep that has trials which a pass needs. */
+        OWED_BATCH,
+        /** The number of an {@link #OWED_BATCH} in which those trials have run. */
+        SWEPT_BATCH,
         /** The kind of a replayed command that the scenario no longer sends, and that the system did not accept. */
         OBSOLETE_COMMAND,
         /** The name of a fault that took effect. */
@@ -82,6 +86,10 @@ public record Remark(Topic topic, String subject, String text) implements Compar
     /** Creates a remark about the whole execution. */
     public Remark(Topic topic, String text) {
         this(topic, "", text);
+    }
+
+    public static Remark ofBatch(Topic topic, long number) {
+        return new Remark(topic, Long.toString(number));
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -36,6 +37,7 @@ public final class Coordinator implements AutoCloseable {
     private final Monitors monitors;
     private final PhaseDriver driver;
     private final AtomicLong heartbeat = new AtomicLong();
+    private BooleanSupplier cancellation = () -> false;
     private TargetSystem system;
     private long totalSteps;
     private long steps;
@@ -54,6 +56,11 @@ public final class Coordinator implements AutoCloseable {
         monitors = new Monitors(invariants, new MonitoredWorld(world));
         driver = new PhaseDriver(target, options, world, monitors);
         open();
+    }
+
+    /** Makes {@link #run} throw {@link ExecutionCancelled} if the condition holds between two steps. */
+    public void cancelIf(BooleanSupplier condition) {
+        cancellation = condition;
     }
 
     /**
@@ -92,6 +99,7 @@ public final class Coordinator implements AutoCloseable {
         private final StepListener listener;
         private Outcome outcome = new Outcome.Passed();
         private long reportedSteps;
+        private boolean cancelled;
 
         Execution(StepListener listener) {
             this.listener = listener;
@@ -103,6 +111,9 @@ public final class Coordinator implements AutoCloseable {
             } catch (HookError error) {
                 reportFailedStep(error);
                 throw error;
+            }
+            if (cancelled) {
+                throw new ExecutionCancelled();
             }
             monitors.end();
             system.executionEnded();
@@ -121,6 +132,10 @@ public final class Coordinator implements AutoCloseable {
         private boolean next() {
             check();
             if (!isPassing()) {
+                return false;
+            }
+            cancelled = cancellation.getAsBoolean();
+            if (cancelled) {
                 return false;
             }
             Action action = choose();
@@ -263,6 +278,11 @@ public final class Coordinator implements AutoCloseable {
     /** Returns the ids of the invariants that a limit left undecided in the last execution. */
     public List<String> undecided() {
         return monitors.undecided();
+    }
+
+    /** Returns true if no property awaits something that further commands could bring about. */
+    public boolean isSettled() {
+        return monitors.areSettled();
     }
 
     public RunOptions options() {

@@ -88,4 +88,9 @@ public interface Target {
 
     /** Opens a new system in {@code world}. It runs only on the calling thread. */
     TargetSystem open(World world);
+
+    /** Returns the limit on an execution's commands on which properties may rely, or {@link Integer#MAX_VALUE}. */
+    default int maxCommands() {
+        return preferences().commands() < 0 ? Integer.MAX_VALUE : preferences().commands();
+    }
 }

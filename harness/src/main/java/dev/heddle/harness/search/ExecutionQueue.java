@@ -20,8 +20,11 @@ public interface ExecutionQueue {
         return true;
     }
 
-    /** Returns true if a worker may take further numbers before it has run the random execution of an earlier one. */
-    default boolean allowsPostponing() {
+    /**
+     * Returns true if {@link #next} only counts, and marks nothing as finished. Workers may then take numbers in advance,
+     * and share the work for one number.
+     */
+    default boolean isLocal() {
         return false;
     }
 

@@ -18,7 +18,7 @@ public final class LocalQueue implements ExecutionQueue {
 
     /** Creates a queue of every {@code step}-th execution of a scenario. */
     public LocalQueue(SearchOptions options, long first, long step) {
-        this(new Range(first, step, options.executions()), options.timeNanos(), WallClock::nanos);
+        this(new Range(first, step, options.executions()), options.time().maxNanos(), WallClock::nanos);
     }
 
     /** @param timeNanos the time limit, which starts now */
@@ -62,17 +62,17 @@ public final class LocalQueue implements ExecutionQueue {
 
     @Override
     public synchronized boolean needs(long number) {
-        return number < bound && nanosLeft() >= 0;
+        // The trials before a failed execution have its number.
+        return number <= bound && nanosLeft() >= 0;
     }
 
-    /** Returns true if only the time limits the search. Otherwise, all executions run anyway. */
     @Override
-    public boolean allowsPostponing() {
-        return range.end == Long.MAX_VALUE;
+    public boolean isLocal() {
+        return true;
     }
 
     @Override
     public synchronized void stop() {
-        bound = 0;
+        bound = -1;
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 
 /**
  * The executions that follow the first one if it has left an obligation open, so that a short search need not rely on
- * luck. They are random executions with narrower settings. One worker runs them all, and decides from its own results,
+ * luck. They are random executions with narrower settings. They follow only from the jobs with the number 0,
  * so they do not depend on the number of workers.
  */
 final class OwedExecutions {

@@ -2,6 +2,10 @@ package dev.heddle.harness.search;
 
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.search.SearchClock.BudgetStage;
+import dev.heddle.harness.search.SearchProgress.SearchPhase;
+import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.search.sweep.SharedSweep;
 import dev.heddle.harness.search.sweep.Sweep;
 import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.search.watchdog.ThreadSample;
@@ -9,24 +13,21 @@ import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.harness.world.error.UncontrolledException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * Runs executions 0, 1, 2, … on several workers until a violation is found or the budget is used up.
  *
- * <p>Execution <i>i</i> depends only on the seed, <i>i</i> and the options. The reported failure is the one with the
- * lowest <i>i</i>: workers take numbers in order and finish all executions numbered below a failure. The result
- * therefore does not depend on the number of workers. Batch <i>i</i> of the {@link Sweep} runs just before execution
- * <i>i</i>, and its failures have that number. If the budget is a time, the executions wait for the batches that a pass
- * needs.
+ * <p>The work consists of {@linkplain Job jobs}. The reported failure is that of the first job, and workers finish all
+ * jobs before it, so the result does not depend on the number of workers. Batch <i>i</i> of the {@link Sweep} comes
+ * just before execution <i>i</i>, and its failures have that number.
  */
 public final class Search {
     private final Supplier<Target> targets;
@@ -35,16 +36,19 @@ public final class Search {
     private final SearchWorkers pool;
     /** The highest execution number that a worker has taken, plus one. */
     private final AtomicLong upcoming = new AtomicLong();
-    /** The lowest number of a failure that ends the search. */
-    private final AtomicLong lastNeeded = new AtomicLong(Long.MAX_VALUE);
-    /** The failure with the lowest execution number for each kind. */
-    private final Map<String, FailingExecution> failures = new TreeMap<>();
+    private final EarliestFailures failures;
+    private final SearchClock clock;
+    /** All results but those of the later random executions, which are so many that each worker sums up its own. */
+    private final AtomicReference<Tally> commonTally = new AtomicReference<>(Tally.NONE);
+    /** The results of the jobs with the number 0, from which the {@link OwedExecutions} follow. */
+    private final AtomicReference<Tally> firstTally = new AtomicReference<>(Tally.NONE);
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final Function<Thread, ThreadSample> sampler;
-    private final Sweep.Findings findings = new Sweep.Findings();
+    private final SharedSweep sweep = new SharedSweep();
     private Predicate<String> accepted = signature -> false;
     private Function<Tally, MissingEvidence> missing = tally -> MissingEvidence.NONE;
     private ExecutionProfiler profiler = ExecutionProfiler.silent();
+    private LongSupplier realNanos = WallClock::nanos;
     private long startNanos;
 
     /**
@@ -69,6 +73,8 @@ public final class Search {
         this.queue = queue;
         this.sampler = sampler;
         pool = new SearchWorkers(queue::stop);
+        failures = new EarliestFailures(options);
+        clock = new SearchClock(options.time());
     }
 
     /**
@@ -81,7 +87,7 @@ public final class Search {
     }
 
     /**
-     * Makes the search run {@link OwedExecutions}. Call this before {@link #run}.
+     * Makes the search run {@link OwedExecutions}, and use its whole budget if needed. Call this before {@link #run}.
      *
      * @param evidence returns the evidence that a pass needs beyond a tally
      */
@@ -96,98 +102,160 @@ public final class Search {
         return this;
     }
 
+    /** Replaces the real time, for tests. */
+    Search timedBy(LongSupplier nanos) {
+        realNanos = nanos;
+        return this;
+    }
+
     /** Runs the search and blocks until it finishes. Rethrows unexpected exceptions from workers. */
     public SearchResult run(Runnable tick) {
-        startNanos = WallClock.nanos();
-        pool.run(options.jobs(), this::work, () -> {
-            profiler.sample();
-            tick.run();
-        });
+        startNanos = realNanos.getAsLong();
+        JobQueue common = new JobQueue(this::take, sweep, options.time().isLimited());
+        try {
+            pool.run(options.jobs(), () -> work(queue.isLocal() ? common : new JobQueue(this::take, sweep, false)),
+                    () -> {
+                        profiler.sample();
+                        keepTime();
+                        tick.run();
+                    });
+        } finally {
+            workers.forEach(Worker::reportUnconfirmed);
+        }
         return new SearchResult(failures(), tally());
     }
 
-    private void work() {
-        Worker.Duties duties = new Worker.Duties(this::take, queue.allowsPostponing());
+    private void keepTime() {
+        clock.update(realNanos.getAsLong() - startNanos, () -> queue.isLocal() && lacksEvidence());
+        // A long step may be a hang. If the search could pass otherwise, the watchdog must decide that first.
+        if (clock.hasReached(BudgetStage.OVERDUE) && queue.isLocal() && lacksEvidence()) {
+            pool.abandon();
+        }
+    }
+
+    private boolean lacksEvidence() {
+        return !missing.apply(tally()).awaited().isEmpty();
+    }
+
+    /** Returns true if no more work should begin. A queue for several processes keeps the time itself. */
+    private boolean isTimeUp() {
+        return queue.isLocal() && clock.hasReached(BudgetStage.FINISHING);
+    }
+
+    private void work(JobQueue jobs) {
         boolean abandoned;
         do {
-            abandoned = runWorker(duties);
+            abandoned = runWorker(jobs);
         } while (abandoned);
     }
 
-    /** Runs executions. Returns true if one had to be abandoned, so that a new worker must take over. */
-    private boolean runWorker(Worker.Duties duties) {
-        Worker worker = new Worker(options, profiler, findings, new SearchSupervisor());
+    /** Runs jobs. Returns true if one had to be abandoned, so that a new worker must take over. */
+    private boolean runWorker(JobQueue jobs) {
+        Worker worker = new Worker(options, profiler, sweep, new SearchSupervisor());
         workers.add(worker);
         String name = Thread.currentThread().getName();
-        Callable<Object> executions = Executors.callable(() -> {
+        Callable<Worker> executions = () -> {
             // A queue shared by several processes identifies workers by name.
             Thread.currentThread().setName(name);
-            worker.run(targets.get(), duties);
-        });
+            worker.run(targets.get(), jobs);
+            return worker;
+        };
         try {
             HangGuard.call(executions, List.of(worker.progress()), () -> false, sampler);
+            return false;
         } catch (UncontrolledException e) {
             if (!e.behavior().hangs()) {
                 throw e;
             }
-            FailingExecution failing = worker.hung(e.behavior(), upcoming.get());
-            if (worker.tryAbandon(failing)) {
-                return true;
-            } else if (worker.hasBegun()) {
-                found(failing);
-            } else {
-                // The target hung during startup in this process. Other processes in the search may still succeed.
-                keep(failing);
-                queue.stop();
-            }
+            return survivesHang(worker, worker.hung(e.behavior(), upcoming.get()), jobs);
+        } finally {
+            worker.job().ifPresent(jobs::finish);
         }
-        return false;
+    }
+
+    /** Records a hang. Returns true if a new worker must take over. */
+    private boolean survivesHang(Worker worker, FailingExecution hang, JobQueue jobs) {
+        if (worker.job().isEmpty()) {
+            // The target hung during startup in this process. Other processes in the search may still succeed.
+            failures.add(new Job(hang.execution(), Job.JobKind.SURVEY), hang);
+            queue.stop();
+            return false;
+        }
+        if (Worker.isBlockedByPreemption(hang)) {
+            worker.countAbandoned();
+            return true;
+        }
+        Job job = worker.job().get();
+        worker.countHung();
+        found(job, hang);
+        return jobs.hasWaitingBefore(job);
     }
 
     /** Returns the number of the next execution, or -1 if there is none to run. */
     private long take() {
-        long number = queue.next();
+        // Every search tries one execution, even after a slow start.
+        long number = isTimeUp() && upcoming.get() > 0 ? -1 : queue.next();
         upcoming.accumulateAndGet(number + 1, Math::max);
         return number;
     }
 
-    /** Stops the search after the running executions have ended. Any thread may call this method. */
+    /** Stops the search at the next step of each running execution. Any thread may call this method. */
     public void stop() {
         pool.stop();
     }
 
     /** Returns the earliest failure so far or, with {@code --keep-going}, the earliest failure of each kind. */
     public List<FailingExecution> failures() {
-        synchronized (failures) {
-            // Ignore failures after the first fatal failure, because they depend on the number of workers.
-            long last = failures.values().stream()
-                    .filter(Search::ends)
-                    .mapToLong(FailingExecution::execution)
-                    .min()
-                    .orElse(Long.MAX_VALUE);
-            return failures.values().stream()
-                    .filter(failing -> failing.execution() <= last)
-                    .sorted(Comparator.comparingLong(FailingExecution::execution))
-                    .limit(options.keepGoing() ? Long.MAX_VALUE : 1)
-                    .toList();
-        }
+        return failures.list();
     }
 
     /** Returns the running totals of all workers. */
     public Tally tally() {
-        return workers.stream().map(Worker::tally).reduce(Tally.NONE, Tally::plus)
-                .lasting(WallClock.nanos() - startNanos);
+        return workers.stream().map(Worker::tally).reduce(commonTally.get(), Tally::plus)
+                .lasting(realNanos.getAsLong() - startNanos);
+    }
+
+    public SearchProgress progress() {
+        SearchPhase phase = workers.stream().flatMap(worker -> worker.runningJob().stream()).map(this::phaseOf)
+                .min(Comparator.naturalOrder())
+                .orElse(upcoming.get() == 0 ? SearchPhase.STARTING : SearchPhase.EXPLORING);
+        if (phase == SearchPhase.OWED_TRIALS && !isTimeUp()) {
+            return new SearchProgress(phase, sweep.owedTrialsDone(), sweep.owedTrials());
+        }
+        Matrix matrix = commonTally.get().statistics().sweep();
+        long planned = matrix.cells().size() - matrix.count(Matrix.CellStatus.EXCLUDED);
+        return new SearchProgress(isTimeUp() ? SearchPhase.FINISHING : phase, sweep.trialsDone(), planned);
+    }
+
+    private SearchPhase phaseOf(Job job) {
+        return switch (job.kind()) {
+            case SURVEY, CONCURRENT_REQUESTS -> SearchPhase.WITHOUT_FAULTS;
+            case TRIALS -> job.number() < sweep.owedBatches() && sweep.owedTrialsDone() < sweep.owedTrials()
+                    ? SearchPhase.OWED_TRIALS : SearchPhase.EXPLORING;
+            case RANDOM_EXECUTION, OWED_EXECUTIONS -> SearchPhase.EXPLORING;
+        };
     }
 
     private final class SearchSupervisor implements Worker.Supervisor {
+
         @Override
-        public boolean needs(long number) {
-            return !pool.isStopped() && queue.needs(number);
+        public boolean needs(Job job) {
+            if (cancels(job)) {
+                return false;
+            }
+            if (!isTimeUp() && queue.needs(job.number())) {
+                return true;
+            }
+            // A search cannot pass without a random execution, so the overrun may be used for one.
+            return job.kind() == Job.JobKind.RANDOM_EXECUTION && tally().executions() == 0;
         }
 
         @Override
-        public boolean isSuperseded(long number) {
-            return lastNeeded.get() <= number;
+        public boolean cancels(Job job) {
+            if (pool.isStopped() || failures.supersede(job)) {
+                return true;
+            }
+            return clock.hasReached(BudgetStage.CANCELLING) && (isTimeUp() || !queue.needs(job.number()));
         }
 
         @Override
@@ -196,33 +264,32 @@ public final class Search {
         }
 
         @Override
-        public MissingEvidence missing(Tally tally) {
-            return missing.apply(tally);
+        public MissingEvidence missing() {
+            return missing.apply(firstTally.get());
         }
 
         @Override
-        public void found(FailingExecution failing) {
-            Search.this.found(failing);
+        public void count(Job job, Tally results) {
+            if (job.number() == 0) {
+                firstTally.accumulateAndGet(results, Tally::plus);
+            }
+            commonTally.accumulateAndGet(results, Tally::plus);
+        }
+
+        @Override
+        public boolean found(Job job, FailingExecution failing) {
+            return Search.this.found(job, failing);
         }
     }
 
-    private void keep(FailingExecution failing) {
-        synchronized (failures) {
-            failures.merge(options.kindOf(failing), failing, (a, b) -> a.execution() <= b.execution() ? a : b);
+    /** Records a failure, unless it is accepted or superseded. Returns true if it ends the search. */
+    private boolean found(Job job, FailingExecution failing) {
+        boolean isAccepted = failing.outcome() instanceof Outcome.Violated && accepted.test(failing.signature());
+        if (isAccepted || failures.supersede(job)) {
+            return false;
         }
-    }
-
-    private void found(FailingExecution failing) {
-        if (ends(failing) || !accepted.test(failing.signature())) {
-            boolean last = !options.keepGoing() || ends(failing);
-            keep(failing);
-            queue.found(failing, last);
-            lastNeeded.accumulateAndGet(last ? failing.execution() : Long.MAX_VALUE, Math::min);
-        }
-    }
-
-    /** Returns true if a failure ends the search even with {@code --keep-going}. */
-    private static boolean ends(FailingExecution failing) {
-        return !(failing.outcome() instanceof Outcome.Violated);
+        failures.add(job, failing);
+        queue.found(failing, failures.endsSearch(failing));
+        return failures.endsSearch(failing);
     }
 }

@@ -16,7 +16,6 @@ import java.util.Set;
  * @param header the header of every execution's schedule, with the search's seed
  * @param invariants the ids of the invariants to check
  * @param executions the maximum number of executions
- * @param timeNanos the time after which no execution starts
  * @param jobs the number of workers
  * @param keepGoing false to stop at the first violation
  */
@@ -26,7 +25,7 @@ public record SearchOptions(
         RunOptions run,
         FuzzSettings settings,
         long executions,
-        long timeNanos,
+        TimeBudget time,
         int jobs,
         boolean keepGoing) {
     public SearchOptions {

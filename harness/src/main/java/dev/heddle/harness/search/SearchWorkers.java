@@ -19,6 +19,8 @@ public final class SearchWorkers {
     private final AtomicReference<Long> stopNanos = new AtomicReference<>();
     private final AtomicReference<Throwable> crash = new AtomicReference<>();
 
+    private volatile boolean abandoned;
+
     /** @param onStop asks the workers to stop promptly; it must not block */
     public SearchWorkers(Runnable onStop) {
         this.onStop = onStop;
@@ -41,7 +43,7 @@ public final class SearchWorkers {
         try {
             do {
                 tick.run();
-            } while (!running.await(POLL_MILLIS, TimeUnit.MILLISECONDS) && !isOverdue());
+            } while (!running.await(POLL_MILLIS, TimeUnit.MILLISECONDS) && !isOverdue() && !abandoned);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for the workers", e);
@@ -70,6 +72,12 @@ public final class SearchWorkers {
     public void stop() {
         stopNanos.compareAndSet(null, WallClock.nanos());
         onStop.run();
+    }
+
+    /** Asks the workers to stop, and lets {@link #run} return without them. */
+    void abandon() {
+        abandoned = true;
+        stop();
     }
 
     public boolean isStopped() {

@@ -3,8 +3,8 @@ package dev.heddle.harness.search;
 /**
  * Execution totals for all or part of a search.
  *
- * @param executions the number of executions that have started
- * @param deliveries the number of deliveries in finished executions
+ * @param executions the number of executions that have ended
+ * @param deliveries the number of deliveries in these executions
  * @param commands the number of client commands in these executions
  * @param replies the number of replies to clients in these executions
  * @param statistics the simulated time of these executions, and the reasons why they ended

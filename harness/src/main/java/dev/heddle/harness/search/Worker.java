@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.ExecutionCancelled;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
@@ -17,6 +18,7 @@ import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.search.sweep.SharedSweep;
 import dev.heddle.harness.search.sweep.Sweep;
 import dev.heddle.harness.search.sweep.SweepContext;
 import dev.heddle.harness.search.watchdog.HangGuard;
@@ -24,173 +26,138 @@ import dev.heddle.harness.search.watchdog.Heartbeat;
 import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.BiFunction;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** A worker that runs one search thread's executions, with its own coordinator and target. */
 final class Worker {
-    private static final SearchCoverage SURVEYED =
-            new SearchCoverage(Set.of(new Remark(Remark.Topic.SURVEYED, "")), RequestResults.NONE);
-
-    private static final Tally ONE_STARTED = new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0);
+    private static final Tally ONE_EXECUTION = new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0);
 
     private final SearchOptions options;
     private final ExecutionProfiler profiler;
-    private final Sweep.Findings findings;
+    private final SharedSweep shared;
     private final Supervisor supervisor;
     private final Heartbeat heartbeat = new Heartbeat();
+    /** The failures of trials that are being repeated, latest first. */
+    private final Deque<TrialFailure> unconfirmed = new ConcurrentLinkedDeque<>();
     /** The settings with the workload of the worker's own target, since workers may have separate class loaders. */
     private FuzzSettings settings;
     private volatile Coordinator coordinator;
-    /** The number of the running batch or random execution. */
-    private volatile long current = -1;
+    /** The running job, or the last one. */
+    private volatile Optional<Job> current = Optional.empty();
+    private volatile boolean busy;
     private volatile Tally tally = Tally.NONE;
 
     /** The search, as a worker sees it. */
     interface Supervisor {
-        /** Returns true if optional work with the given number may continue. */
-        boolean needs(long number);
 
-        /** Returns true if the search has ended at or before the execution with the given number. */
-        boolean isSuperseded(long number);
+        /** Returns true if a job may begin another execution or trial. */
+        boolean needs(Job job);
+
+        /** Returns true if a job must end at once. Called at every step. */
+        boolean cancels(Job job);
 
         /** Returns true if the user has accepted the failures with the given signature. */
         boolean accepts(String signature);
 
-        /** Returns the evidence that a pass needs beyond a tally. */
-        MissingEvidence missing(Tally tally);
+        /** Returns the evidence that a pass needs beyond the results of the jobs with the number 0. */
+        MissingEvidence missing();
 
-        void found(FailingExecution failing);
+        /** Receives the results that the worker does not add to its own tally. */
+        void count(Job job, Tally results);
+
+        /** Records a failure. Returns true if it ends the search. */
+        boolean found(Job job, FailingExecution failing);
     }
 
-    /**
-     * The executions of one search thread. If its worker is abandoned, the next worker takes them over.
-     *
-     * @param numbers returns the next number, or a negative one at the end
-     * @param mayPostpone true if random executions may wait for the trials that a pass needs
-     * @param waiting the numbers whose batches are over, but whose random executions have not begun
-     */
-    record Duties(LongSupplier numbers, boolean mayPostpone, Queue<Long> waiting) {
-        Duties(LongSupplier numbers, boolean mayPostpone) {
-            this(numbers, mayPostpone, new ConcurrentLinkedQueue<>());
-        }
-    }
-
-    Worker(SearchOptions options, ExecutionProfiler profiler, Sweep.Findings findings, Supervisor supervisor) {
+    Worker(SearchOptions options, ExecutionProfiler profiler, SharedSweep shared, Supervisor supervisor) {
         this.options = options;
         this.profiler = profiler;
-        this.findings = findings;
+        this.shared = shared;
         this.supervisor = supervisor;
     }
 
-    /** Runs executions until there are no more numbers. */
-    void run(Target target, Duties duties) {
+    /** Runs jobs until none is left. */
+    void run(Target target, JobQueue jobs) throws InterruptedException {
         settings = options.settings().withWorkload(target.workload());
         List<Invariant> invariants = target.invariants(options.invariants());
         try (Coordinator own = new Coordinator(target, invariants, options.run())) {
             coordinator = own;
             heartbeat.of(own);
-            Optional<Sweep> sweep = Optional.of(new SweepContext(own, settings, options.header().seed()))
-                    .filter(context -> Sweep.appliesTo(own.world(), settings))
-                    .map(context -> new Sweep(context, findings, new SweepListener()));
-            Queue<Long> waiting = duties.waiting;
-            // An abandoned worker may have left some.
-            executeUncounted(waiting);
-            for (long i = duties.numbers.getAsLong(); i >= 0; i = duties.numbers.getAsLong()) {
-                if (waiting.isEmpty()) {
-                    tally = tally.plus(ONE_STARTED);
+            own.cancelIf(() -> supervisor.cancels(current.orElseThrow()));
+            SweepContext context = new SweepContext(own, settings, options.header().seed());
+            Sweep sweep = new Sweep(context, shared, new SweepListener());
+            for (Optional<Job> next = jobs.take(); next.isPresent(); next = jobs.take()) {
+                current = next;
+                busy = true;
+                try {
+                    run(next.get(), sweep);
+                } catch (ExecutionCancelled cancelled) {
+                    // Its remarks must not count for the next execution.
+                    addUncounted(Matrix.EMPTY, Map.of(), SearchCoverage.ofLast(own));
                 }
-                runBatch(sweep, i);
-                waiting.add(i);
-                // The first execution decides which others a pass needs, so it cannot wait.
-                boolean postpones = duties.mayPostpone && i > 0 && sweep.isPresent() && sweep.get().owesTrialsAfter(i);
-                if (!postpones) {
-                    executeAll(waiting);
-                }
-                if (i == 0) {
-                    new OwedExecutions(settings, options.header().seed(), this::missing, this::execute).run();
-                }
+                busy = false;
+                jobs.finish(next.get());
             }
-            executeAll(waiting);
         }
     }
 
-    private boolean mayContinue() {
-        return supervisor.needs(current) && !supervisor.isSuperseded(current);
+    private void run(Job job, Sweep sweep) {
+        // Even without time, a survey can tell that the sweep does not apply.
+        if (job.kind() != Job.JobKind.SURVEY && !supervisor.needs(job)) {
+            return;
+        }
+        switch (job.kind()) {
+            case SURVEY -> survey(job, sweep);
+            case CONCURRENT_REQUESTS -> sweep.sendConcurrentRequests();
+            case TRIALS -> sweep.run(job.number());
+            case RANDOM_EXECUTION -> execute(job);
+            case OWED_EXECUTIONS -> new OwedExecutions(settings, options.header().seed(),
+                    () -> supervisor.needs(job) ? supervisor.missing() : MissingEvidence.NONE,
+                    owed -> execute(job, owed)).run();
+        }
     }
 
-    private MissingEvidence missing() {
-        return mayContinue() ? supervisor.missing(tally) : MissingEvidence.NONE;
+    private void survey(Job job, Sweep sweep) {
+        if (job.number() == 0 || !sweep.isSurveyed()) {
+            profiler.profile(coordinator.world(), () -> {
+                sweep.survey();
+                return sweep;
+            });
+        }
+        if (sweep.isSurveyed()) {
+            Set<Remark> remarks = new TreeSet<>(Set.of(new Remark(Remark.Topic.SURVEYED, "")));
+            for (int batch = 0; batch < shared.owedBatches(); batch++) {
+                remarks.add(Remark.ofBatch(Remark.Topic.OWED_BATCH, batch));
+            }
+            addUncounted(Matrix.EMPTY, Map.of(), new SearchCoverage(remarks, RequestResults.NONE));
+        }
     }
 
     private void addUncounted(Matrix cells, Map<String, Long> signatures, SearchCoverage coverage) {
-        tally = tally.plus(new Tally(0, 0, 0, 0, SearchStatistics.uncounted(cells, signatures, coverage), 0));
-    }
-
-    private void runBatch(Optional<Sweep> sweep, long number) {
-        current = number;
-        boolean surveyed = sweep.isEmpty() || profiler.profile(coordinator.world(), () -> sweep.get().prepare(number));
-        if (surveyed && !tally.statistics().coverage().remarks().containsAll(SURVEYED.remarks())) {
-            addUncounted(Matrix.EMPTY, Map.of(), SURVEYED);
-        }
-        if (surveyed && sweep.isPresent()) {
-            sweep.get().run(number);
-        }
-    }
-
-    /**
-     * Runs and removes the waiting executions. The first has been counted already. It runs even if the time is up, so
-     * that every search has an execution.
-     */
-    private void executeAll(Queue<Long> waiting) {
-        if (!waiting.isEmpty()) {
-            execute(waiting.remove());
-        }
-        executeUncounted(waiting);
-    }
-
-    private void executeUncounted(Queue<Long> waiting) {
-        while (!waiting.isEmpty()) {
-            long number = waiting.remove();
-            // A superseded execution counts, because a trial has taken its place.
-            if (supervisor.isSuperseded(number) || supervisor.needs(number)) {
-                tally = tally.plus(ONE_STARTED);
-                execute(number);
-            }
-        }
+        supervisor.count(current.orElseThrow(),
+                new Tally(0, 0, 0, 0, SearchStatistics.uncounted(cells, signatures, coverage), 0));
     }
 
     private final class SweepListener implements Sweep.Listener {
+
         @Override
         public boolean wantsMore() {
-            return mayContinue();
+            return supervisor.needs(current.orElseThrow());
         }
 
         @Override
-        public Runnable capture(long batch, Outcome outcome, String trial) {
-            // A trial has no irrelevant faults, so only its own signature can accept it.
-            FailingExecution failing =
-                    asFailure(batch, outcome, "sweep, " + trial, (signature, schedule) -> signature.toString());
-            Tally last = tallyOfLast(failing.signature());
-            return () -> {
-                if (supervisor.isSuperseded(batch)) {
-                    return;
-                }
-                supervisor.found(failing);
-                if (supervisor.isSuperseded(batch)) {
-                    // The trial takes the place of the random execution.
-                    tally = tally.plus(last);
-                } else if (batch == current) {
-                    addUncounted(Matrix.EMPTY, last.statistics().signatures(), last.statistics().coverage());
-                }
-            };
+        public Sweep.Capture capture(long batch, Outcome outcome, String trial) {
+            TrialFailure failure = new TrialFailure(batch, outcome, "sweep, " + trial);
+            unconfirmed.push(failure);
+            return failure;
         }
 
         @Override
@@ -199,34 +166,86 @@ final class Worker {
         }
     }
 
-    private void execute(OwedExecutions.Owed owed) {
+    /** A failure of the sweep's last execution. */
+    private final class TrialFailure implements Sweep.Capture {
+        private final Job job;
+        /** False if another shard counts this failure, because the batch is only being repeated here. */
+        private final boolean ofOwnBatch;
+        private final FailingExecution failing;
+        private final Tally results;
+        /** True if an accepted failure explains this one, provided that most of its faults are irrelevant. */
+        private boolean mayBeAccepted;
+
+        TrialFailure(long batch, Outcome outcome, String trial) {
+            job = new Job(batch, current.orElseThrow().kind());
+            ofOwnBatch = current.orElseThrow().equals(job);
+            failing = asFailure(batch, outcome, trial, this::name);
+            results = tallyOfLast(failing.signature());
+            addUncounted(Matrix.EMPTY, Map.of(), results.statistics().coverage());
+        }
+
+        /** Returns the failure's own signature, because a confirmed trial has no irrelevant faults. */
+        private String name(FailureSignature signature, Schedule schedule) {
+            mayBeAccepted = supervisor.accepts(asListed(signature, schedule));
+            return signature.toString();
+        }
+
+        @Override
+        public void report() {
+            boolean endsSearch = supervisor.found(job, failing);
+            if (endsSearch) {
+                // The trial takes the place of the random execution.
+                supervisor.count(job, results);
+            } else if (ofOwnBatch) {
+                addUncounted(Matrix.EMPTY, results.statistics().signatures(), SearchCoverage.NONE);
+            }
+            dismiss();
+        }
+
+        @Override
+        public void dismiss() {
+            unconfirmed.remove(this);
+        }
+    }
+
+    /** Reports the failures that the search had no time to simplify. Any thread may call this method. */
+    void reportUnconfirmed() {
+        unconfirmed.stream().filter(failure -> !failure.mayBeAccepted)
+                .forEach(failure -> supervisor.found(failure.job, failure.failing));
+    }
+
+    private void execute(Job job, OwedExecutions.Owed owed) {
         Outcome outcome = run(owed.execution(), owed.settings());
         if (outcome instanceof Outcome.Passed) {
             addUncounted(Matrix.EMPTY, Map.of(), SearchCoverage.ofLast(coordinator));
             return;
         }
-        FailingExecution failing = asFailure(current, outcome, owed.purpose(), this::asListed);
+        FailingExecution failing = asFailure(job.number(), outcome, owed.purpose(), this::asListed);
         SearchStatistics last = SearchStatistics.ofLast(coordinator, failing.signature());
         addUncounted(Matrix.EMPTY, last.signatures(), last.coverage());
-        supervisor.found(failing);
+        supervisor.found(job, failing);
     }
 
-    private void execute(long number) {
-        if (supervisor.isSuperseded(number)) {
-            return;
-        }
-        current = number;
-        Outcome outcome = run(new NumberedExecution(options.header().seed(), number), settings);
+    private void execute(Job job) {
+        Outcome outcome = run(new NumberedExecution(options.header().seed(), job.number()), settings);
         Optional<FailingExecution> failure = outcome instanceof Outcome.Passed ? Optional.empty()
-                : Optional.of(asFailure(number, outcome, "", this::asListed));
-        tally = tally.plus(tallyOfLast(failure.map(FailingExecution::signature).orElse("")));
-        failure.ifPresent(supervisor::found);
+                : Optional.of(asFailure(job.number(), outcome, "", this::asListed));
+        failure.ifPresent(failing -> supervisor.found(job, failing));
+        count(job, tallyOfLast(failure.map(FailingExecution::signature).orElse("")));
+    }
+
+    private void count(Job job, Tally execution) {
+        if (job.number() == 0) {
+            supervisor.count(job, execution);
+        } else {
+            tally = tally.plus(execution);
+        }
     }
 
     private Tally tallyOfLast(String signature) {
         List<ClientEvent> events = coordinator.world().clients();
         long replies = events.stream().filter(ClientEvent.Replied.class::isInstance).count();
-        return new Tally(0, coordinator.world().deliveries(), events.size() - replies, replies,
+        return new Tally(1, coordinator.world().deliveries(), events.size() - replies, replies,
                 SearchStatistics.ofLast(coordinator, signature), 0);
     }
 
@@ -274,11 +293,13 @@ final class Worker {
      * @param upcoming the number assigned to the failure if the worker hangs before its first execution
      */
     FailingExecution hung(UncontrolledBehavior uncontrolled, long upcoming) {
-        Outcome outcome = new Outcome.Unsupported(hasBegun() ? coordinator.diagnose(uncontrolled) : uncontrolled);
-        FailingExecution bare = new FailingExecution(hasBegun() ? current : upcoming, outcome,
-                new Schedule(options.header(), List.of()));
+        boolean hasBegun = current.isPresent();
+        long number = current.map(Job::number).orElse(upcoming);
+        Outcome outcome = new Outcome.Unsupported(hasBegun ? coordinator.diagnose(uncontrolled) : uncontrolled);
+        FailingExecution bare = new FailingExecution(number, outcome, new Schedule(options.header(), List.of()));
+        busy = false;
         try {
-            return hasBegun() ? HangGuard.call(() -> asFailure(current, outcome, "", this::asListed), () -> 1) : bare;
+            return hasBegun ? HangGuard.call(() -> asFailure(number, outcome, "", this::asListed), () -> 1) : bare;
         } catch (Exception unwritable) {
             return bare;
         } finally {
@@ -289,29 +310,45 @@ final class Worker {
     }
 
     /**
-     * Counts a hung execution as abandoned if it blocked on an unsimulated lock after a preemption, without a deadlock.
-     * The target is not to blame for that. Returns false for any other hang.
+     * Returns true if an execution blocked on an unsimulated lock after a preemption, without a deadlock. The target is
+     * not to blame for that.
      */
-    boolean tryAbandon(FailingExecution hung) {
-        boolean inconclusive = hung.outcome() instanceof Outcome.Unsupported unsupported
+    static boolean isBlockedByPreemption(FailingExecution hung) {
+        return hung.outcome() instanceof Outcome.Unsupported unsupported
                 && unsupported.uncontrolled().blockedThread().isPresent()
                 && hung.schedule().events().stream().map(At::plain).anyMatch(Preempt.class::isInstance);
-        if (inconclusive) {
-            tally = tally.plus(new Tally(0, 0, 0, 0, SearchStatistics.ofAbandoned(coordinator.world().nowNanos()), 0));
-        }
-        return inconclusive;
     }
 
-    /** Returns true if the worker has started its first execution. */
-    boolean hasBegun() {
-        return current >= 0;
+    /** Counts the current execution, which is {@linkplain #isBlockedByPreemption blocked}. */
+    void countAbandoned() {
+        Job job = current.orElseThrow();
+        SearchStatistics abandoned = SearchStatistics.ofAbandoned(coordinator.world().nowNanos());
+        if (job.kind() == Job.JobKind.RANDOM_EXECUTION) {
+            count(job, new Tally(1, 0, 0, 0, abandoned, 0));
+        } else {
+            addUncounted(Matrix.EMPTY, Map.of(), abandoned.coverage());
+        }
+    }
+
+    /** Counts the current execution, whose hang ends the search. */
+    void countHung() {
+        count(current.orElseThrow(), ONE_EXECUTION);
+    }
+
+    /** Returns the running job or the last one, or empty if the target is still being opened. */
+    Optional<Job> job() {
+        return current;
+    }
+
+    Optional<Job> runningJob() {
+        return busy ? current : Optional.empty();
     }
 
     Watchdog.Progress progress() {
         return Watchdog.Progress.ofSteps(heartbeat);
     }
 
-    /** Returns the running totals. Any thread may call this method. */
+    /** Returns the totals that the supervisor has not received. Any thread may call this method. */
     Tally tally() {
         return tally;
     }

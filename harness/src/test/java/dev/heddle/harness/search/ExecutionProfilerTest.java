@@ -1,9 +1,10 @@
 package dev.heddle.harness.search;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
-import dev.heddle.harness.search.sweep.Sweep;
+import dev.heddle.harness.search.sweep.SharedSweep;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyTarget;
 import java.util.ArrayList;
@@ -76,9 +77,10 @@ class ExecutionProfilerTest {
                 profiler.sample();
             }
         });
-        new Worker(SearchSetup.of(Bug.NONE, 2).options(), profiler, new Sweep.Findings(),
-                new PatientSupervisor())
-                .run(target, new Worker.Duties(LongStream.of(0, 1, -1).iterator()::nextLong, false));
+        SharedSweep sweep = new SharedSweep();
+        Worker worker = new Worker(SearchSetup.of(Bug.NONE, 2).options(), profiler, sweep, new PatientSupervisor());
+        JobQueue jobs = new JobQueue(LongStream.of(0, 1, -1).iterator()::nextLong, sweep, false);
+        assertDoesNotThrow(() -> worker.run(target, jobs));
     }
 
     private static StackTraceElement frame(String className, int line) {

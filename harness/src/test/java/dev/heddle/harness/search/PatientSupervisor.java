@@ -1,14 +1,15 @@
 package dev.heddle.harness.search;
 
-/** A search that never ends early, and ignores failures. */
+/** A search that never ends early, and ignores all results. */
 final class PatientSupervisor implements Worker.Supervisor {
+
     @Override
-    public boolean needs(long number) {
+    public boolean needs(Job job) {
         return true;
     }
 
     @Override
-    public boolean isSuperseded(long number) {
+    public boolean cancels(Job job) {
         return false;
     }
 
@@ -18,10 +19,15 @@ final class PatientSupervisor implements Worker.Supervisor {
     }
 
     @Override
-    public MissingEvidence missing(Tally tally) {
+    public MissingEvidence missing() {
         return MissingEvidence.NONE;
     }
 
     @Override
-    public void found(FailingExecution failing) {}
+    public void count(Job job, Tally results) {}
+
+    @Override
+    public boolean found(Job job, FailingExecution failing) {
+        return false;
+    }
 }

@@ -47,7 +47,7 @@ record SearchSetup(
                 RunOptions.on(NetworkKind.FIFO).withMaxDeliveries(80),
                 target.settings(NetworkKind.FIFO),
                 executions,
-                timeNanos,
+                TimeBudget.of(timeNanos),
                 jobs,
                 keepGoing);
     }

@@ -107,8 +107,8 @@ class SearchTest {
     void timeLimitEndsTheSearch() {
         AtomicLong now = new AtomicLong();
         SearchOptions options = SearchSetup.of(Bug.NONE, Long.MAX_VALUE).nanos(100).jobs(2).options();
-        LocalQueue queue = new LocalQueue(new LocalQueue.Range(0, 1, Long.MAX_VALUE), options.timeNanos(), now::get);
-        Search search = new Search(() -> ToyTarget.of(3, Bug.NONE), options, queue);
+        LocalQueue queue = new LocalQueue(new LocalQueue.Range(0, 1, Long.MAX_VALUE), 100, now::get);
+        Search search = new Search(() -> ToyTarget.of(3, Bug.NONE), options, queue).timedBy(now::get);
         SearchResult result = search.run(() -> now.addAndGet(60));
         assertEquals(List.of(), result.failures());
         assertTrue(now.get() > 100);

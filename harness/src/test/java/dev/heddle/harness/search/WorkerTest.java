@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.run.Target;
-import dev.heddle.harness.search.sweep.Sweep;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyTarget;
 import dev.heddle.harness.world.Census;
@@ -15,7 +14,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,9 +43,8 @@ class WorkerTest {
         Set<Boolean> seen = new HashSet<>();
         ToyTarget toy = ToyTarget.of(3, Bug.NONE).withOnStart((world, node) -> seen.add(world.census().isEnabled()));
         Target target = new Checked(toy, toy.nodes(), List.of(new Silent(invariant)));
-        new Worker(SearchSetup.of(Bug.NONE, 1).options(), ExecutionProfiler.silent(), new Sweep.Findings(),
-                new PatientSupervisor())
-                .run(target, new Worker.Duties(LongStream.of(execution, -1).iterator()::nextLong, false));
+        SearchOptions options = SearchSetup.of(Bug.NONE, execution + 1).options();
+        new Search(() -> target, options, new LocalQueue(options, execution, 1)).run(SearchSetup.NO_TICK);
         assertEquals(Set.of(counted), seen);
     }
 }

@@ -45,6 +45,11 @@ record Eventually(String id, Supplier<RecoveryPhaseMonitor> property) implements
         }
 
         @Override
+        public boolean isSettled(Cluster cluster) {
+            return property.isSettled(cluster);
+        }
+
+        @Override
         public boolean mustLast(Cluster cluster) {
             return isOwedBy(cluster) && property.mustLast(cluster);
         }

@@ -16,6 +16,12 @@ record NoLeaks(int allowed) implements RecoveryPhaseMonitor {
         return true;
     }
 
+    /** Returns true, because a leak stays until it is counted. */
+    @Override
+    public boolean isSettled(Cluster cluster) {
+        return true;
+    }
+
     @Override
     public Violation unmet(Cluster cluster) {
         return cluster.leftovers().stream().filter(left -> left.count() > allowed).findFirst()

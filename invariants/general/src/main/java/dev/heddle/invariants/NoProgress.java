@@ -59,6 +59,7 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
         private String refusal;
         private ClientEvent lastProbe;
         private int seen;
+        private int firstOfRound;
         private boolean probeGotReply;
         private boolean served;
         private boolean applies;
@@ -72,10 +73,18 @@ record NoProgress(Predicate<String> progress, boolean despiteProbe) implements I
         @Override
         public void nextRound(Cluster cluster) {
             read(cluster);
+            firstOfRound = operations.size();
             probes.clear();
             excused.clear();
             probeGotReply = false;
             refusal = null;
+        }
+
+        /** Ignores excuses, which are known only in the recovery phase. */
+        @Override
+        public boolean isSettled(Cluster cluster) {
+            read(cluster);
+            return replied.nextClearBit(firstOfRound) >= operations.size();
         }
 
         @Override

@@ -50,10 +50,10 @@ record CallSwept(String subject, List<Matrix.CellStatus> trials) implements Obli
     }
 
     /** Extrapolates the time for all calls. It errs on the long side, because the time so far includes the surveys. */
-    private static String estimate(Observed observed) {
+    static String estimate(Observed observed) {
         List<CallSwept> calls = allOf(observed);
         long done = calls.stream().filter(call -> call.trials.contains(Matrix.CellStatus.PASSED)).count();
-        if (done == 0) {
+        if (done == 0 || done == calls.size()) {
             return "";
         }
         long seconds = 1 + TimeUnit.NANOSECONDS.toSeconds(observed.tally().nanos() / done * calls.size());

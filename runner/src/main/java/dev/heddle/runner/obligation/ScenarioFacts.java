@@ -31,7 +31,7 @@ public record ScenarioFacts(List<Check> selected, Demands demands, Activity acti
     }
 
     /** The processes, clients, kinds of command and faults that take part in the search, given its settings. */
-    public record Demands(Declarations nodes, List<String> requests, List<String> faults, int trialsPerBatch) {
+    public record Demands(Declarations nodes, List<String> requests, List<String> faults) {
         static Demands of(Declarations declared, FuzzSettings settings) {
             List<String> faults = Faults.ids(settings.faults().stream()
                     .filter(kind -> kind.weightNames().stream().anyMatch(settings::allows)).toList());
@@ -39,7 +39,7 @@ public record ScenarioFacts(List<Check> selected, Demands demands, Activity acti
             List<String> clients = settings.sendsCommands() ? declared.clients() : List.of();
             List<String> requests = settings.sendsCommands() ? settings.workload().catalog().kinds() : List.of();
             Declarations nodes = new Declarations(declared.processes(), upgraded, clients, declared.waivers());
-            return new Demands(nodes, requests, faults, settings.trials());
+            return new Demands(nodes, requests, faults);
         }
     }
 

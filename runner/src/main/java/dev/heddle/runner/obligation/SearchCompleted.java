@@ -20,8 +20,8 @@ record SearchCompleted(Optional<String> lost) implements Obligation {
             return Assessment.refuted(this, lost.get());
         }
         if (observed.executions() == 0) {
-            return Assessment.missing(
-                    this, Observed.NOTHING + "it ended before its first execution; increase the time limit");
+            return Assessment.missing(this, "the time ran out before the first random execution had ended; increase"
+                    + " the time limit" + CallSwept.estimate(observed));
         }
         // Any violation that did not end the search was accepted.
         if (observed.count(ExecutionEnd.FAILURE) == observed.executions()) {

@@ -3,7 +3,6 @@ package dev.heddle.runner.obligation;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.search.MissingEvidence;
 import dev.heddle.harness.search.Tally;
-import dev.heddle.harness.search.sweep.Matrix;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -17,6 +16,8 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
     /** The obligations that an execution without faults is the most likely to meet. */
     private static final Set<ObligationType> WITHOUT_FAULTS = EnumSet.of(ObligationType.STARTED,
             ObligationType.SESSIONS, ObligationType.SERVED, ObligationType.CONNECTED, ObligationType.DECIDED);
+    /** The random executions after which a default search stops waiting, for example for a request that is wrong. */
+    private static final int PATIENT_EXECUTIONS = 30;
 
     /**
      * The part of a search that a tally covers.
@@ -78,14 +79,10 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
 
     /** The sweep begins with one trial for each call, in batches that the shards take in turn. */
     private boolean ranOwnTrials() {
-        List<Matrix.Cell> cells =
-                tally.statistics().sweep().cells().stream().filter(cell -> cell.row().causedByRequest()).toList();
-        long calls = cells.stream().map(Matrix.Cell::row).distinct().count();
-        long tried = cells.stream().filter(cell -> cell.status() != Matrix.CellStatus.NOT_TRIED).map(Matrix.Cell::row)
-                .distinct().count();
-        long share = LongStream.range(0, calls).map(trial -> trial / scenario.demands().trialsPerBatch())
-                .filter(batch -> batch % completeness.shards == completeness.shard - 1).count();
-        return tried >= share;
+        Observed observed = new Observed(tally);
+        return LongStream.range(0, observed.texts(Remark.Topic.OWED_BATCH).size())
+                .filter(batch -> batch % completeness.shards == completeness.shard - 1)
+                .allMatch(batch -> observed.has(Remark.ofBatch(Remark.Topic.SWEPT_BATCH, batch)));
     }
 
     /** Returns the obligations that prevent a pass, without those that merely follow from a failed start. */
@@ -106,7 +103,15 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         long withoutFaults = open.stream().filter(one -> !needsFault(one)).map(Assessment::type)
                 .filter(WITHOUT_FAULTS::contains).count();
         boolean fault = open.stream().anyMatch(this::needsFault);
-        return new MissingEvidence((int) withoutFaults, requests, fault);
+        return new MissingEvidence((int) withoutFaults, requests, fault, awaited());
+    }
+
+    /** Returns the names of the unmet obligations that are worth more time. */
+    private List<String> awaited() {
+        boolean mayChange = tally.executions() < PATIENT_EXECUTIONS;
+        return assessments().stream().filter(one -> one.type() == ObligationType.SWEPT
+                ? one.state() == Assessment.State.MISSING
+                : one.preventsPass() && mayChange).map(Assessment::name).toList();
     }
 
     private boolean needsFault(Assessment open) {

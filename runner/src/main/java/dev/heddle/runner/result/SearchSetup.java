@@ -65,7 +65,8 @@ public record SearchSetup(Subject subject, Budget budget, FaultNames faults, Acc
         List<String> disabled = new ArrayList<>(Faults.ids(Faults.all(options.header().network())));
         disabled.removeAll(enabled);
         Budget budget = new Budget(
-                options.executions(), options.timeNanos(), options.keepGoing(), ExecutionBounds.of(options, target));
+                options.executions(), options.time().maxNanos(), options.keepGoing(),
+                ExecutionBounds.of(options, target));
         return new SearchSetup(
                 Subject.of(options.header()), budget, new FaultNames(enabled, disabled), accepted, new TreeMap<>());
     }

@@ -8,8 +8,6 @@ import dev.heddle.harness.search.Search;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.SearchResult;
 import dev.heddle.harness.search.Tally;
-import dev.heddle.harness.search.sweep.Matrix;
-import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.runner.ResolvedTarget;
@@ -63,7 +61,8 @@ public final class ScenarioSearch {
                 .owing(missing)
                 .profiledBy(new ExecutionProfiler(context.listener()::note));
         context.control().onStop(search::stop);
-        SearchResult own = runOrSaveAndThrow(search);
+        ProgressLine line = new ProgressLine(options.time(), options.executions() / distribution.shard().of(), missing);
+        SearchResult own = runOrSaveAndThrow(search, line);
         List<CounterexampleFiles.Saved> failures = files.save(own.failures());
         // Line coverage analysis takes a second, and says little if the search stopped at its first failure.
         ReachedCode reached = failures.isEmpty() || options.keepGoing() ? reached(own.tally()) : ReachedCode.NONE;
@@ -74,9 +73,9 @@ public final class ScenarioSearch {
         return new Result(failures, total, headStartNanos + ownNanos, reached);
     }
 
-    private SearchResult runOrSaveAndThrow(Search search) {
+    private SearchResult runOrSaveAndThrow(Search search, ProgressLine line) {
         try {
-            return search.run(() -> observe(search.failures(), search.tally()));
+            return search.run(() -> observe(search, line));
         } catch (Throwable e) {
             files.save(search.failures()).stream().map(CounterexampleFiles.Saved::schedule).filter(Objects::nonNull)
                     .forEach(file -> context.listener().note(
@@ -90,18 +89,16 @@ public final class ScenarioSearch {
         }
     }
 
-    private void observe(List<FailingExecution> failures, Tally tally) {
+    private void observe(Search search, ProgressLine line) {
+        List<FailingExecution> failures = search.failures();
+        Tally tally = search.tally();
         if (nanosToFailure == 0 && !failures.isEmpty()) {
             nanosToFailure = tally.nanos();
         }
         files.save(failures);
         sampleBranches(tally);
         List<String> lines = new ArrayList<>(distribution.processes(tally));
-        Matrix sweep = tally.statistics().sweep();
-        String trials = sweep.cells().isEmpty() ? "" : Quantity.of(sweep.count(Matrix.CellStatus.PASSED)) + " of "
-                + Quantity.of(sweep.cells().size(), "sweep trial") + ", ";
-        lines.add(Quantity.of(tally.executions(), "execution") + ", " + trials
-                + Math.round(tally.nanos() / 1e9) + " s");
+        lines.add(line.of(search.progress(), tally));
         context.listener().progress(String.join("\n", lines));
     }
 

@@ -11,7 +11,9 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.TimeBudget;
 import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.strategy.SweepLimits;
 import dev.heddle.harness.support.secret.SecretOptions;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.minimizer.MinimizerOptions;
@@ -23,7 +25,6 @@ import dev.heddle.runner.obligation.ObligationType;
 import dev.heddle.runner.obligation.ScenarioFacts;
 import dev.heddle.runner.obligation.Waivers;
 import dev.heddle.runner.pipeline.FuzzRun;
-import dev.heddle.runner.process.JvmFlags;
 import dev.heddle.runner.search.Distribution;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -41,9 +42,7 @@ public record SearchSettings(SettingValues values) {
     private static final String NO_BUG = "none";
     private static final long EXECUTIONS_IN_BUILD = 1_000;
 
-    /**
-     * Returns the settings of a search in a build. By default it has no time limit, so its result is always the same.
-     */
+    /** Returns the settings of a search in a build, which has a fixed seed by default. */
     public static SearchSettings inBuild(SettingValues values) {
         return new SearchSettings(values.with(Settings.SEED, values.seed()));
     }
@@ -54,7 +53,7 @@ public record SearchSettings(SettingValues values) {
     }
 
     /**
-     * Returns the settings of a search that a person has started: a minute with a new seed, unless they say otherwise.
+     * Returns the settings of a search that a person has started. By default, its seed is new, and only time limits it.
      *
      * @throws UsageException for a shard without a seed
      */
@@ -63,7 +62,7 @@ public record SearchSettings(SettingValues values) {
             requireSeed(values, values.spelling(Settings.SHARD));
         }
         return values.with(Settings.SEED, values.find(Settings.SEED).orElse(freshSeed))
-                .withDefaultLimit(Settings.TIME, JvmFlags.INTERACTIVE_TIME);
+                .withDefaultLimit(Settings.EXECUTIONS, Long.MAX_VALUE);
     }
 
     /** Rejects an option that divides a search among processes, unless the user has chosen the seed. */
@@ -176,7 +175,7 @@ public record SearchSettings(SettingValues values) {
     /** Returns the waivers. A user who limits the executions or the trials has chosen how far the sweep gets. */
     private Waivers waivers(Target target) {
         Waivers named = values.waivers(target.declarations());
-        boolean limitsSweep = values.has(Settings.EXECUTIONS) || values.has(Settings.TRIALS);
+        boolean limitsSweep = limitsExecutions() || values.has(Settings.TRIALS);
         return limitsSweep ? named.plus(List.of(ObligationType.SWEPT.id())) : named;
     }
 
@@ -186,8 +185,18 @@ public record SearchSettings(SettingValues values) {
         return new SearchOptions(header, Set.copyOf(resolved.invariants()),
                 RunOptions.of(header).withLimits(limits(resolved.target(), header.timing())),
                 events(resolved.target(), header),
-                executions(), values.limit(Settings.TIME), values.jobs(),
+                executions(), time(), values.jobs(),
                 values.get(Settings.KEEP_GOING));
+    }
+
+    private TimeBudget time() {
+        boolean hasOwnBudget = limitsExecutions() || values.has(Settings.TIME);
+        return hasOwnBudget ? TimeBudget.of(values.limit(Settings.TIME)) : TimeBudget.DEFAULT;
+    }
+
+    /** Returns true if the user has chosen a number of executions. */
+    private boolean limitsExecutions() {
+        return values.limit(Settings.EXECUTIONS) != Long.MAX_VALUE;
     }
 
     private Limits limits(Target target, Timing timing) {
@@ -216,7 +225,13 @@ public record SearchSettings(SettingValues values) {
         return Settings.EVENTS.apply(values, new FuzzSettings(
                 target.workload(), target.clients(), target.preferences().commands(), faults, weights,
                 values.find(Settings.ROLLOUT_GAP).map(Duration::ofNanos).orElse(FuzzSettings.ROLLOUT_GAP),
-                values.find(Settings.TRIALS).orElse(FuzzSettings.trialsFor(limits(target, header.timing())))));
+                sweep(target, header)));
+    }
+
+    private SweepLimits sweep(Target target, Header header) {
+        int commands = values.find(Settings.COMMANDS).orElse(target.maxCommands());
+        return values.find(Settings.TRIALS).map(trials -> SweepLimits.ofTrials(trials, commands))
+                .orElseGet(() -> SweepLimits.beside(limits(target, header.timing()), commands));
     }
 
     /** Rejects a weight for a disabled fault. */

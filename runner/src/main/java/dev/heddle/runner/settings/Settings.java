@@ -97,7 +97,7 @@ public final class Settings {
             number(0, Integer.MAX_VALUE),
             "The maximum number of commands in an execution. Default: random for each execution.",
             EVENTS.bind((events, commands) -> new FuzzSettings(events.workload(), events.clients(), commands,
-                    events.faults(), events.weights(), events.rolloutGap(), events.trials())));
+                    events.faults(), events.weights(), events.rolloutGap(), events.sweep())));
 
     public static final Setting<Long> MAX_DELIVERIES = add("maxDeliveries", new Role(SCENARIOS, EXECUTION),
             number(1),
@@ -115,7 +115,8 @@ public final class Settings {
 
     public static final Setting<Integer> TRIALS = add("trials", new Role(SCENARIOS, EXECUTION),
             number(0, Integer.MAX_VALUE),
-            "The number of sweep trials before each random execution; 0 disables the sweep. Default: 4 per round.");
+            "The number of sweep trials before each random execution; 0 disables the sweep. Default: 32 per round,"
+                    + " of which at most 4 need a start or a recovery phase of their own.");
 
     public static final Setting<Long> ROLLOUT_GAP = add("rolloutGap", new Role(SCENARIOS, EXECUTION), DURATION,
             "How long all nodes must be available before a rolling update replaces the next node. Default: 20s.");
@@ -140,8 +141,8 @@ public final class Settings {
 
     public static final Setting<Long> TIME = add("time", new Role(BOTH, SEARCH),
             DURATION,
-            "The time limit, such as 30s or 5m. Default: no limit, but 60s for the fuzz command if no"
-                    + " number of executions is given.");
+            "The time limit, such as 30s or 5m. Default: no limit for existing tests, or if a number of executions"
+                    + " is given; otherwise a minute, and then until the obligations are met, for at most 10m.");
 
     public static final Setting<List<String>> WAIVE = add("waives", new Role(BOTH, SEARCH),
             texts("NAME"),

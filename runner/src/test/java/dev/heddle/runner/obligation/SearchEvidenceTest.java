@@ -2,6 +2,7 @@ package dev.heddle.runner.obligation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.inject.fault.CallFault;
@@ -36,6 +37,7 @@ class SearchEvidenceTest {
             new Remark(Remark.Topic.FAULT, "crash"), 1L,
             new Remark(Remark.Topic.SURVEYED_REQUEST, "GET /health"), 1L,
             new Remark(Remark.Topic.SURVEYED_REQUEST, TRANSFER), 1L,
+            Remark.ofBatch(Remark.Topic.OWED_BATCH, 0), 1L,
             new Remark(Remark.Topic.SURVEYED, ""), 1L));
     private RequestResults.RequestOutcome transfer = RequestResults.RequestOutcome.SUCCEEDED;
     private Matrix.CellStatus trial = Matrix.CellStatus.PASSED;
@@ -43,20 +45,21 @@ class SearchEvidenceTest {
     private List<String> upgraded = List.of();
     private Waivers waivers = Waivers.NONE;
     private int shard = 1;
+    private long executions = EXECUTIONS;
 
     private SearchEvidence evidence() {
         ScenarioFacts scenario = new ScenarioFacts(
                 List.of(new ScenarioFacts.Check("balanced", "a recovery phase", false, false, false, true)),
                 new ScenarioFacts.Demands(new Declarations(List.of("n1"), upgraded, List.of(), List.of()),
-                        List.of("GET /health", TRANSFER), faults, 4),
+                        List.of("GET /health", TRANSFER), faults),
                 new ScenarioFacts.Activity(1, true, true, true), waivers);
         RequestResults requests = new RequestResults(new TreeMap<>(Map.of(
                 "GET /health", new RequestResults.Best(RequestResults.RequestOutcome.SUCCEEDED, ""),
                 TRANSFER, new RequestResults.Best(transfer, "401"))), new TreeMap<>());
         SearchStatistics statistics = new SearchStatistics(0, 0, 0,
-                new TreeMap<>(Map.of(ExecutionEnd.RECOVERY_PHASE, EXECUTIONS)), 1, remarks, new TreeMap<>(), sweep(),
+                new TreeMap<>(Map.of(ExecutionEnd.RECOVERY_PHASE, executions)), 1, remarks, new TreeMap<>(), sweep(),
                 new SearchCoverage(remarks.keySet(), requests));
-        return new SearchEvidence(scenario, new Tally(EXECUTIONS, 1_000, 50, 50, statistics, 0),
+        return new SearchEvidence(scenario, new Tally(executions, 1_000, 50, 50, statistics, 0),
                 new SearchEvidence.Completeness(shard, 2, Optional.empty()));
     }
 
@@ -102,7 +105,8 @@ class SearchEvidenceTest {
         transfer = best;
 
         assertEquals(List.of(ObligationType.SERVED), unmet());
-        assertEquals(new MissingEvidence(1, List.of(TRANSFER), false), evidence().missing());
+        assertEquals(new MissingEvidence(1, List.of(TRANSFER), false, List.of("served:" + TRANSFER)),
+                evidence().missing());
     }
 
     @ParameterizedTest
@@ -118,7 +122,8 @@ class SearchEvidenceTest {
         upgraded = List.of("n1 in the new version");
 
         assertEquals(List.of(ObligationType.STARTED), unmet());
-        assertEquals(new MissingEvidence(0, List.of(), true), evidence().missing());
+        assertEquals(new MissingEvidence(0, List.of(), true, List.of("started:" + upgraded.get(0))),
+                evidence().missing());
     }
 
     @Test
@@ -173,5 +178,22 @@ class SearchEvidenceTest {
             assertEquals(List.of("n1 did not come up in 10 of 10 executions: it exited"),
                     new EvidenceLines(evidence()).ofInconclusive());
         }
+    }
+
+    @Test
+    void aSearchWaitsForEachOwedTrialButNotForeverForARequest() {
+        assertEquals(List.of(), evidence().missing().awaited());
+        transfer = RequestResults.RequestOutcome.REJECTED;
+        trial = Matrix.CellStatus.NOT_TRIED;
+        assertEquals(List.of("served:" + TRANSFER, "swept:n* -> db: get"), evidence().missing().awaited());
+
+        executions = 1_000;
+        assertEquals(List.of("swept:n* -> db: get"), evidence().missing().awaited());
+    }
+
+    @Test
+    void anUnfinishedSurveyPreventsAPass() {
+        remarks.remove(new Remark(Remark.Topic.SURVEYED, ""));
+        assertTrue(evidence().unmet().get(0).reason().startsWith("the time ran out before the sweep had listed"));
     }
 }

@@ -14,6 +14,7 @@ import dev.heddle.invariants.RecoveryPhaseMonitor;
 import dev.heddle.system.command.SessionCalls;
 import dev.heddle.system.definition.Definition;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,6 +33,9 @@ import java.util.stream.IntStream;
  */
 record Availability(Definition scenario, Duration limit,
         Predicate<ClientEvent.Replied> serves) implements Invariant {
+    /** The most sessions that are retried although they have succeeded. */
+    private static final int MAX_SERVED_SESSIONS = 12;
+
     @Override
     public String id() {
         return "available";
@@ -52,6 +56,9 @@ record Availability(Definition scenario, Duration limit,
         private final Map<String, ClientEvent> commands = new LinkedHashMap<>();
         /** The commands for which no retry has been answered in this round's recovery phase. */
         private final Map<String, ClientEvent> unconfirmed = new LinkedHashMap<>();
+        /** The texts of the running sessions by operation, and of those whose last run has succeeded, in order. */
+        private final Map<Integer, String> openSessions = new HashMap<>();
+        private final List<String> servedSessions = new ArrayList<>();
         /** The command text of each retry, by operation. */
         private final Map<Integer, String> repetitions = new HashMap<>();
         /** The time at which each singleton was last seen running. */
@@ -111,6 +118,7 @@ record Availability(Definition scenario, Duration limit,
                 ClientEvent event = events.get(seen);
                 if (event instanceof ClientEvent.Replied reply) {
                     replied(repetitions.get(reply.operation()), reply);
+                    noteSession(reply);
                 } else if (event.begins(ClientEvent.Role.CALL)) {
                     // A session is retried as a whole, because its calls depend on each other.
                     continue;
@@ -120,8 +128,28 @@ record Availability(Definition scenario, Duration limit,
                     commands.putIfAbsent(event.text(), event);
                     unconfirmed.putIfAbsent(event.text(), event);
                 }
+                if (event.begins(ClientEvent.Role.SESSION) && commands.containsKey(event.text())) {
+                    openSessions.put(event.operation(), event.text());
+                }
             }
             return unconfirmed.values();
+        }
+
+        private void noteSession(ClientEvent.Replied reply) {
+            String session = openSessions.remove(reply.operation());
+            servedSessions.remove(session);
+            if (session != null && serves.test(reply)) {
+                servedSessions.add(session);
+            }
+        }
+
+        /** Keeps a long sweep from retrying all its successful sessions at once, which is slow and adds little. */
+        private void forgetOldSessions() {
+            while (servedSessions.size() > MAX_SERVED_SESSIONS) {
+                String oldest = servedSessions.remove(0);
+                commands.remove(oldest);
+                unconfirmed.remove(oldest);
+            }
         }
 
         private boolean isReadBack(ClientEvent event) {
@@ -157,7 +185,11 @@ record Availability(Definition scenario, Duration limit,
 
         @Override
         public List<Query> queries(Cluster cluster) {
-            List<Query> queries = unconfirmed(cluster).stream().map(command -> new Query(command.client(),
+            Collection<ClientEvent> open = unconfirmed(cluster);
+            if (!repeating) {
+                forgetOldSessions();
+            }
+            List<Query> queries = open.stream().map(command -> new Query(command.client(),
                     scenario.receiversLike(command), command.text())).toList();
             repeating = true;
             // A retry could mask a lost write, so all acknowledged commands are read back first.
@@ -168,6 +200,12 @@ record Availability(Definition scenario, Duration limit,
         @Override
         public boolean awaits(Cluster cluster) {
             return isOwedBy(cluster) && !unconfirmed(cluster).isEmpty();
+        }
+
+        /** Returns true, because this property sends further commands itself. */
+        @Override
+        public boolean isSettled(Cluster cluster) {
+            return true;
         }
 
         @Override

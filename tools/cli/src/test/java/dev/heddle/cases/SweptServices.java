@@ -15,13 +15,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 
 /** Small services whose bugs need a fault at one particular call. */
 public final class SweptServices {
@@ -53,7 +60,7 @@ public final class SweptServices {
 
     /** Returns a service that must never book the entry "wrong". */
     private static ProcessScenario booking(Function<Ledger, Consumer<String>> start) {
-        var ledger = Scenario.fake(Ledger.class, () -> new MemoryLedger(new ArrayList<>()));
+        var ledger = Scenario.fake(Ledger.class, () -> new MemoryLedger(new CopyOnWriteArrayList<>()));
         return Scenario.processes(1, () -> serve(start.apply(ledger.client()))).uses(ledger)
                 .clientsSend(rng -> "POST /" + rng.number())
                 .never("wrong-entry", s -> s.of(ledger).entries().contains("wrong"))
@@ -129,7 +136,20 @@ public final class SweptServices {
         });
     }
 
+    /** Goes wrong if a request begins while the call of an earlier second is still open. */
     static Scenario overtaken() {
+        return booking(ledger -> {
+            Queue<Long> open = new ConcurrentLinkedQueue<>();
+            return id -> {
+                long now = System.currentTimeMillis();
+                open.add(now);
+                ledger.book(now - open.element() > 500 ? "wrong" : id).whenComplete((done, lost) -> open.remove(now));
+            };
+        });
+    }
+
+    /** Goes wrong if any two requests overlap. */
+    static Scenario overlaps() {
         return booking(ledger -> {
             AtomicInteger open = new AtomicInteger();
             return id -> ledger.book(open.getAndIncrement() > 0 ? "wrong" : id)
@@ -201,5 +221,16 @@ public final class SweptServices {
                 .clientsSend(rng -> "POST /" + rng.number())
                 .tolerates(Fault.SERVICE, Fault.SLOW_SERVICE, Fault.HANG, Fault.HTTP_ERROR, Fault.CRASH, Fault.PAUSE,
                         Fault.SHUTDOWN);
+    }
+
+    /** Writes a log file on a thread that runs none of the application's code. */
+    static Scenario logsInBackground() {
+        return Scenario.processes(1, () -> {
+            StreamHandler file = new StreamHandler(Files.newOutputStream(Path.of("log")), new SimpleFormatter());
+            serve(id -> {
+                file.publish(new LogRecord(Level.INFO, id));
+                CompletableFuture.runAsync(file::flush);
+            });
+        }).clientsSend(rng -> "POST /" + rng.number()).tolerates(Fault.CRASH);
     }
 }

@@ -166,8 +166,8 @@ class MergeCommandTest {
     @Test
     void aPartOfAnotherVersionIsRefusedInOneLine() throws IOException {
         Path part = onlyPart();
-        Files.writeString(part, "{\"heddleResult\":6,\"outcome\":{}}");
-        assertRefused(part + " has format version 6, but this release of Heddle requires version 5;"
+        Files.writeString(part, "{\"heddleResult\":7,\"outcome\":{}}");
+        assertRefused(part + " has format version 7, but this release of Heddle requires version 6;"
                 + " use the same version");
         assertEquals(1, merge().err().lines().count());
     }

@@ -27,6 +27,7 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.search.Search;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.SearchResult;
+import dev.heddle.harness.search.TimeBudget;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.loading.BundledJars;
 import dev.heddle.loading.TargetClassPath;
@@ -218,7 +219,7 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
                 weights(target));
         return new Search(() -> target(h.nodes()), new SearchOptions(
                 own, ids(target), options(own), settings, executions,
-                Long.MAX_VALUE, 1, false))
+                TimeBudget.UNLIMITED, 1, false))
                 .run(() -> {});
     }
 

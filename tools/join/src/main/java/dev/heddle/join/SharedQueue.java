@@ -25,6 +25,8 @@ final class SharedQueue implements ExecutionQueue {
     private final long startNanos = WallClock.nanos();
     /** The search's elapsed time when this process joined. */
     private final long earlierNanos;
+    /** The time limit. It is not extended, because no process has all the evidence before the end. */
+    private final long timeNanos;
     private final Map<Thread, Worker> workers = new ConcurrentHashMap<>();
     /** This process's lowest execution number for each kind of failure. */
     private final Map<String, Long> failures = new ConcurrentSkipListMap<>();
@@ -38,6 +40,7 @@ final class SharedQueue implements ExecutionQueue {
     SharedQueue(Members members, SearchOptions options) {
         this.members = members;
         this.options = options;
+        timeNanos = options.time().minNanos();
         earlierNanos = members.update(state -> state).nanos();
     }
 
@@ -71,7 +74,7 @@ final class SharedQueue implements ExecutionQueue {
     }
 
     private boolean isOver(Request request) {
-        return request.nanos() > options.timeNanos();
+        return request.nanos() > timeNanos;
     }
 
     private synchronized RepeatedFailures repeated(SearchState state) {
@@ -108,7 +111,7 @@ final class SharedQueue implements ExecutionQueue {
     @Override
     public synchronized boolean needs(long number) {
         return repeated != null
-                || number < bound && earlierNanos + WallClock.nanos() - startNanos <= options.timeNanos();
+                || number < bound && earlierNanos + WallClock.nanos() - startNanos <= timeNanos;
     }
 
     @Override
@@ -119,7 +122,7 @@ final class SharedQueue implements ExecutionQueue {
     /** Compares the budget with the processes' own counts, so that incorrect shared state cannot result in a pass. */
     Optional<String> lostExecutions() {
         SearchState state = members.update(search -> search);
-        long needed = state.nanos() > options.timeNanos() ? state.bound() : options.executions();
+        long needed = state.nanos() > timeNanos ? state.bound() : options.executions();
         long finished = members.finished();
         return finished >= needed ? Optional.empty()
                 : Optional.of("the participating processes finished only " + Quantity.of(finished, "execution")

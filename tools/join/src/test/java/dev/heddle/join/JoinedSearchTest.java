@@ -22,6 +22,7 @@ import dev.heddle.harness.search.FailingExecution;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.search.TimeBudget;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.UsageException;
@@ -91,7 +92,7 @@ class JoinedSearchTest {
 
     private static SearchOptions options(boolean keepGoing) {
         RunOptions run = RunOptions.on(NetworkKind.FIFO).withLimits(Limits.ofTime(Duration.ofMinutes(1)));
-        return new SearchOptions(null, Set.of(), run, null, 50_000, Long.MAX_VALUE, 1, keepGoing);
+        return new SearchOptions(null, Set.of(), run, null, 50_000, TimeBudget.UNLIMITED, 1, keepGoing);
     }
 
     private static FailingExecution find(long execution) {

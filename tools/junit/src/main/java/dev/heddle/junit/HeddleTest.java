@@ -34,7 +34,7 @@ public @interface HeddleTest {
     /** The maximum number of executions; 0 means 1,000, or unlimited if a time limit is set. */
     long executions() default 0;
 
-    /** The time limit for the search; 0 for no limit. */
+    /** The time limit for the search; 0 means one to ten minutes, or no limit if the executions are set. */
     long timeSeconds() default 0;
 
     /** The time limit for minimizing a failure; 0 for no limit. */

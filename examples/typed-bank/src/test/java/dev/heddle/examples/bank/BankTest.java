@@ -21,6 +21,7 @@ import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.search.Search;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.SearchResult;
+import dev.heddle.harness.search.TimeBudget;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.invariants.linearizability.Linearizability;
 import dev.heddle.loading.TargetClassPath;
@@ -83,7 +84,7 @@ class BankTest {
                 new FuzzSettings(sample.workload(), sample.clients(), -1, sample.faults(), Map.of());
         return new Search(() -> target(4, bugs), new SearchOptions(header, Set.of(Linearizability.ID),
                 RunOptions.of(header), settings, executions,
-                Long.MAX_VALUE, 1, false))
+                TimeBudget.UNLIMITED, 1, false))
                 .run(() -> {});
     }
 

@@ -15,15 +15,10 @@ public record FocusedWorkload(Workload workload, List<String> kinds) implements 
 
     @Override
     public Draw next(int count, Rng rng) {
-        return at(count, count, rng);
-    }
-
-    /** Returns the next command, with the kind that belongs to the given 0-based position. */
-    public Draw at(int position, int count, Rng rng) {
-        if (kinds.isEmpty() || position % 2 == 1) {
+        if (count % 2 == 1) {
             return workload.next(count, rng);
         }
-        return catalog().draw(kinds.get(position / 2 % kinds.size()), () -> workload.next(count, rng));
+        return catalog().draw(kinds.get(count / 2 % kinds.size()), () -> workload.next(count, rng));
     }
 
     @Override

@@ -92,7 +92,14 @@ public enum CallFault {
      * @param fits tests a completed call
      * @param action returns the fault, or null if it is not possible
      */
-    public record Injection(String move, Moment moment, Predicate<Call> fits, Function<Aim, Action> action) {}
+    public record Injection(String move, Moment moment, Predicate<Call> fits, Function<Aim, Action> action) {
+
+        /** Returns true if the fault hits only its call or its connection, and leaves nodes and links as they are. */
+        public boolean hitsOnlyItsCall() {
+            return Set.of("fail-call", "slow-service", "reset", "drop").contains(move)
+                    || Stream.of(Impairment.values()).map(Impairment::id).anyMatch(move::equals);
+        }
+    }
 
     /**
      * The call that a fault is about to hit.

@@ -4,7 +4,6 @@ import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.inject.fault.Faults;
-import dev.heddle.harness.run.Limits;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -21,18 +20,14 @@ import java.util.stream.Collectors;
  * @param faults the kinds of fault that may happen
  * @param weights the user's weights by move name; the others are drawn
  * @param rolloutGap the minimum time for which all nodes serve before a rollout replaces the next one
- * @param trials the number of sweep trials before each random execution; 0 disables the sweep
  */
 public record FuzzSettings(Workload workload, int clients, int commands, Set<FaultKind> faults,
-        Map<String, Double> weights, Duration rolloutGap, int trials) {
+        Map<String, Double> weights, Duration rolloutGap, SweepLimits sweep) {
     /**
      * The default gap. With a shorter one, every cluster with a singleton would hit a known Akka defect
      * (docs/bugs-found.md), which the {@code shutdown} fault finds.
      */
     public static final Duration ROLLOUT_GAP = Duration.ofSeconds(20);
-
-    /** The default number of sweep trials for each round of a random execution. */
-    private static final long TRIALS_PER_ROUND = 4;
 
     /** The name of the move that restarts a node. */
     static final String RECOVER = "recover";
@@ -55,12 +50,7 @@ public record FuzzSettings(Workload workload, int clients, int commands, Set<Fau
     /** Creates settings with the default rollout gap, and without a sweep. */
     public FuzzSettings(
             Workload workload, int clients, int commands, Set<FaultKind> faults, Map<String, Double> weights) {
-        this(workload, clients, commands, faults, weights, ROLLOUT_GAP, 0);
-    }
-
-    /** Returns the default number of sweep trials before each random execution with the given limits. */
-    public static int trialsFor(Limits limits) {
-        return (int) Math.min(Integer.MAX_VALUE, TRIALS_PER_ROUND * limits.rounds());
+        this(workload, clients, commands, faults, weights, ROLLOUT_GAP, SweepLimits.NO_SWEEP);
     }
 
     /** Returns false if the user has set the weight of the move with this name to zero. */
@@ -84,14 +74,14 @@ public record FuzzSettings(Workload workload, int clients, int commands, Set<Fau
     }
 
     public FuzzSettings withWorkload(Workload other) {
-        return new FuzzSettings(other, clients, commands, faults, weights, rolloutGap, trials);
+        return new FuzzSettings(other, clients, commands, faults, weights, rolloutGap, sweep);
     }
 
     /** Returns these settings with more weights. The user's own weights take precedence. */
     public FuzzSettings withDefaultWeights(Map<String, Double> defaults) {
         Map<String, Double> all = new TreeMap<>(defaults);
         all.putAll(weights);
-        return new FuzzSettings(workload, clients, commands, faults, all, rolloutGap, trials);
+        return new FuzzSettings(workload, clients, commands, faults, all, rolloutGap, sweep);
     }
 
     /** Returns false if there is no workload, or if the user has turned commands off. */
@@ -106,6 +96,6 @@ public record FuzzSettings(Workload workload, int clients, int commands, Set<Fau
 
     public FuzzSettings withFaults(Predicate<FaultKind> kept) {
         return new FuzzSettings(workload, clients, commands, faults.stream().filter(kept).collect(Collectors.toSet()),
-                weights, rolloutGap, trials);
+                weights, rolloutGap, sweep);
     }
 }

@@ -92,6 +92,9 @@ public record Profile(int size, Turn turn, double stallRate,
     static final Profile PLAIN =
             new Profile(MAX_SIZE, new Turn(Algorithm.POS, 0, 1, 1), 0, 0, 0, 0, 0, 0);
 
+    /** The profile that only preempts threads. */
+    public static final Profile PREEMPTING = new Profile(MAX_SIZE, PLAIN.turn, 0, RARELY, 0, 0, 0, 0);
+
     /** Draws the profile for the execution with the given 0-based number. */
     public static Profile draw(long number, Rng rng) {
         return new Profile((int) Math.min(MAX_SIZE, (long) MIN_SIZE << Math.min(number, Integer.SIZE)),

@@ -4,6 +4,7 @@ import dev.heddle.harness.search.sweep.Matrix.Row;
 import dev.heddle.harness.search.sweep.Matrix.Stage;
 import dev.heddle.harness.search.sweep.SweepContext.Span;
 import dev.heddle.harness.world.call.CallSite;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -46,19 +47,36 @@ final class Baseline {
 
     /** Adds a completed phase without faults. The system is assumed to be idle in its second half. */
     void add(Observations survey, RequestSequence sequence, SweepContext context) {
-        long idleNanos = survey.lastRequestNanos + (survey.endNanos - survey.lastRequestNanos) / 2;
         survey.timers.stream().filter(set -> set.timer().armed() || set.timer().hasFired())
                 .forEach(set -> routineTimers.add(set.kind()));
         context.world().armed().forEach(timer -> backgroundOwners.add(Observations.ownerOf(timer.owner())));
         survey.overdueCalls().forEach(unanswered::add);
         repliesToRequests &= survey.openRequests == 0;
         survey.calls.stream().collect(Collectors.groupingBy(Sighting::site, LinkedHashMap::new, Collectors.toList()))
-                .values().forEach(calls -> addIfPoll(calls, idleNanos, context));
+                .values().forEach(calls -> addIfPoll(calls, survey, context));
+        for (Sighting seen : DistinctCalls.withFewMigrations(survey.calls)) {
+            stageOf(seen, survey).ifPresent(stage -> addTrials(stage, seen, sequence, context));
+        }
+        measureGaps(survey);
+    }
+
+    private void measureGaps(Observations survey) {
+        Set<CallSite> known = new HashSet<>();
+        long newsNanos = survey.firstRequestNanos;
         long previousNanos = survey.lastRequestNanos;
         for (Sighting seen : survey.calls) {
-            boolean poll = polls.contains(seen.site());
-            stageOf(seen, survey).ifPresent(stage -> addTrials(stage, seen, sequence, context));
-            if (!poll && seen.nanos() > previousNanos) {
+            if (polls.contains(seen.site())) {
+                continue;
+            }
+            boolean isNew = known.add(seen.site());
+            if (isNew && seen.call().cause() == ClientRequest.NONE) {
+                // Any earlier request may have caused a late call, and the calls of the later ones hide its delay.
+                longestGapNanos = Math.max(longestGapNanos, seen.nanos() - newsNanos);
+            }
+            if (isNew) {
+                newsNanos = Math.max(newsNanos, seen.nanos());
+            }
+            if (seen.nanos() > previousNanos) {
                 longestGapNanos = Math.max(longestGapNanos, seen.nanos() - previousNanos);
                 longestReactionNanos = Math.max(longestReactionNanos, seen.nanos() - survey.lastRequestNanos);
                 previousNanos = seen.nanos();
@@ -87,13 +105,18 @@ final class Baseline {
         });
     }
 
-    private void addIfPoll(List<Sighting> calls, long idleNanos, SweepContext context) {
+    private void addIfPoll(List<Sighting> calls, Observations survey, SweepContext context) {
         Sighting first = calls.get(0);
         long lastNanos = calls.get(calls.size() - 1).nanos();
-        if (lastNanos > idleNanos && lastNanos - first.nanos() > context.nanos(Span.GAP)
-                && !steadyCalls.contains(first.site())) {
+        long idleNanos = survey.lastRequestNanos + (survey.endNanos - survey.lastRequestNanos) / 2;
+        // Calls that follow each request after some delay are spread over no more time than the requests.
+        long requestsNanos = survey.lastRequestNanos - survey.firstRequestNanos;
+        boolean repeats = lastNanos - first.nanos() > requestsNanos + context.nanos(Span.GAP);
+        // A pool checks its idle connections so rarely that a survey sees that only once.
+        boolean isUpkeep = first.nanos() > idleNanos && first.isReadByLibrary();
+        if (lastNanos > idleNanos && (repeats || isUpkeep) && !steadyCalls.contains(first.site())) {
             polls.add(first.site());
-            if (first.requests() == 0 && IntStream.range(1, calls.size())
+            if (repeats && first.requests() == 0 && IntStream.range(1, calls.size())
                     .allMatch(i -> calls.get(i).nanos() - calls.get(i - 1).nanos() <= context.nanos(Span.CALM))) {
                 frequentPolls.add(first.site());
             }

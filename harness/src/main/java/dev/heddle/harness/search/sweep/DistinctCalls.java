@@ -6,6 +6,7 @@ import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.call.CallSite;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,11 +23,27 @@ final class DistinctCalls {
     private static final int MAX_PATHS = 12;
     /** The most kinds of request for which the same lines are swept. */
     private static final int MAX_REQUESTS = 32;
+    /** The most changes by a migration tool that get a row, besides the tool's first call. */
+    private static final int MAX_MIGRATION_CHANGES = 3;
 
     private final Map<Family, List<CallId>> families = new HashMap<>();
 
     /** The calls that the same lines make with the same verb or statement. */
     private record Family(Stage stage, CallId.Route route, int fingerprint) {}
+
+    /** Returns the calls, but of a migration tool only the first call and a few changes, up to its last. */
+    static List<Sighting> withFewMigrations(List<Sighting> calls) {
+        Map<CallSite, Sighting> migrations = new LinkedHashMap<>();
+        calls.stream().filter(seen -> seen.call().isMigration())
+                .forEach(seen -> migrations.putIfAbsent(seen.site(), seen));
+        List<Sighting> changes = migrations.values().stream()
+                .filter(seen -> seen.site().consequence() != CallPurpose.Consequence.NONE).toList();
+        List<Sighting> kept = new ArrayList<>(migrations.values().stream().limit(1).toList());
+        for (int i = 1; i <= MAX_MIGRATION_CHANGES && !changes.isEmpty(); i++) {
+            kept.add(changes.get((changes.size() - 1) * i / MAX_MIGRATION_CHANGES));
+        }
+        return calls.stream().filter(seen -> !seen.call().isMigration() || kept.contains(seen)).toList();
+    }
 
     /** Gives a call a row. Returns empty if it has one already, or if enough similar calls have. */
     Optional<CallSite> add(Stage stage, Sighting seen) {

@@ -63,7 +63,7 @@ record FaultTrial(RequestSequence sequence, int requests, List<PlannedFault> fau
     List<FaultTrial> secondFaults(List<Sighting> calls, SweepContext context) {
         DistinctCalls rows = new DistinctCalls();
         List<FaultTrial> trials = new ArrayList<>();
-        for (Sighting seen : calls) {
+        for (Sighting seen : DistinctCalls.withFewMigrations(calls)) {
             if (seen.recovery() != null) {
                 rows.add(seen.recovery(), seen)
                         .ifPresent(site -> trials
@@ -105,20 +105,41 @@ record FaultTrial(RequestSequence sequence, int requests, List<PlannedFault> fau
                 || one.injection.moment() == Moment.STEP || one.fault == CallFault.UPGRADE_AFTER);
     }
 
+    /** Returns true if the trial may restart a node, and so erase the damage that earlier trials have done. */
+    boolean disturbsNodes() {
+        return !faults.stream().allMatch(one -> one.injection.hitsOnlyItsCall());
+    }
+
+    boolean isConcurrent() {
+        return sequence.burst() > 1;
+    }
+
+    FaultTrial withRequests(int count) {
+        return new FaultTrial(sequence, count, faults);
+    }
+
     /** Returns a number that is lower for trials that are more likely to fail. */
     int rank() {
         Row row = last().row;
         // A second restart takes long, and erases the state that the first fault has left.
-        int stage = !row.stage().isRecovery() ? row.stage().ordinal() : last().fault.restartsNode() ? 2 : 0;
-        return last().fault.rank() + 2 * (row.site().consequence().ordinal() + stage);
+        int penalty = row.stage().isRecovery() && last().fault.restartsNode() ? 2 : 0;
+        return last().fault.rank() + 2 * (row.site().consequence().ordinal() + penalty);
+    }
+
+    /** Returns false if the call precedes the scenario's readiness condition. */
+    boolean isAllowed() {
+        return last().step >= 0;
     }
 
     Cell untried() {
-        return new Cell(id(), last().step < 0 ? CellStatus.EXCLUDED : CellStatus.NOT_TRIED, "");
+        return new Cell(id(), isAllowed() ? CellStatus.NOT_TRIED : CellStatus.EXCLUDED, "");
     }
 
     /** Returns a one-line description of the trial, up to the given number of faults. */
     String words(int injected) {
+        if (isConcurrent()) {
+            return "concurrent requests without faults";
+        }
         return injected == 0 ? Quantity.of(requests, "request") + " without faults"
                 : faults.stream().limit(injected).map(PlannedFault::words).collect(Collectors.joining(", then "));
     }

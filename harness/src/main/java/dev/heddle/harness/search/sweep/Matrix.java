@@ -16,7 +16,7 @@ public record Matrix(List<Cell> cells) {
     public static final Matrix EMPTY = new Matrix(List.of());
 
     private static final Comparator<Cell> ORDER = Comparator.comparing((Cell cell) -> cell.row().stage)
-            .thenComparingInt(cell -> cell.row().position).thenComparing(cell -> cell.row().toString())
+            .thenComparingInt(cell -> cell.row().position).thenComparing(Cell::row, Matrix::compareTexts)
             .thenComparing(Cell::fault).thenComparing(cell -> cell.id.variant);
 
     /** The reasons why the application makes a call. */
@@ -115,6 +115,15 @@ public record Matrix(List<Cell> cells) {
         Stream.concat(cells.stream(), other.cells.stream()).forEach(cell -> merged.merge(cell.id, cell,
                 BinaryOperator.maxBy(Comparator.comparing(Cell::status).thenComparing(Cell::events))));
         return new Matrix(merged.values().stream().sorted(ORDER).toList());
+    }
+
+    /** Breaks ties between rows. Formatting is slow, and most comparisons are between cells of one row. */
+    private static int compareTexts(Row one, Row other) {
+        if (one.equals(other)) {
+            return 0;
+        }
+        int byPurpose = one.site.id().route().purpose().compareTo(other.site.id().route().purpose());
+        return byPurpose != 0 ? byPurpose : one.toString().compareTo(other.toString());
     }
 
     /** Returns the part with one fault per trial, or the part with two. */

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The calls, timers and replies of one phase, and the rule that tells from them when the system is quiet. */
@@ -26,6 +27,9 @@ final class Observations {
     final List<SetTimer> timers = new ArrayList<>();
     int requests;
     int openRequests;
+    /** True if a client has got an error. */
+    boolean sawError;
+    long firstRequestNanos;
     long lastRequestNanos;
     long endNanos;
 
@@ -47,10 +51,12 @@ final class Observations {
         createdRead = context.world().history().size();
         clientEventsRead = context.world().clients().size();
         lastRequestNanos = context.world().nowNanos();
+        firstRequestNanos = lastRequestNanos;
     }
 
     void begin(long nanos) {
         lastNewsNanos = nanos;
+        firstRequestNanos = nanos;
         lastRequestNanos = nanos;
         activeUntil(nanos);
     }
@@ -67,6 +73,9 @@ final class Observations {
     }
 
     void requested(long nanos) {
+        if (requests == 0) {
+            firstRequestNanos = nanos;
+        }
         requests++;
         lastRequestNanos = nanos;
         activeUntil(nanos);
@@ -90,8 +99,9 @@ final class Observations {
         }
         for (; clientEventsRead < world.clients().size(); clientEventsRead++) {
             ClientEvent event = world.clients().get(clientEventsRead);
-            if (event instanceof ClientEvent.Replied) {
+            if (event instanceof ClientEvent.Replied reply) {
                 unanswered.remove(event.operation());
+                sawError |= reply.error();
             } else {
                 unanswered.add(event.operation());
             }
@@ -120,18 +130,32 @@ final class Observations {
     long quietNanos() {
         long quietNanos = activeNanos + Math.max(context.nanos(Span.CALM), baseline.longestGapNanos)
                 + context.nanos(Span.GAP);
-        return openRequests > 0 && baseline.repliesToRequests
-                ? Math.max(quietNanos, lastRequestNanos + context.nanos(Span.OUTAGE))
+        return owesReply() ? Math.max(quietNanos, lastRequestNanos + context.nanos(Span.OUTAGE))
                 : quietNanos;
     }
 
-    /** Returns the time of the last timer that may start a retry, or 0 if there is none. */
-    long retryNanos(long limitNanos) {
+    /** Returns the time from which the system has been idle for the given span. */
+    long idleNanos(Span span) {
+        return activeNanos + context.nanos(span);
+    }
+
+    /** Returns true if a client lacks a reply that it would get without faults. */
+    boolean owesReply() {
+        return openRequests > 0 && baseline.repliesToRequests;
+    }
+
+    /** Takes over the timers for which an earlier phase has not waited. */
+    void inheritTimers(Observations earlier) {
+        earlier.timers.stream().filter(set -> set.timer.armed()).forEach(timers::add);
+    }
+
+    /** Returns the due times of the timers that may start a retry. */
+    LongStream retryNanos(long limitNanos) {
         // A background thread of a library has long timers for its own purposes.
         return timers.stream().filter(set -> set.timer.armed() && !baseline.routineTimers.contains(set.kind))
                 .filter(set -> set.timer.deadlineNanos() < limitNanos
                         || !baseline.backgroundOwners.contains(ownerOf(set.timer.owner())))
-                .mapToLong(set -> set.timer.deadlineNanos()).max().orElse(0);
+                .mapToLong(set -> set.timer.deadlineNanos());
     }
 
     /** Returns the name of an actor or a thread, without numbers. */

@@ -1,7 +1,9 @@
 package dev.heddle.harness.search.sweep;
 
 import dev.heddle.harness.world.call.Call;
+import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.call.CallSite;
+import dev.heddle.harness.world.delivery.ClientRequest;
 
 /**
  * A call, with the circumstances in which an execution made it.
@@ -28,5 +30,11 @@ record Sighting(Call call, long nanos, long step, int requests, Matrix.Stage rec
         }
         boolean opaque = call.isEncrypted() || call.parties().write() != null;
         return opaque ? exact.withoutRequest(exact.id().occurrence()) : site();
+    }
+
+    /** Returns true if the call changes nothing, and neither the application nor a request is known to cause it. */
+    boolean isReadByLibrary() {
+        return site().consequence() == CallPurpose.Consequence.NONE && site().location().isEmpty()
+                && call.trigger().isEmpty() && call.cause() == ClientRequest.NONE;
     }
 }

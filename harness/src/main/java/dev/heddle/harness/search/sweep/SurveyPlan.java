@@ -8,20 +8,22 @@ import dev.heddle.harness.world.World;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The choice of the next survey. The first two send one request and several. More follow while some kind of request has
- * not succeeded in any, because the calls that it causes are still unknown.
+ * The choice of the next survey. The first sends some random requests, and then one of each kind. More follow while
+ * some kind of request has not succeeded in any, because the calls that it causes are still unknown.
  */
 final class SurveyPlan {
     /** The consecutive surveys without a newly served kind after which the rest is left to the random executions. */
     private static final int MAX_FRUITLESS = 2;
-    /** The most requests that leave the second half of a round idle, where polls are recognized. */
-    private static final int MAX_REQUESTS = 24;
+    /** The most requests that leave most of a round idle, where polls are recognized. */
+    private static final int MAX_REQUESTS = 32;
 
     private final SweepContext context;
     private final RequestCatalog catalog;
@@ -39,27 +41,28 @@ final class SurveyPlan {
     /** Returns the next survey, or empty if there have been enough. */
     Optional<FaultTrial> next() {
         if (completed == 0) {
-            return survey(RequestSequence.FIRST, 1);
-        }
-        if (completed < usualSurveys()) {
-            return survey(RequestSequence.FIRST, SweepContext.SURVEY_REQUESTS);
+            List<String> kinds = catalog.kinds().size() > 1 ? catalog.kinds() : List.of();
+            return Optional.of(survey(kinds, SweepContext.SURVEY_REQUESTS, 1));
         }
         if (context.maxCommands() == 0 || open() == 0 || fruitless == MAX_FRUITLESS) {
             return Optional.empty();
         }
-        List<String> focus = new ArrayList<>(unserved(catalog.kinds()));
+        List<String> kinds = new ArrayList<>(unserved(catalog.kinds()));
         // If a survey has room for few requests, a kind that always fails must not keep the others waiting.
-        Collections.rotate(focus, -completed);
-        return survey(new RequestSequence(completed, List.copyOf(focus)),
-                Math.min(MAX_REQUESTS, SweepContext.SURVEY_REQUESTS + 2 * focus.size()));
+        Collections.rotate(kinds, -completed);
+        // Random requests lie in between, because a request may need their effects to succeed.
+        return Optional.of(survey(kinds, 0, 2));
     }
 
-    private int usualSurveys() {
-        return context.maxCommands() > 1 ? 2 : 1;
-    }
-
-    private Optional<FaultTrial> survey(RequestSequence sequence, int requests) {
-        return Optional.of(FaultTrial.withoutFaults(sequence, Math.min(requests, context.maxCommands())));
+    /** Returns a survey that sends the given kinds in turn, at every {@code stride}-th position from the first on. */
+    private FaultTrial survey(List<String> kinds, int first, int stride) {
+        int wanted = SweepContext.SURVEY_REQUESTS + stride * kinds.size();
+        int requests = Math.min(Math.min(wanted, MAX_REQUESTS), context.maxCommands());
+        Map<Integer, String> byPosition = new HashMap<>();
+        for (int position = first; position < requests && !kinds.isEmpty(); position += stride) {
+            byPosition.put(position, kinds.get(byPosition.size() % kinds.size()));
+        }
+        return FaultTrial.withoutFaults(new RequestSequence(completed, byPosition, 1), requests);
     }
 
     /** Records the survey that has just ended. */
@@ -71,7 +74,7 @@ final class SurveyPlan {
         results.byKind().keySet().stream().filter(results::hasSucceeded)
                 .forEach(kind -> world.port().remark(new Remark(Remark.Topic.SURVEYED_REQUEST, kind)));
         completed++;
-        fruitless = completed <= usualSurveys() || open() < openBefore ? 0 : fruitless + 1;
+        fruitless = completed == 1 || open() < openBefore ? 0 : fruitless + 1;
     }
 
     private int open() {

@@ -1,7 +1,5 @@
 package dev.heddle.harness.search.sweep;
 
-import dev.heddle.harness.inject.command.CommandMove;
-import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Limits;
 import dev.heddle.harness.search.strategy.FuzzSettings;
@@ -15,12 +13,13 @@ import java.util.concurrent.TimeUnit;
  * @param seed the search's seed
  */
 public record SweepContext(Coordinator coordinator, FuzzSettings settings, long seed) {
-    /** The number of random requests in the larger survey, and after each trial. */
+    /** The number of random requests in a survey, and after each trial. */
     static final int SURVEY_REQUESTS = 8;
     private static final int CHECK_REQUESTS = 4;
 
-    /** The most trials in one execution, whose history must fit into memory. */
-    static final int TRIALS_PER_START = 12;
+    /** The most trials and rounds in one execution, whose history must fit into memory. */
+    static final int TRIALS_PER_START = 32;
+    static final int ROUNDS_PER_START = 24;
 
     /** The length of a round that has only a delivery limit. The spans have their full length in such a round. */
     private static final long ROUND_SECONDS = 90;
@@ -80,15 +79,19 @@ public record SweepContext(Coordinator coordinator, FuzzSettings settings, long 
                 world().deliveries() - phases.deliveriesInRound() + (long) (fraction * deliveries));
     }
 
-    /** Returns the most commands in one execution. Properties may rely on the scenario's limit. */
+    /** Returns the end of a phase that begins at the given time, in a round that may have had other phases. */
+    Deadline roundFrom(long nanos) {
+        return new Deadline(nanos + roundNanos(), partOfRound(1).deliveries);
+    }
+
+    /** Returns the most commands in one execution. */
     int maxCommands() {
-        return settings.workload() == Workload.NONE || !settings.allows(CommandMove.NAME) ? 0
-                : settings.commands() < 0 ? Integer.MAX_VALUE : settings.commands();
+        return settings.sendsCommands() ? settings.sweep().commands() : 0;
     }
 
     /** Returns the number of requests that follow a trial, or overtake its slow call. */
     int checkRequests() {
-        return maxCommands() == Integer.MAX_VALUE ? CHECK_REQUESTS : Math.min(1, maxCommands());
+        return Math.min(settings.commands() < 0 ? CHECK_REQUESTS : 1, maxCommands());
     }
 
     /** Returns false if a recovery phase between two rounds could restart something that the scenario leaves down. */
@@ -96,5 +99,10 @@ public record SweepContext(Coordinator coordinator, FuzzSettings settings, long 
         return settings.restarts() && !limits().singleRound()
                 && (coordinator.target().recoveryMillis() > 0
                         || !coordinator.target().preferences().reaction().isZero());
+    }
+
+    /** Returns true if a round may be prolonged, so that several trials can share its recovery phase. */
+    boolean allowsLongRounds() {
+        return allowsRounds() && limits().timed();
     }
 }

@@ -10,10 +10,15 @@ import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.Intervention;
+import dev.heddle.harness.search.strategy.Profile;
 import dev.heddle.harness.search.strategy.Round;
+import dev.heddle.harness.search.strategy.RoundInterleaving;
 import dev.heddle.harness.search.sweep.Matrix.CellStatus;
 import dev.heddle.harness.search.sweep.SweepContext.Span;
+import dev.heddle.harness.search.sweep.TrialPhase.PhaseEnd;
+import dev.heddle.harness.search.sweep.TrialPhase.Script;
 import dev.heddle.harness.support.random.NodeRandom;
+import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.SearchPosition;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
@@ -23,100 +28,171 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * An execution that starts the system once, and runs as many trials as it can. A trial has two rounds: one with its
- * faults, and one with further requests that show whether the system still works. The properties are decided after
- * each, because a later request could hide a stall.
+ * An execution that starts the system once, and runs as many trials as it can. Each trial injects its faults, and then
+ * sends further requests that show whether the system still works.
+ *
+ * <pre>
+ *      ┌────── next trial ──────┐
+ *      ▼                        │
+ *   FAULTS ── settled ──▶ BRIEF_CHECK ── settled ──▶ CHECK ──▶ recovery phase ──▶ next trial
+ *      │                        │                      ▲
+ *      └────────────────────────┴──▶ recovery phase ───┘
+ * </pre>
+ *
+ * <p>A recovery phase costs far more than a request. So trials take the upper path while the system owes nothing, and
+ * share the last recovery phase. Otherwise the properties are decided at once, because a request could hide a stall.
  */
 final class TrialExecution implements Strategy {
+
     /** The share of a round that a trial's faults get if there cannot be a second round. */
     private static final double FAULT_SHARE = 0.75;
+    /** The share of a round's deliveries after which no further trial begins in it. */
+    private static final double SHARED_DELIVERIES = 0.5;
+    /** The number of times that a trial sends new requests if its call has not come, before it gets a fresh start. */
+    private static final int MAX_MISSES = 3;
 
-    /** The trials so far. Only the last can be unfinished. */
-    final List<Attempt> attempts = new ArrayList<>();
+    /** The ways to run trials. */
+    enum Pace {
+        /** Trials share a recovery phase if they can. A failure may then be due to any of them. */
+        QUICK,
+        /** Each trial takes the lower path. */
+        THOROUGH
+    }
 
-    private final SweepContext context;
-    private final Baseline baseline;
-    private final Function<Predicate<FaultTrial>, Optional<FaultTrial>> moreTrials;
-    private final TrialRequests requests;
-    private Attempt attempt;
-    private TrialPhase phase;
+    /** The trials that wait for an execution. */
+    interface TrialSource {
+
+        TrialSource NONE = wanted -> Optional.empty();
+
+        /** Returns the next trial that meets a condition, and needs no fresh start. */
+        Optional<FaultTrial> peek(Predicate<FaultTrial> wanted);
+
+        /** Removes a trial that begins. */
+        default void remove(FaultTrial trial) {}
+
+        /** Receives a trial whose faults have taken effect. */
+        default void ran(FaultTrial trial) {}
+    }
 
     /** One run of a trial. */
     static final class Attempt {
         final FaultTrial trial;
-        TrialPhase faults;
-        /** Null until the first phase is over. */
-        CellStatus status;
+        /** The phase with the trial's faults; empty if the execution failed before its first step. */
+        Optional<TrialPhase> faults = Optional.empty();
+        /** The result if the properties hold. */
+        CellStatus status = CellStatus.NOT_TRIED;
+        private int misses;
 
         private Attempt(FaultTrial trial) {
             this.trial = trial;
         }
 
         Matrix.Cell cell() {
-            return new Matrix.Cell(trial.id(), status, faults == null ? "" : faults.events());
+            return new Matrix.Cell(trial.id(), status, faults.map(TrialPhase::events).orElse(""));
         }
     }
 
-    /** @param moreTrials removes and returns the next waiting trial that meets a condition */
-    TrialExecution(SweepContext context, Baseline baseline, FaultTrial first,
-            Function<Predicate<FaultTrial>, Optional<FaultTrial>> moreTrials) {
+    private enum TrialStep {
+        NEW,
+        FAULTS,
+        BRIEF_CHECK,
+        SECOND_BRIEF_CHECK,
+        CHECK
+    }
+
+    private final SweepContext context;
+    private final Baseline baseline;
+    private final Pace pace;
+    private final TrialSource source;
+    private final List<Attempt> attempts = new ArrayList<>();
+    private TrialRequests requests;
+    private TrialStep step = TrialStep.NEW;
+    private TrialPhase phase;
+    /** The number of attempts whose last recovery phase has passed. */
+    private int judged;
+    private int rounds;
+    /** True if some round has had more than one phase. */
+    private boolean tookShortcut;
+
+    TrialExecution(SweepContext context, Baseline baseline, Pace pace, TrialSource source) {
         this.context = context;
         this.baseline = baseline;
-        this.moreTrials = moreTrials;
-        requests = new TrialRequests(context, first.sequence());
-        add(first);
-    }
-
-    private void add(FaultTrial trial) {
-        attempt = new Attempt(trial);
-        attempts.add(attempt);
-    }
-
-    Attempt last() {
-        return attempt;
-    }
-
-    /** Returns a one-line description of the last trial. */
-    String words() {
-        return attempt.trial.words(attempt.faults == null ? 0 : attempt.faults.injected)
-                + (attempts.size() > 1 ? ", after other trials" : "");
+        this.pace = context.allowsLongRounds() ? pace : Pace.THOROUGH;
+        this.source = source;
     }
 
     /** Runs the execution. All executions of a sweep have the same seed, and so begin alike. */
-    Outcome run() {
+    Outcome run(FaultTrial first) {
+        requests = new TrialRequests(context, first.sequence());
+        attempts.add(new Attempt(first));
         Coordinator coordinator = context.coordinator();
         long seed = NodeRandom.seedOfExecution(context.seed(), 0);
-        SearchPosition position = attempt.trial.faults().isEmpty() ? SearchPosition.FIRST : SearchPosition.OTHER;
+        SearchPosition position = first.faults().isEmpty() ? SearchPosition.FIRST : SearchPosition.OTHER;
         try {
             Outcome outcome = coordinator.run(seed, this, StepListener.NONE, position);
             if (outcome instanceof Outcome.Passed) {
-                attempt.status = attempt.status == null ? attempt.faults.status() : attempt.status;
-                boolean cutOff = coordinator.end() == ExecutionEnd.DELIVERY_LIMIT || !coordinator.undecided().isEmpty();
-                attempt.status = cutOff && attempt.status == CellStatus.PASSED ? CellStatus.UNDECIDED : attempt.status;
-            } else {
-                attempt.status = CellStatus.FAILED;
+                ended(coordinator);
             }
             return outcome;
         } catch (HookError error) {
-            attempt.status = CellStatus.FAILED;
             return new Outcome.Faulty(error);
         } finally {
             context.world().port().calls().stopListening();
         }
     }
 
+    private void ended(Coordinator coordinator) {
+        if (last().status == CellStatus.NOT_TRIED) {
+            last().status = last().faults.map(TrialPhase::status).orElse(CellStatus.NOT_REACHED);
+        }
+        if (coordinator.end() != ExecutionEnd.DELIVERY_LIMIT && coordinator.undecided().isEmpty()) {
+            judged = attempts.size();
+        }
+    }
+
+    /** Returns the attempts after which all properties held. */
+    List<Attempt> judged() {
+        return attempts.subList(0, judged);
+    }
+
+    /** Returns the other attempts, of which any may have caused a failure, or left a property undecided. */
+    List<Attempt> suspects() {
+        return attempts.subList(judged, attempts.size());
+    }
+
+    boolean isFirst(Attempt attempt) {
+        return attempt == attempts.get(0);
+    }
+
+    /** Returns true if the execution has run one trial, exactly as the thorough pace would. */
+    boolean isSingleThoroughTrial() {
+        return attempts.size() == 1 && !tookShortcut;
+    }
+
+    Attempt last() {
+        return attempts.get(attempts.size() - 1);
+    }
+
+    /** Returns a one-line description of the last trial. */
+    String words() {
+        FaultTrial trial = last().trial;
+        String own = last().faults.map(faults -> trial.withRequests(faults.seen.requests).words(faults.injected))
+                .orElse(trial.words(0));
+        return attempts.size() > 1 ? own + ", after other trials" : own;
+    }
+
     @Override
     public Action choose(World world) {
-        if (phase == null) {
-            beginFaults();
+        if (step == TrialStep.NEW) {
+            prepareFaults(0);
         }
         if (world.phases().isBetweenRounds()) {
             return nextRound(world.time());
-        } else if (!phase.hasBegun()) {
+        }
+        if (!phase.hasBegun()) {
             Optional<Node> unstarted = world.nodes().stream().filter(node -> node.incarnation() == 0).findFirst();
             if (unstarted.isPresent() || !world.phases().isReady()) {
                 return unstarted.<Action>map(node -> new Boot(node.name())).orElseGet(() -> Round.warmUp(world));
@@ -124,69 +200,173 @@ final class TrialExecution implements Strategy {
             phase.begin(world.nowNanos(), context.partOfRound(context.allowsRounds() ? 1 : FAULT_SHARE));
         }
         Action action = phase.choose();
-        return action != null ? action : endPhase(world);
+        return action != null ? action : afterPhase(world);
     }
 
-    private void beginFaults() {
-        // The requests that overtake a slow call begin with one of its own kind.
-        int leading = attempt.trial.requests();
-        phase = new TrialPhase(context, baseline, attempt.trial,
-                number -> requests.next(
-                        number < leading ? number : (number - 1) % Math.max(leading, SweepContext.SURVEY_REQUESTS)));
-        attempt.faults = phase;
-    }
-
-    /** Begins the requests that follow a fault, if there are any. The first is like the request that was hit. */
-    private boolean beginCheck() {
-        int count = Math.min(context.checkRequests(), requests.left());
-        if (phase != attempt.faults || count == 0 || attempt.trial.faults().isEmpty()
-                || attempt.status == CellStatus.NOT_REACHED) {
-            return false;
+    /** Continues the round with another phase, or ends it. */
+    private Action afterPhase(World world) {
+        TrialPhase over = phase;
+        if (step == TrialStep.FAULTS) {
+            last().status = over.status();
         }
-        int first = Math.max(0, attempt.trial.requests() - 1);
-        phase = new TrialPhase(context, baseline, FaultTrial.withoutFaults(attempt.trial.sequence(), count),
-                number -> requests.next(first + number));
-        return true;
-    }
-
-    private Action endPhase(World world) {
-        long nanos = phase.seen.endNanos;
-        if (phase == attempt.faults) {
-            attempt.status = phase.status();
+        if (last().status == CellStatus.PASSED) {
+            source.ran(last().trial);
         }
-        int recoveryMillis = context.coordinator().target().recoveryMillis();
-        if (context.allowsRounds()) {
-            world.operator().continueAfterRecovery();
-            long quietMillis = 1 + TimeUnit.NANOSECONDS.toMillis(context.nanos(Span.CALM) - 1);
-            return new Intervention(nanos - World.EPOCH_NANOS,
-                    new BeginRecovery(recoveryMillis > 0 ? recoveryMillis : (int) quietMillis));
-        } else if (beginCheck()) {
-            phase.begin(nanos, context.partOfRound(1));
+        if (pace == Pace.QUICK) {
+            prepareShortcut(world);
+        }
+        if (phase != over) {
+            tookShortcut = true;
+            phase.follow(over);
             return choose(world);
         }
-        return recoveryMillis > 0 ? new Intervention(nanos - World.EPOCH_NANOS, new BeginRecovery(recoveryMillis))
-                : null;
+        if (!context.allowsRounds() && needsCheck()) {
+            prepareCheck(0);
+            phase.begin(over.seen.endNanos, context.partOfRound(1));
+            return choose(world);
+        }
+        return recoveryPhase(world);
     }
 
+    /** Prepares a phase in the same round, unless the properties must be decided first. */
+    private void prepareShortcut(World world) {
+        boolean settled = phase.ended() == PhaseEnd.SETTLED;
+        boolean missedCall = step == TrialStep.FAULTS && phase.injected == 0 && phase.ended() != PhaseEnd.LIMIT;
+        FaultTrial trial = last().trial;
+        if (missedCall && trial.requests() > 0 && last().misses < MAX_MISSES && fits(trial)) {
+            // The call may need other values, or the effects of the requests that preceded it in the survey.
+            last().misses++;
+            prepareFaults(0);
+        } else if (missedCall) {
+            nextInSameRound(world).ifPresent(this::prepareTrial);
+        } else if (settled && step == TrialStep.FAULTS || deservesSecondCheck()) {
+            step = step == TrialStep.FAULTS ? TrialStep.BRIEF_CHECK : TrialStep.SECOND_BRIEF_CHECK;
+            phase = checkPhase(0, 1, PhaseEnd.SETTLED);
+        } else if (settled) {
+            nextInSameRound(world).ifPresentOrElse(this::prepareTrial, () -> prepareCheck(1));
+        }
+    }
+
+    /** Returns true if only the first request after a fault has failed, as it does on a pool's broken connection. */
+    private boolean deservesSecondCheck() {
+        return step == TrialStep.BRIEF_CHECK && phase.ended() == PhaseEnd.QUIET && phase.seen.sawError
+                && requests.left() > 0 && context.coordinator().isSettled();
+    }
+
+    private Optional<FaultTrial> nextInSameRound(World world) {
+        // A fault that has not taken effect yet could hit the next trial. Only a recovery phase removes it.
+        if (last().trial.disturbsNodes() || last().status == CellStatus.NO_EFFECT) {
+            return Optional.empty();
+        }
+        if (world.deliveries() > context.partOfRound(SHARED_DELIVERIES).deliveries()) {
+            return Optional.empty();
+        }
+        return peek(trial -> !trial.disturbsNodes());
+    }
+
+    private Optional<FaultTrial> peek(Predicate<FaultTrial> wanted) {
+        if (attempts.size() == SweepContext.TRIALS_PER_START || rounds >= SweepContext.ROUNDS_PER_START) {
+            return Optional.empty();
+        }
+        return source.peek(wanted.and(this::fits));
+    }
+
+    private boolean fits(FaultTrial trial) {
+        return trial.sequence().equals(last().trial.sequence())
+                && trial.requests() + context.checkRequests() <= requests.left();
+    }
+
+    private void prepareTrial(FaultTrial trial) {
+        source.remove(trial);
+        attempts.add(new Attempt(trial));
+        prepareFaults(pace == Pace.QUICK ? Math.max(0, trial.requests() - 1) : 0);
+    }
+
+    /** Prepares the last trial's faults, without the given number of its first requests. */
+    private void prepareFaults(int skipped) {
+        FaultTrial trial = last().trial;
+        step = TrialStep.FAULTS;
+        phase = new TrialPhase(context, baseline, new Script(trial.withRequests(trial.requests() - skipped),
+                number -> requestOf(trial, skipped + number), earliestEndOf(trial)));
+        last().faults = Optional.of(phase);
+    }
+
+    private Action requestOf(FaultTrial trial, int number) {
+        if (number == 0 && trial.isConcurrent()) {
+            World world = context.world();
+            world.preemptions().search(new RoundInterleaving(world, Profile.PREEMPTING, new Rng(context.seed())));
+        }
+        if (number < trial.requests()) {
+            return requests.next(number);
+        }
+        // The requests that overtake a slow call begin with one of its own kind.
+        return requests.next((number - 1) % Math.max(trial.requests(), SweepContext.SURVEY_REQUESTS));
+    }
+
+    private PhaseEnd earliestEndOf(FaultTrial trial) {
+        if (trial.faults().isEmpty()) {
+            return trial.isConcurrent() ? PhaseEnd.FAMILIAR : PhaseEnd.LIMIT;
+        }
+        return pace == Pace.QUICK ? PhaseEnd.SETTLED : PhaseEnd.QUIET;
+    }
+
+    private boolean needsCheck() {
+        boolean hadFaults = !last().trial.faults().isEmpty() && last().status != CellStatus.NOT_REACHED;
+        return step != TrialStep.CHECK && hadFaults && requests.left() > 0;
+    }
+
+    /** Prepares the requests that follow a fault, of which the given number have been sent. */
+    private void prepareCheck(int sent) {
+        step = TrialStep.CHECK;
+        phase = checkPhase(sent, Math.max(0, context.checkRequests() - sent), PhaseEnd.QUIET);
+    }
+
+    /** Returns a phase with some of the requests that follow a fault. The first is like the request that was hit. */
+    private TrialPhase checkPhase(int from, int count, PhaseEnd earliestEnd) {
+        FaultTrial trial = last().trial;
+        int first = Math.max(0, trial.requests() - 1) + from;
+        FaultTrial check = FaultTrial.withoutFaults(trial.sequence(), Math.min(count, requests.left()));
+        return new TrialPhase(
+                context, baseline, new Script(check, number -> requests.next(first + number), earliestEnd));
+    }
+
+    /** Returns the start of the recovery phase, or null if the execution ends without one. */
+    private Action recoveryPhase(World world) {
+        long nanos = phase.seen.endNanos - World.EPOCH_NANOS;
+        int recoveryMillis = context.coordinator().target().recoveryMillis();
+        if (!context.allowsRounds()) {
+            return recoveryMillis > 0 ? new Intervention(nanos, new BeginRecovery(recoveryMillis)) : null;
+        }
+        // The last recovery phase looks further ahead. Requests without faults leave that to their trials.
+        boolean isLast = !last().trial.faults().isEmpty() && !needsCheck() && peek(any -> true).isEmpty();
+        if (!isLast || recoveryMillis == 0) {
+            world.operator().continueAfterRecovery();
+        }
+        long quietMillis = 1 + TimeUnit.NANOSECONDS.toMillis(context.nanos(Span.CALM) - 1);
+        return new Intervention(nanos, new BeginRecovery(recoveryMillis > 0 ? recoveryMillis : (int) quietMillis));
+    }
+
+    /** Returns the start of the next round, a step that is due before it, or null to end the execution. */
     private Action nextRound(SimulatedTime time) {
         long nowNanos = time.nowNanos();
-        Action begin = time.between(nowNanos,
-                Math.min(time.nextNanos(), nowNanos + SimulatedTime.STALL_NANOS), new NextRound());
-        return begin == null ? time.next() : beginCheck() || beginNextTrial() ? begin : null;
-    }
-
-    private boolean beginNextTrial() {
-        if (!phase.endedQuietly() || attempts.size() == SweepContext.TRIALS_PER_START
-                || attempt.status != CellStatus.PASSED || !context.coordinator().undecided().isEmpty()) {
-            return false;
+        long latestNanos = Math.min(time.nextNanos(), nowNanos + SimulatedTime.STALL_NANOS);
+        Action begin = time.between(nowNanos, latestNanos, new NextRound());
+        if (begin == null) {
+            return time.next();
         }
-        Optional<FaultTrial> next =
-                moreTrials.apply(trial -> !trial.needsFreshStart() && trial.sequence().equals(attempt.trial.sequence())
-                        && trial.requests() + context.checkRequests() <= requests.left());
-        next.ifPresent(trial -> {
-            add(trial);
-            beginFaults();
-        });
-        return next.isPresent();
+        rounds++;
+        boolean decided = context.coordinator().undecided().isEmpty();
+        if (needsCheck()) {
+            judged = decided ? attempts.size() - 1 : judged;
+            prepareCheck(0);
+            return begin;
+        }
+        if (!decided || phase.ended() == PhaseEnd.LIMIT || last().status == CellStatus.UNDECIDED) {
+            return null;
+        }
+        judged = attempts.size();
+        Optional<FaultTrial> next = peek(any -> true);
+        next.ifPresent(this::prepareTrial);
+        return next.isPresent() ? begin : null;
     }
 }

@@ -19,6 +19,21 @@ import java.util.stream.Collectors;
  * fresh start, it repeats the survey exactly until the first fault, so that fault is certain to find its call.
  */
 final class TrialPhase {
+    /** The ways in which a phase ends. Each phase is given one, and may also end in those that follow it. */
+    enum PhaseEnd {
+        /** There have been no new calls for a while. This needs no survey. */
+        FAMILIAR,
+        /** The system is briefly idle, and owes nothing. Late calls and timers are left to a later phase. */
+        SETTLED,
+        /** The system has been idle for longer than between any two surveyed calls, and no retry is due. */
+        QUIET,
+        /** The time or the deliveries are used up. */
+        LIMIT
+    }
+
+    /** @param requests returns the request with the given 0-based number, or null if it cannot be sent */
+    record Script(FaultTrial trial, IntFunction<Action> requests, PhaseEnd earliestEnd) {}
+
     final Observations seen;
     int injected;
 
@@ -27,6 +42,7 @@ final class TrialPhase {
     private final FaultTrial trial;
     private final IntFunction<Action> requests;
     private final List<Injector> injectors;
+    private final PhaseEnd earliestEnd;
     private final boolean fresh;
 
     private Deadline end;
@@ -37,24 +53,21 @@ final class TrialPhase {
     private long earliestNanos;
     private long roundEndNanos;
     private long expectedNanos;
-    private boolean quiet;
+    private boolean awaitsRetries;
+    private PhaseEnd ended = PhaseEnd.LIMIT;
 
-    /** @param requests returns the request with the given 0-based number, or null if it cannot be sent */
-    TrialPhase(SweepContext context, Baseline baseline, FaultTrial trial, IntFunction<Action> requests) {
+    TrialPhase(SweepContext context, Baseline baseline, Script script) {
         this.context = context;
-        this.trial = trial;
-        this.requests = requests;
+        trial = script.trial;
+        requests = script.requests;
+        earliestEnd = script.earliestEnd;
         plannedRequests = trial.requests();
         world = context.world();
         fresh = world.nodeSet().isBooting();
         lastOpenStep = context.coordinator().target().newReadiness() == null ? 0 : -1;
         seen = new Observations(context, baseline);
         injectors = trial.faults().stream().map(fault -> new Injector(fault, context)).toList();
-        world.port().calls().listen(this::see, isSurvey());
-    }
-
-    private boolean isSurvey() {
-        return fresh && injectors.isEmpty();
+        world.port().calls().listen(this::see, earliestEnd == PhaseEnd.LIMIT);
     }
 
     private void see(Call call) {
@@ -79,6 +92,15 @@ final class TrialPhase {
         seen.begin(nanos);
     }
 
+    /** Begins at the end of an earlier phase in the same round, and waits for its retries too. */
+    void follow(TrialPhase earlier) {
+        long nanos = earlier.seen.endNanos;
+        begin(nanos, context.roundFrom(nanos));
+        nextRequest = new Deadline(nanos, Long.MAX_VALUE);
+        seen.inheritTimers(earlier.seen);
+        awaitsRetries = earlier.awaitsRetries;
+    }
+
     boolean hasBegun() {
         return end != null;
     }
@@ -98,17 +120,56 @@ final class TrialPhase {
         if (action != null) {
             return action;
         }
-        if (injected > 0 && seen.quietNanos() < limitNanos) {
-            awaitReactionTo(seen.retryNanos(roundEndNanos));
+        if (earliestEnd == PhaseEnd.FAMILIAR && familiarNanos() < limitNanos && seen.requests == plannedRequests) {
+            return endAt(familiarNanos(), PhaseEnd.FAMILIAR);
         }
-        quiet = seen.quietNanos() < Math.min(nextNanos, end.dueNanos(world)) && isOver();
-        long overNanos = quiet ? seen.quietNanos() : end.dueNanos(world);
-        if (overNanos >= nextNanos) {
-            return world.time().next();
+        if (earliestEnd == PhaseEnd.SETTLED && settledNanos() < limitNanos && isSettled()) {
+            return endAt(settledNanos(), PhaseEnd.SETTLED);
         }
-        seen.endNanos = soon(Math.max(nowNanos, overNanos), nextNanos);
+        if (awaitsRetries && seen.quietNanos() < limitNanos) {
+            awaitReactionTo(seen.retryNanos(roundEndNanos).max().orElse(0));
+        }
+        if (seen.quietNanos() < Math.min(nextNanos, end.dueNanos(world)) && isOver()) {
+            return endAt(seen.quietNanos(), PhaseEnd.QUIET);
+        }
+        return end.dueNanos(world) < nextNanos ? endAt(end.dueNanos(world), PhaseEnd.LIMIT) : world.time().next();
+    }
+
+    /** Ends the phase, and returns the null that says so. */
+    private Action endAt(long nanos, PhaseEnd reason) {
+        long nowNanos = Math.max(earliestNanos, world.nowNanos());
+        seen.endNanos = soon(Math.max(nowNanos, nanos), world.time().nextNanos());
+        ended = reason;
         world.port().calls().stopListening();
         return null;
+    }
+
+    private long familiarNanos() {
+        return Math.max(seen.lastNewsNanos, seen.lastRequestNanos) + context.nanos(Span.CALM);
+    }
+
+    /** Returns the earliest time at which the system is settled. After a fault, short timers may start a retry. */
+    private long settledNanos() {
+        return seen.idleNanos(Span.GAP) + (injected == 0 ? 0 : context.nanos(Span.CALM));
+    }
+
+    /** Returns true if a fault awaits a call that is not part of a request's handling. */
+    private boolean callMayStillCome() {
+        return injected < injectors.size() && trial.faults().get(injected).row().site().id().request().isEmpty();
+    }
+
+    private boolean isSettled() {
+        if (callMayStillCome() || seen.owesReply() || !isOver()) {
+            return false;
+        }
+        if (injectors.isEmpty() && seen.sawError) {
+            return false;
+        }
+        long soonNanos = seen.idleNanos(Span.OUTAGE);
+        if (injected > 0 && seen.retryNanos(0).anyMatch(dueNanos -> dueNanos < soonNanos)) {
+            return false;
+        }
+        return context.coordinator().isSettled();
     }
 
     /** Returns a request, repair or fault that is due between the given times, or null. */
@@ -117,7 +178,7 @@ final class TrialPhase {
             long nanos = soon(Math.max(fromNanos, requestNanos()), limitNanos);
             Action request = requests.apply(seen.requests);
             seen.requested(nanos);
-            nextRequest = context.after(Span.GAP, nanos);
+            planAfterRequest(nanos);
             if (request != null) {
                 return at(nanos, request);
             }
@@ -128,6 +189,19 @@ final class TrialPhase {
             }
         }
         return injected < injectors.size() ? fault(fromNanos, limitNanos) : null;
+    }
+
+    private void planAfterRequest(long nanos) {
+        if (seen.requests % trial.sequence().burst() != 0) {
+            nextRequest = new Deadline(nanos, Long.MAX_VALUE);
+            return;
+        }
+        // A survey's first request gets time of its own, so that the trials at its later calls need no other request.
+        nextRequest = context.after(fresh && seen.requests == 1 ? Span.CALM : Span.GAP, nanos);
+        if (fresh && context.allowsLongRounds()) {
+            // The last request gets as much time as the first.
+            end = new Deadline(Math.max(end.nanos(), roundEndNanos + nanos - seen.firstRequestNanos), end.deliveries());
+        }
     }
 
     private Action fault(long fromNanos, long limitNanos) {
@@ -143,7 +217,9 @@ final class TrialPhase {
             nextRequest = context.after(Span.GAP, nanos);
         }
         injectors.subList(0, injected).forEach(earlier -> earlier.repairSoon(nanos));
-        awaitReactionTo(injectors.get(injected++).noticedNanos());
+        awaitReactionTo(injectors.get(injected).noticedNanos());
+        injected++;
+        awaitsRetries = true;
         return at(nanos, fault);
     }
 
@@ -167,8 +243,10 @@ final class TrialPhase {
 
     /** Returns true if there is no more reason to wait. After other trials, a call that has not come is given up. */
     private boolean isOver() {
-        return !isSurvey() && seen.requests == plannedRequests && (!fresh || injected == injectors.size())
-                && allServe() && !seen.awaitsMore();
+        if (earliestEnd == PhaseEnd.LIMIT || seen.requests < plannedRequests) {
+            return false;
+        }
+        return (!fresh || injected == injectors.size()) && !seen.awaitsMore() && allServe();
     }
 
     private boolean allServe() {
@@ -186,9 +264,8 @@ final class TrialPhase {
         return new Intervention(nanos - World.EPOCH_NANOS, action);
     }
 
-    /** Returns false if the phase was ended by its limits. */
-    boolean endedQuietly() {
-        return quiet;
+    PhaseEnd ended() {
+        return ended;
     }
 
     /** Returns the trial's status if no property is violated. Call it before the recovery phase clears the faults. */
@@ -198,7 +275,8 @@ final class TrialPhase {
         } else if (injected > 0 && !injectors.get(injected - 1).hadEffect()) {
             return CellStatus.NO_EFFECT;
         }
-        return quiet || expectedNanos <= end.nanos() && !seen.awaitsReply() ? CellStatus.PASSED : CellStatus.UNDECIDED;
+        boolean sawReaction = expectedNanos <= end.nanos() && !seen.awaitsReply();
+        return ended != PhaseEnd.LIMIT || sawReaction ? CellStatus.PASSED : CellStatus.UNDECIDED;
     }
 
     /** Returns the faults that have been injected, as in a schedule. */

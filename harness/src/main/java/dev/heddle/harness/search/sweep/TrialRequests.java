@@ -1,7 +1,6 @@
 package dev.heddle.harness.search.sweep;
 
 import dev.heddle.harness.inject.command.Command;
-import dev.heddle.harness.inject.command.FocusedWorkload;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
@@ -19,11 +18,8 @@ import java.util.stream.IntStream;
  * scenarios rely on random ids being unique.
  */
 final class TrialRequests {
-    /**
-     * The attempts to draw a request of a particular kind. A few are enough: a trial that misses its call is repeated
-     * from a fresh start, with the survey's own requests.
-     */
-    private static final int MAX_DRAWS = 32;
+    /** The attempts to draw a request like a given one. They are much cheaper than a trial that misses its call. */
+    private static final int MAX_DRAWS = 200;
 
     private final SweepContext context;
     private final RequestSequence sequence;
@@ -44,7 +40,7 @@ final class TrialRequests {
     /** Returns a request like the survey's request with the given 0-based number, or null if none can be sent. */
     Action next(int number) {
         World world = context.world();
-        Workload.Draw surveyed = surveyed(number);
+        Workload.Draw surveyed = sequence.draw(context, number, sent);
         Workload.Draw draw = number == sent || surveyed == null ? surveyed : drawLike(surveyed);
         List<String> receivers = world.nodes().stream().filter(Node::up).map(Node::name)
                 .filter(node -> draw != null && workload.addresses(node) && draw.receivers().test(node)).toList();
@@ -55,10 +51,6 @@ final class TrialRequests {
         Command command = new Command("c" + (1 + number % context.settings().clients()),
                 receivers.get(number % receivers.size()), draw.text()).masked(world.operator());
         return command.possible(world) ? command : null;
-    }
-
-    private Workload.Draw surveyed(int number) {
-        return new FocusedWorkload(workload, sequence.focus()).at(number, sent, rng(number, 0));
     }
 
     /** Returns the kind of a request. Only their receivers tell the sessions of different clients apart. */

@@ -30,8 +30,9 @@ class RolloutTest {
         bench.world.nodes().forEach(node -> node.deploy(AppVersion.OLD));
         bench.boot();
         Agenda agenda = new Agenda(bench.world, Long.MAX_VALUE);
-        Rollout rollout = new Rollout(new FuzzSettings(Workload.NONE, 0, 0, Set.of(), Map.of(), minimum, 0),
-                new CommandMove(Workload.NONE, 0), new Rng(seed));
+        Rollout rollout =
+                new Rollout(new FuzzSettings(Workload.NONE, 0, 0, Set.of(), Map.of(), minimum, SweepLimits.NO_SWEEP),
+                        new CommandMove(Workload.NONE, 0), new Rng(seed));
         List<Long> times = new ArrayList<>();
         while (times.size() < 2) {
             bench.world.nodes().forEach(node -> node.handle((NodeProcess) () -> {}));

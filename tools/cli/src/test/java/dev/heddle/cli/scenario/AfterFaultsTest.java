@@ -74,7 +74,7 @@ class AfterFaultsTest {
 
     @Test
     void theSweepCrashesACalledProcess() {
-        CliRun run = CliRun.fuzzCase("verdict.AfterFaults#forgetsCrashedPeer", out, "--no-minimize --executions 3");
+        CliRun run = fuzz("forgetsCrashedPeer", "--executions 3");
         assertEquals(ExitCode.VIOLATION, run.exit(), run::toString);
         assertTrue(run.out().contains("sweep, 'peer crash'"), run::toString);
     }

@@ -184,7 +184,7 @@ class EarnedPassTest {
             idleFault         | --executions 3                | 14 | no fault took effect (enabled: service)
             idleFault         | --executions 3 --faults none  |  0 | no faults
             skewed            | --executions 1                |  0 | skew up to 0.5s
-            rareCall          | --time 1ms                    | 14 | the time ran out before the sweep
+            rareCall          | --time 1ms                    | 14 | the time ran out before the
             """)
     void aPassNeedsEvidenceForEachRequestAndForFaults(String scenario, String options, int exit, String words) {
         expect("Routes#" + scenario, options, exit, words);

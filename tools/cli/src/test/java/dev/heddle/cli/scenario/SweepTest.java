@@ -48,7 +48,6 @@ class SweepTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
             lateRetry,   book for POST /*,    command fail-call end
-            lateCall,    book,                command fail-call end
             migration,   book,                fail-call end
             twoCalls,    book #2 for POST /*, command fail-call end
             staysBroken, book for POST /*,    command fail-call recovery-phase next command end
@@ -138,7 +137,7 @@ class SweepTest {
 
     @Test
     void aShortSearchSaysHowFarItGot() {
-        String json = fuzz("correct", ExitCode.OK, "--executions 1 --json");
+        String json = fuzz("correct", ExitCode.OK, "--executions 1 --trials 4 --json");
         assertTrue(json.contains("4 trials passed, 11 not tried yet") && json.contains("\"notTried\":11"), json);
         assertTrue(fuzz("correct", ExitCode.OK, "--executions 1 --trials 0 --json").contains("\"sweep\":null"));
     }
@@ -166,5 +165,26 @@ class SweepTest {
     void theScenariosLimitsHold() {
         assertEquals("2 calls, failing in 2 ways: 2 trials passed, 2 before readyWhen",
                 line(fuzz("migrationBeforeReady", ExitCode.OK, "--executions 1 --commands 2"), "sweep: "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"service", "none"})
+    void concurrentRequestsComeBeforeAnyFault(String faults) {
+        assertEquals("sweep, concurrent requests without faults",
+                line(fuzz("overlaps", ExitCode.VIOLATION, "--executions 1 --faults " + faults), "search profile: "));
+    }
+
+    @Test
+    void aLoggerMakesNoCalls() {
+        // The application itself creates the file, and replies.
+        String summary = line(fuzz("logsInBackground", ExitCode.OK, "--executions 1"), "sweep: ");
+        assertTrue(summary.startsWith("2 calls,"), summary);
+    }
+
+    @Test
+    void aLateCallIsSweptWithTheRequestsThatPrecededIt() throws IOException {
+        String output = fuzz("lateCall", ExitCode.VIOLATION, "--executions 1");
+        assertEquals("sweep, 'lost after' at n*: Ledger.book (_)", line(output, "search profile: "));
+        assertEquals("command ".repeat(8) + "fail-call end", String.join(" ", foundEvents()));
     }
 }

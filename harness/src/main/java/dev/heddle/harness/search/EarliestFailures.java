@@ -1,0 +1,49 @@
+package dev.heddle.harness.search;
+
+import dev.heddle.harness.run.Outcome;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/** The first failure of each kind, in the order of {@linkplain Job jobs} and not of real time. Thread-safe. */
+final class EarliestFailures {
+
+    private record InJob(Job job, FailingExecution failing) {}
+
+    private final SearchOptions options;
+    private final Map<String, InJob> byKind = new TreeMap<>();
+    /** The first job whose failure ends the search. */
+    private volatile Job last = Job.AFTER_ALL;
+
+    EarliestFailures(SearchOptions options) {
+        this.options = options;
+    }
+
+    synchronized void add(Job job, FailingExecution failing) {
+        if (supersede(job)) {
+            return;
+        }
+        byKind.merge(options.kindOf(failing), new InJob(job, failing),
+                BinaryOperator.minBy(Comparator.comparing(InJob::job)));
+        if (endsSearch(failing)) {
+            last = job;
+        }
+    }
+
+    boolean endsSearch(FailingExecution failing) {
+        return !options.keepGoing() || !(failing.outcome() instanceof Outcome.Violated);
+    }
+
+    /** Returns true if the search has ended in the given job, or before it. */
+    boolean supersede(Job job) {
+        return job.compareTo(last) >= 0;
+    }
+
+    /** Returns the failures up to the one that ends the search. Later ones depend on the number of workers. */
+    synchronized List<FailingExecution> list() {
+        return byKind.values().stream().filter(one -> one.job.compareTo(last) <= 0)
+                .sorted(Comparator.comparing(InJob::job)).map(InJob::failing).toList();
+    }
+}

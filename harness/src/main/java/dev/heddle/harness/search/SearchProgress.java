@@ -1,0 +1,20 @@
+package dev.heddle.harness.search;
+
+/**
+ * The state of a running search, for display. It depends on real time, so it must not become part of a result.
+ *
+ * @param done the number of the phase's trials that have run
+ */
+public record SearchProgress(SearchPhase phase, long done, long planned) {
+
+    /** The earliest kind of work that is under way. */
+    public enum SearchPhase {
+        STARTING,
+        WITHOUT_FAULTS,
+        /** One fault at each call that a request causes. */
+        OWED_TRIALS,
+        /** Random executions, and the other trials. */
+        EXPLORING,
+        FINISHING
+    }
+}

@@ -1,0 +1,178 @@
+package dev.heddle.harness.search;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.inject.fault.FaultKind;
+import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.search.Job.JobKind;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.strategy.SweepLimits;
+import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.search.sweep.Matrix.CellStatus;
+import dev.heddle.harness.search.sweep.Matrix.Stage;
+import dev.heddle.harness.search.sweep.SharedSweep;
+import dev.heddle.harness.search.sweep.Sweep;
+import dev.heddle.harness.search.sweep.SweepContext;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the order and the cost of the sweep's trials, and that sharing an execution hides no failure. */
+class TrialsTest {
+
+    private final Forwarder target = new Forwarder();
+    private final SharedSweep shared = new SharedSweep();
+    private final List<Matrix.Cell> results = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
+
+    private final class Recorder implements Sweep.Listener {
+
+        @Override
+        public boolean wantsMore() {
+            return true;
+        }
+
+        @Override
+        public Sweep.Capture capture(long batch, Outcome outcome, String trial) {
+            return new Sweep.Capture() {
+                @Override
+                public void report() {
+                    failures.add(trial);
+                }
+
+                @Override
+                public void dismiss() {}
+            };
+        }
+
+        @Override
+        public void executed(Matrix matrix) {
+            matrix.cells().stream().filter(cell -> cell.status() != CellStatus.NOT_TRIED).forEach(results::add);
+        }
+    }
+
+    private void runFirstBatch(int trials, String... moves) {
+        SearchOptions options =
+                target.options(SweepLimits.ofTrials(trials, Integer.MAX_VALUE), 1, TimeBudget.UNLIMITED, 1);
+        Set<FaultKind> faults =
+                Stream.of(moves).flatMap(move -> Faults.ofMove(move).stream()).collect(Collectors.toSet());
+        FuzzSettings settings = new FuzzSettings(
+                target.workload(), 1, -1, faults, Map.of(), FuzzSettings.ROLLOUT_GAP, options.settings().sweep());
+        try (Coordinator coordinator = new Coordinator(target, target.invariants(), options.run())) {
+            Sweep sweep = new Sweep(new SweepContext(coordinator, settings, 1), shared, new Recorder());
+            sweep.survey();
+            sweep.run(0);
+        }
+    }
+
+    private List<CellStatus> statuses() {
+        return results.stream().map(Matrix.Cell::status).toList();
+    }
+
+    @Test
+    void oneSurveyIsEnoughAndTrialsShareAStartAndARecoveryPhase() {
+        runFirstBatch(100, "drop");
+        assertEquals(Collections.nCopies(4, CellStatus.PASSED), statuses());
+        assertEquals(List.of(2, 2), List.of(target.starts, target.recoveries));
+    }
+
+    @Test
+    void aLaterRequestDoesNotHideAStall() {
+        target.needed = "Debit";
+        target.catchesUp = true;
+        runFirstBatch(100, "drop");
+        assertEquals(List.of("'lost before' at n* -> n*: Debit for Pay"), failures);
+    }
+
+    @Test
+    void aLateFailureIsTracedToItsTrialAndTheOthersStillPass() {
+        target.needed = "Debit";
+        target.failsLate = true;
+        runFirstBatch(100, "drop");
+        assertEquals(List.of("'lost before' at n* -> n*: Debit for Pay"), failures);
+        assertEquals(List.of(CellStatus.PASSED, CellStatus.PASSED, CellStatus.PASSED, CellStatus.FAILED),
+                statuses().stream().sorted().toList());
+    }
+
+    @Test
+    void aCallThatOnlyTheFirstRequestMakesGetsAFreshStart() {
+        target.forwards = number -> number == 1;
+        runFirstBatch(100, "drop");
+        assertEquals(Collections.nCopies(4, CellStatus.PASSED), statuses());
+    }
+
+    @Test
+    void anotherFaultReplacesOneThatMisses() {
+        target.forwards = number -> target.starts != 2;
+        runFirstBatch(1, "drop", "crash");
+        assertEquals(List.of(CellStatus.NOT_REACHED, CellStatus.PASSED), statuses());
+    }
+
+    @Test
+    void requestsComeBeforePollsAndPollsBeforeTheStartup() {
+        target.migrations = 1;
+        runFirstBatch(100, "drop", "crash");
+        List<Stage> stages = results.stream().map(cell -> cell.row().stage()).toList();
+        assertEquals(List.of(Stage.REQUEST, Stage.POLL, Stage.STARTUP), stages.stream().distinct().toList());
+        assertEquals(stages.stream().sorted().toList(), stages);
+        assertEquals(4, results.stream().limit(4).map(Matrix.Cell::row).distinct().count());
+    }
+
+    @Test
+    void aMigrationToolCountsAsAFewCalls() {
+        target.migrations = 26;
+        runFirstBatch(100, "drop");
+        assertEquals(List.of("MigrateA", "MigrateI", "MigrateQ", "MigrateZ"), results.stream().map(Matrix.Cell::row)
+                .filter(row -> row.stage() == Stage.STARTUP).map(row -> row.site().id().route().purpose()).toList());
+    }
+
+    @Test
+    void randomExecutionsWaitForTheOwedTrials() throws InterruptedException {
+        runFirstBatch(2, "drop");
+        JobQueue jobs = new JobQueue(new AtomicLong()::getAndIncrement, shared, true);
+        List<String> order = new ArrayList<>();
+        while (order.size() < 8) {
+            Job job = jobs.take().orElseThrow();
+            order.add(job.kind() + " " + job.number());
+            jobs.finish(job);
+        }
+        assertEquals(List.of("SURVEY 0", "CONCURRENT_REQUESTS 0", "TRIALS 0", "TRIALS 1", "RANDOM_EXECUTION 0",
+                "OWED_EXECUTIONS 0", "RANDOM_EXECUTION 1", "TRIALS 2"), order);
+    }
+
+    @Test
+    void otherWorkersNeitherWaitForTheSurveyNorRepeatIt() throws InterruptedException {
+        JobQueue jobs = new JobQueue(new AtomicLong()::getAndIncrement, shared, true);
+        Job survey = jobs.take().orElseThrow();
+        assertEquals(Optional.of(new Job(0, JobKind.CONCURRENT_REQUESTS)), jobs.take());
+        assertEquals(Optional.of(new Job(0, JobKind.RANDOM_EXECUTION)), jobs.take());
+        assertEquals(Optional.of(new Job(1, JobKind.RANDOM_EXECUTION)), jobs.take());
+        jobs.finish(survey);
+        assertEquals(Optional.of(new Job(0, JobKind.TRIALS)), jobs.take());
+    }
+
+    @Test
+    void aTrialsFailureIsReportedEvenIfARandomExecutionFailsSooner() {
+        List<List<String>> found = new ArrayList<>();
+        for (int jobs : List.of(1, 2, 5)) {
+            SearchOptions options = target.options(SweepLimits.ofTrials(4, 100), 200, TimeBudget.UNLIMITED, jobs);
+            found.add(SearchSetup.bytes(new Search(() -> {
+                Forwarder own = new Forwarder();
+                own.needed = "Audit";
+                return own;
+            }, options).run(SearchSetup.NO_TICK)));
+        }
+        assertTrue(found.get(0).get(0).startsWith("0 arrives"), found::toString);
+        assertEquals(Collections.nCopies(3, found.get(0)), found);
+    }
+}
