@@ -4,6 +4,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.Effect;
 import dev.heddle.harness.world.World;
+import java.util.List;
 
 /** An event that is also an {@link Action}, because it refers to no pending message, timer or task. */
 public interface ExternalAction extends ReplayableEvent, Effect, Event.External {
@@ -33,5 +34,10 @@ public interface ExternalAction extends ReplayableEvent, Effect, Event.External 
     @Override
     default boolean hitsServers(World world) {
         return !faultFree() && !nodes().isEmpty() && nodes().stream().allMatch(name -> world.node(name).isServer());
+    }
+
+    /** Returns the nodes that this fault singles out. */
+    default List<String> victims() {
+        return nodes();
     }
 }

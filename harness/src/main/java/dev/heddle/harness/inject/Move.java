@@ -37,6 +37,11 @@ public abstract class Move {
         return low == high ? low : rng.nextLogUniform(low, high);
     }
 
+    /** Returns the highest weight that is drawn. */
+    public final double maxWeight() {
+        return high;
+    }
+
     /** Returns events that the minimizer may try to insert, because one such event can replace many others. */
     public List<Event> insertions(List<String> nodes) {
         return List.of();

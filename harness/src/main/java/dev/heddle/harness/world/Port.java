@@ -298,6 +298,11 @@ public final class Port {
         return failures.hasInjected();
     }
 
+    /** Returns true if a handler has begun, into which an exception could have been injected. */
+    public boolean hasEnteredHandler() {
+        return failures.hasEnteredHandler();
+    }
+
     /** Reports an exception that escaped from a handler. Consequences of injected faults are ignored. */
     public void failed(Failure uncaught) {
         Optional<Remark> excuse = uncaught.node() < 0 ? Optional.empty()

@@ -42,6 +42,11 @@ public final class CommandMove extends Move {
         return this;
     }
 
+    /** Returns the number of commands that clients may still issue. */
+    public int left() {
+        return left;
+    }
+
     /** Returns an extra command that does not count towards the limit, or an empty list if none is possible. */
     public List<Action> extra(World world, Rng rng) {
         int allowed = left;

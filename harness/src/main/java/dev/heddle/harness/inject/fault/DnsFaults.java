@@ -35,7 +35,8 @@ final class DnsFaults {
     };
 
     static final FaultKind KIND = new FaultKind("dns", TYPES.stream().map(Type::verb).toList(), List.of(MOVE)).harsh()
-            .actingIf(world -> world.nodes().stream().anyMatch(node -> node.host().hasLookedUp()));
+            .onlyIf(world -> world.nodes().get(0).host().isProcess())
+            .actingOn(world -> world.nodes().stream().anyMatch(node -> node.host().hasLookedUp()));
 
     private DnsFaults() {}
 

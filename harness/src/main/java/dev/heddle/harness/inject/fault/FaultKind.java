@@ -24,7 +24,10 @@ public final class FaultKind {
     private Set<NetworkKind> networks = EnumSet.allOf(NetworkKind.class);
     private FaultKind drawnWith = this;
     private Severity severity = Severity.COMMON;
+    private List<FaultKind> prerequisites = List.of();
+    private Predicate<World> applies = world -> true;
     private Predicate<World> hasSubject = world -> true;
+    private Predicate<World> tookEffect = world -> true;
     private Function<Duration, Optional<Duration>> bound = maxClockSkew -> Optional.empty();
 
     /** The category that determines which options enable a fault. */
@@ -57,7 +60,7 @@ public final class FaultKind {
 
     /** Returns an {@linkplain #harsh opt-in} fault that consists of the given packet impairments. */
     static FaultKind of(String id, Impairment... impairments) {
-        return new FaultKind(id, List.of(), List.of()).with(impairments).harsh();
+        return new FaultKind(id, List.of(), List.of()).with(impairments).harsh().onlyIf(world -> false);
     }
 
     /** Returns this fault, extended with the given socket packet impairments. */
@@ -75,7 +78,40 @@ public final class FaultKind {
     /** Returns this fault, enabled only in executions that also enable {@code other}. */
     FaultKind after(FaultKind other) {
         drawnWith = other;
+        return needing(other);
+    }
+
+    /** Returns this fault, which is incomplete without one of the others. */
+    FaultKind needing(FaultKind... others) {
+        prerequisites = List.of(others);
         return this;
+    }
+
+    /** Returns the faults that accompany this one even when a search tries it alone. */
+    public List<FaultKind> prerequisites() {
+        return prerequisites;
+    }
+
+    /** Returns this fault, with moves that are impossible until the system meets a condition. */
+    FaultKind onlyIf(Predicate<World> condition) {
+        applies = condition;
+        return this;
+    }
+
+    /** Returns false if the system has no place for the fault's moves, as a single node has none for a partition. */
+    public boolean appliesTo(World world) {
+        return applies.test(world);
+    }
+
+    /** Returns this fault, which can be injected at any time, but acts on something that a system may never use. */
+    FaultKind actingOn(Predicate<World> isUsed) {
+        hasSubject = isUsed;
+        return this;
+    }
+
+    /** Returns false if the execution has not yet used the subject of the fault, such as a disk. */
+    public boolean hasSubject(World world) {
+        return hasSubject.test(world);
     }
 
     /** Returns this fault, enabled only on request because a correct target may fail to tolerate it. */
@@ -92,13 +128,13 @@ public final class FaultKind {
 
     /** Returns this fault, taking effect only in executions that meet a condition. */
     FaultKind actingIf(Predicate<World> condition) {
-        hasSubject = condition;
+        tookEffect = condition;
         return this;
     }
 
     /** Returns false if a finished execution had nothing for the fault to act on, such as a disk. */
     boolean canHaveActed(World world) {
-        return hasSubject.test(world);
+        return hasSubject(world) && tookEffect.test(world);
     }
 
     /**

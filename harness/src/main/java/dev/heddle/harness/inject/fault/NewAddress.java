@@ -32,6 +32,7 @@ record NewAddress(String node) implements NodeAction {
 
     static final FaultKind KIND =
             new FaultKind(ID, new Verb(ID + " n1", (form, rest) -> new NewAddress(form.name(rest))), MOVE).harsh()
+                    .needing(Crash.KIND, Shutdown.KIND).onlyIf(world -> MOVE.count(world) > 0)
                     .actingIf(world -> world.nodes().stream().anyMatch(node -> node.host().moves() > 0));
 
     @Override

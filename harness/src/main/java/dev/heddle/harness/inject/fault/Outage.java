@@ -34,7 +34,8 @@ public final class Outage {
         }
     };
     public static final FaultKind KIND =
-            new FaultKind("outage", List.of(), List.of(MOVE)).after(Crash.KIND).harsh();
+            new FaultKind("outage", List.of(), List.of(MOVE)).after(Crash.KIND).harsh()
+                    .onlyIf(world -> world.size() > 1);
 
     private Outage() {}
 

@@ -13,6 +13,8 @@ import dev.heddle.harness.world.delivery.Network;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
@@ -74,7 +76,7 @@ public final class PartitionFault {
                             (form, rest) -> rest.equals("all") ? new HealAll() : form.pair(rest, Heal::new)),
                     new Verb("partition n1 n2 | n3 n4", PartitionFault::partition)),
             List.of(CUT, SPLIT, HEAL))
-            .actingIf(world -> world.network().wasUsed());
+            .onlyIf(world -> world.size() > 1).actingOn(world -> world.network().wasUsed());
 
     private PartitionFault() {}
 
@@ -220,6 +222,12 @@ public final class PartitionFault {
         @Override
         public List<String> nodes() {
             return groups.stream().flatMap(List::stream).toList();
+        }
+
+        /** Returns the smallest group. */
+        @Override
+        public List<String> victims() {
+            return Collections.min(groups, Comparator.comparingInt(List::size));
         }
 
         @Override

@@ -50,7 +50,8 @@ public record Reset(String from, String to) implements LinkAction {
     };
     public static final FaultKind KIND =
             new FaultKind("reset", LinkAction.verb("reset", Reset::new), MOVE).on(NetworkKind.FIFO)
-                    .with(Impairment.CUT_OFF, Impairment.DISCONNECT);
+                    .with(Impairment.CUT_OFF, Impairment.DISCONNECT)
+                    .onlyIf(world -> world.size() > 1 && world.network().wasUsed());
 
     private static boolean betweenNodes(Channel channel) {
         return channel.crossing() && channel.from().node() != null;

@@ -43,7 +43,7 @@ public final class ScaleOut {
             List.of(new Verb("reserve n3", (form, rest) -> new Reserve(form.name(rest))),
                     new Verb("add n3", (form, rest) -> new AddNode(form.name(rest)))),
             List.of(MOVE))
-            .harsh();
+            .harsh().onlyIf(world -> !reservable(world.nodes()).isEmpty());
 
     private ScaleOut() {}
 

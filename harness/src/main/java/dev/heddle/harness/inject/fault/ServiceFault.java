@@ -74,7 +74,7 @@ public record ServiceFault(String node, int call) implements NodeAction {
     static final FaultKind KIND = new FaultKind(
             "service", List.of(new Verb("fail-call n1 #2", ServiceFault::read)), List.of(NOW, LATER)).harsh()
             .with(Impairment.CUT_OFF_REPLY, Impairment.CLOSE_ON_REUSE)
-            .actingIf(world -> !world.simulated() || world.time().usesServices());
+            .actingOn(world -> !world.simulated() || world.time().usesServices());
 
     /** A database whose free connections are all taken by other clients. It rejects only new connections. */
     private static final Type FULL = new Type("too-many-connections",
@@ -95,7 +95,8 @@ public record ServiceFault(String node, int call) implements NodeAction {
         }
     };
 
-    static final FaultKind TOO_MANY_CONNECTIONS = new FaultKind(FULL.word(), FULL.verb(), FILL).harsh();
+    static final FaultKind TOO_MANY_CONNECTIONS = new FaultKind(FULL.word(), FULL.verb(), FILL).harsh()
+            .onlyIf(world -> FILL.count(world) > 0);
 
     private static List<Node> databases(List<Node> nodes) {
         return nodes.stream().filter(node -> node.up() && node.limitsConnections()).toList();

@@ -28,7 +28,8 @@ public record Shutdown(String node) implements NodeAction {
         }
     };
     public static final FaultKind KIND =
-            new FaultKind("shutdown", new Verb("shutdown n1", (form, rest) -> new Shutdown(form.name(rest))), MOVE);
+            new FaultKind("shutdown", new Verb("shutdown n1", (form, rest) -> new Shutdown(form.name(rest))), MOVE)
+                    .onlyIf(world -> world.nodes().stream().anyMatch(Shutdown::canShutDown));
 
     private static boolean canShutDown(Node node) {
         return node.handle() instanceof NodeProcess;
@@ -63,7 +64,7 @@ public record Shutdown(String node) implements NodeAction {
                 List.of(new Verb("upgrade n1", (form, rest) -> new Upgrade(form.name(rest), AppVersion.NEW)),
                         new Verb("roll-back n1", (form, rest) -> new Upgrade(form.name(rest), AppVersion.OLD))),
                 List.of(FORWARD, BACK))
-                .harsh();
+                .harsh().onlyIf(world -> world.nodes().stream().anyMatch(node -> node.deployed() != AppVersion.ONLY));
 
         /** Returns a {@link Move} with zero weight, because a rolling update chooses these actions in a fixed order. */
         private static Move move(String name, AppVersion version) {

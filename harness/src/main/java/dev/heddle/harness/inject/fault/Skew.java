@@ -49,7 +49,7 @@ record Skew(String node, long aheadMillis, boolean drifts) implements NodeAction
     static final FaultKind KIND = new FaultKind("skew", List.of(
             new Verb("skew n1 +500ms", (form, rest) -> read(form, rest, false)),
             new Verb("drift n1 +500ms", (form, rest) -> read(form, rest, true))), List.of(MOVE))
-            .harsh().upTo(skew -> skew);
+            .harsh().upTo(skew -> skew).onlyIf(world -> MOVE.count(world) > 0);
 
     private static Event read(Form form, String rest, boolean drifts) {
         Matcher matcher = REST.matcher(rest);

@@ -38,7 +38,7 @@ record StorageError(String node, DiskError error, int write) implements NodeActi
     };
     static final FaultKind KIND =
             new FaultKind("storage", new Verb("storage-error n1 write", StorageError::read), MOVE).harsh()
-                    .actingIf(world -> world.nodes().stream().anyMatch(node -> node.disk().wasUsed()));
+                    .actingOn(world -> world.nodes().stream().anyMatch(node -> node.disk().wasUsed()));
 
     private static Event read(Form form, String rest) {
         int space = rest.indexOf(' ');

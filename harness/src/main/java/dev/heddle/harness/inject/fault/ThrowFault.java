@@ -33,7 +33,7 @@ record ThrowFault(Handover during) implements HandoverFault {
     };
     static final FaultKind KIND = new FaultKind(
             "exception", new Verb("throw n1 during deliver n2 -> n1 MESSAGE #1", ThrowFault::read), MOVE).harsh()
-            .actingIf(world -> world.port().hasInjected());
+            .actingOn(world -> world.port().hasEnteredHandler()).actingIf(world -> world.port().hasInjected());
 
     private static Event read(Form form, String rest) {
         int during = rest.indexOf(DURING);

@@ -92,7 +92,7 @@ record TimedNodeFault(Type type, String node, long millis) implements NodeAction
                 public ExternalAction before(Pending call, Rng rng) {
                     return draw(call.caller(), SHORTEST_AIMED_MILLIS, rng);
                 }
-            }).upTo(skew -> Duration.ofMillis((long) LONGEST_MILLIS));
+            }).onlyIf(hasEffect).upTo(skew -> Duration.ofMillis((long) LONGEST_MILLIS));
         }
     }
 

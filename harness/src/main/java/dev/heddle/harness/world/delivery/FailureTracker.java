@@ -28,6 +28,7 @@ public final class FailureTracker {
     private DataRace race;
     private boolean injecting;
     private boolean injected;
+    private boolean enteredHandler;
     private boolean faultFree;
     private long lastFaultNanos;
 
@@ -44,6 +45,7 @@ public final class FailureTracker {
         faultFree = true;
         injecting = false;
         injected = false;
+        enteredHandler = false;
         lastFaultNanos = 0;
     }
 
@@ -222,6 +224,7 @@ public final class FailureTracker {
 
     /** Called when a handler begins. Throws the injected exception, if there is one. */
     public void enters() {
+        enteredHandler = true;
         if (injecting) {
             injecting = false;
             injected = true;
@@ -234,5 +237,10 @@ public final class FailureTracker {
     /** Returns true if a handler has thrown an injected exception. */
     public boolean hasInjected() {
         return injected;
+    }
+
+    /** Returns true if a handler has begun, into which an exception could have been injected. */
+    public boolean hasEnteredHandler() {
+        return enteredHandler;
     }
 }
