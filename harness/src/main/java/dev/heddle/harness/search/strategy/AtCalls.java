@@ -4,7 +4,6 @@ import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Workload;
-import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
@@ -27,6 +26,7 @@ import java.util.Set;
  */
 final class AtCalls implements PerturbationSource {
     private final FuzzSettings settings;
+    private final FaultSelector selector;
     private final Rng rng;
     private final Map<String, Integer> callsByText = new HashMap<>();
 
@@ -45,7 +45,8 @@ final class AtCalls implements PerturbationSource {
     /** True while a node that this source crashed is down. */
     private boolean down;
 
-    AtCalls(FuzzSettings settings, double rate, Rng rng) {
+    AtCalls(FuzzSettings settings, FaultSelector selector, double rate, Rng rng) {
+        this.selector = selector;
         this.settings = settings;
         this.rate = rate;
         this.rng = rng;
@@ -63,7 +64,7 @@ final class AtCalls implements PerturbationSource {
             return;
         }
         previous = next;
-        if (!down && strikes(next)) {
+        if (!down && strikes(next, world.options().serverFaults().share())) {
             agenda.addBeforeNextStep(() -> hit(next, world, agenda));
         }
     }
@@ -86,20 +87,21 @@ final class AtCalls implements PerturbationSource {
         return List.of(fault);
     }
 
-    private boolean strikes(Pending next) {
+    private boolean strikes(Pending next, double serverShare) {
         if (next.caller().isServer()) {
             return false;
         } else if (next.isServiceExchange()) {
             double ofCommands = Math.min(1, (double) commands / callsByText.merge(next.text(), 1, Integer::sum));
             return rng.chance(disturbed.contains(next) ? Profile.MOSTLY : rate * ofCommands * ofCommands);
         }
+        // These faults all hit the application, so under load they would eat into the servers' share.
         return next instanceof Message message && message.from().isOnServer() && !message.from().node().isService()
-                && messagesLeft-- > 0 && rng.chance(rate);
+                && messagesLeft-- > 0 && rng.chance(rate * (1 - serverShare));
     }
 
-    /** Draws one of the enabled faults that can hit a call. Returns null if there is none. */
+    /** Draws one of the selected faults that can hit a call. Returns null if there is none. */
     private ExternalAction fault(Pending call, World world) {
-        List<Move> moves = new ArrayList<>(Faults.ALL.stream().filter(settings.faults()::contains)
+        List<Move> moves = new ArrayList<>(selector.select(world).kinds().stream()
                 .flatMap(kind -> kind.moves().stream()).filter(move -> settings.allows(move.name())).toList());
         while (!moves.isEmpty() && world.options().serverFaults().share() < 1) {
             Move move = moves.remove(rng.nextInt(moves.size()));

@@ -9,6 +9,7 @@ import dev.heddle.harness.world.host.Impairment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * The source of {@linkplain Impairment impairments}: just before packets arrive, and at random times on open
@@ -18,18 +19,36 @@ import java.util.Map;
  * command causes.
  */
 final class AtPackets implements PerturbationSource {
-    private final List<Impairment> impairments;
+    private final Supplier<List<Impairment>> allowed;
     private final Rng rng;
     private final Map<List<String>, Integer> packetsByKind = new HashMap<>();
+    private List<Impairment> lastAllowed;
+    private List<Impairment> subset;
     private double rate;
     private Packet previous;
     private boolean planned;
 
     /** Creates a source that uses a random subset of the given impairments. */
     AtPackets(List<Impairment> allowed, double rate, Rng rng) {
+        this(() -> allowed, rate, rng);
+    }
+
+    /** Creates a source that draws a new subset whenever the allowed impairments change. */
+    AtPackets(Supplier<List<Impairment>> allowed, double rate, Rng rng) {
+        this.allowed = allowed;
         this.rate = rate;
         this.rng = rng;
-        impairments = rng.subset(allowed);
+        lastAllowed = allowed.get();
+        subset = rng.subset(lastAllowed);
+    }
+
+    private List<Impairment> impairments() {
+        List<Impairment> current = allowed.get();
+        if (!current.equals(lastAllowed)) {
+            lastAllowed = current;
+            subset = rng.subset(current);
+        }
+        return subset;
     }
 
     @Override
@@ -55,6 +74,10 @@ final class AtPackets implements PerturbationSource {
             return null;
         }
         previous = packet;
+        List<Impairment> impairments = impairments();
+        if (impairments.isEmpty()) {
+            return null;
+        }
         List<Impairment> fitting = impairments.stream().filter(packet::isSubjectTo).toList();
         int seen = packetsByKind.merge(
                 List.of(packet.source().name(), packet.destination().name(), packet.text()), 1, Integer::sum);
@@ -67,7 +90,7 @@ final class AtPackets implements PerturbationSource {
 
     /** Returns an {@linkplain Impairment#isImmediate immediate} fault on some open connections, or null. */
     private NetworkFault onOpenConnections(Network network) {
-        List<NetworkFault> possible = impairments.stream().filter(Impairment::isImmediate)
+        List<NetworkFault> possible = impairments().stream().filter(Impairment::isImmediate)
                 .flatMap(impairment -> network.impairments().flows(impairment).stream()
                         .map(flow -> new NetworkFault(impairment, flow.client().name(), flow.server().name(), 0, 1)))
                 .distinct().toList();

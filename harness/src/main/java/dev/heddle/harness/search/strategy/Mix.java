@@ -8,8 +8,6 @@ import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.random.Rng;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
 /**
  * The weights of the moves in one execution.
@@ -25,11 +23,18 @@ final class Mix {
      */
     record Weighted(Move move, double weight, boolean fault) {}
 
-    private final List<Weighted> moves = new ArrayList<>();
-    private final Map<String, Double> fixed;
+    private final CommandMove commands;
+    private final FuzzSettings settings;
+    private final boolean faultFree;
 
-    private Mix(Map<String, Double> fixed) {
-        this.fixed = fixed;
+    /** The seed of all draws. Each also depends on a name, so that no weight depends on which other moves exist. */
+    private final long draws;
+
+    private Mix(CommandMove commands, FuzzSettings settings, boolean faultFree, long draws) {
+        this.commands = commands;
+        this.settings = settings;
+        this.faultFree = faultFree;
+        this.draws = draws;
     }
 
     /**
@@ -38,42 +43,47 @@ final class Mix {
      * @param commands the move that issues commands
      */
     static Mix draw(Rng rng, CommandMove commands, FuzzSettings settings) {
-        Set<FaultKind> faults = settings.faults();
-        Mix mix = new Mix(settings.weights());
-        boolean faultFree = rng.chance(Profile.RARELY);
-        // Each draw depends on the move's name, so that no weight depends on which other moves exist.
-        long draws = rng.nextLong();
+        return new Mix(commands, settings, rng.chance(Profile.RARELY), rng.nextLong());
+    }
+
+    /** Returns the moves that are possible while only the selected faults may begin. Their weights are above 0. */
+    List<Weighted> moves(FaultSelector.Selection selection) {
+        List<Weighted> moves = new ArrayList<>();
         for (Move move : List.of(Moves.DELIVER, Moves.TIMER, Moves.TASK, Moves.NEXT, commands)) {
-            mix.add(move, weight(move, draws), false);
+            moves.add(new Weighted(move, settings.weights().getOrDefault(move.name(), drawWeight(move)), false));
         }
         for (FaultKind kind : Faults.ALL) {
-            boolean present = !faultFree && of(draws, "fault", kind.drawnWith().id()).chance(Profile.OFTEN);
-            for (Move move : kind.moves()) {
-                if (faults.contains(kind)) {
-                    mix.add(move, present ? weight(move, draws) : 0, true);
-                }
+            if (settings.faults().contains(kind)) {
+                kind.moves().forEach(move -> moves.add(new Weighted(move, weight(kind, move, selection), true)));
             }
         }
-        return mix;
-    }
-
-    private static Rng of(long draws, String what, String name) {
-        return new Rng(Mix64.mix(draws, (what + " " + name).hashCode()));
-    }
-
-    private static double weight(Move move, long draws) {
-        return move.drawWeight(of(draws, "move", move.name()));
-    }
-
-    private void add(Move move, double drawn, boolean fault) {
-        double weight = fixed.getOrDefault(move.name(), drawn);
-        if (weight > 0) {
-            moves.add(new Weighted(move, weight, fault));
-        }
-    }
-
-    /** Returns the moves that are possible in this execution. Their weights are above 0. */
-    List<Weighted> moves() {
+        moves.removeIf(move -> move.weight() == 0);
         return moves;
+    }
+
+    private double weight(FaultKind kind, Move move, FaultSelector.Selection selection) {
+        boolean selected = selection.kinds().contains(kind);
+        // A fault of an earlier selection may still need its repair.
+        boolean repairs = move instanceof Move.Repair;
+        if (!selected && !repairs) {
+            return 0;
+        }
+        if (settings.weights().containsKey(move.name())) {
+            return settings.weights().get(move.name());
+        }
+        if (selected && selection.focused()) {
+            // With a low weight, the kind's turn would often pass without a fault.
+            return repairs ? drawWeight(move) : move.maxWeight();
+        }
+        boolean present = !faultFree && rngOf("fault", kind.drawnWith().id()).chance(Profile.OFTEN);
+        return present ? drawWeight(move) : 0;
+    }
+
+    private double drawWeight(Move move) {
+        return move.drawWeight(rngOf("move", move.name()));
+    }
+
+    private Rng rngOf(String what, String name) {
+        return new Rng(Mix64.mix(draws, (what + " " + name).hashCode()));
     }
 }

@@ -14,6 +14,7 @@ import java.util.Locale;
  * and varies the others over orders of magnitude (swarm testing; Groce et al., ISSTA 2012). A rate of 0 disables its
  * heuristic. The evidence for each heuristic is in docs/search.md.
  *
+ * @param number the 0-based number of the execution plus that of the round
  * @param size the maximum number of commands, and of preemptions and delays; it doubles with each execution
  * @param turn the algorithm that orders a test's threads
  * @param stallRate the probability that a test's step is stalled
@@ -23,9 +24,11 @@ import java.util.Locale;
  * @param callRate the probability of a fault during a call to a service
  * @param packetRate the probability of an impairment at a packet
  * @param cascade the number of serious faults that closely follow each other; 0 to time them independently
+ * @param moving true if the cascade is one fault that moves on to other nodes
+ * @param load true if commands arrive throughout the round, however many faults there are
  */
-public record Profile(int size, Turn turn, double stallRate,
-        double preemptionRate, double timerRate, double callRate, double packetRate, int cascade) {
+public record Profile(long number, int size, Turn turn, double stallRate, double preemptionRate, double timerRate,
+        double callRate, double packetRate, int cascade, boolean moving, boolean load) {
 
     /** The probabilities of all biased coin flips. */
     static final double RARELY = 0.3;
@@ -76,6 +79,16 @@ public record Profile(int size, Turn turn, double stallRate,
     static final double CASCADE_GAP_REACTIONS = 2.0 / 3;
     static final int AFTERMATH_REACTIONS = 2;
 
+    /** The time in which a target is assumed to notice a fault, as a multiple of the reaction time. */
+    static final double DETECTION_REACTIONS = 1.0 / 6;
+
+    /** The distance between rounds that have only one kind of fault. */
+    static final int FOCUS_PERIOD = 3;
+
+    /** The distance between rounds that anticipate a first use, and the first of them, which has no focus. */
+    private static final int ANTICIPATION_PERIOD = 3 * FOCUS_PERIOD;
+    private static final int FIRST_ANTICIPATION = 4;
+
     /** The most perturbations around one timer or fault, and the most steps between two in quick succession. */
     static final int MAX_BURST = 5;
 
@@ -90,14 +103,22 @@ public record Profile(int size, Turn turn, double stallRate,
 
     /** The profile of full size without any heuristic. */
     static final Profile PLAIN =
-            new Profile(MAX_SIZE, new Turn(Algorithm.POS, 0, 1, 1), 0, 0, 0, 0, 0, 0);
+            new Profile(FIRST_ANTICIPATION, MAX_SIZE, new Turn(Algorithm.POS, 0, 1, 1), 0, 0, 0, 0, 0, 0, false, false);
 
     /** Draws the profile for the execution with the given 0-based number. */
     public static Profile draw(long number, Rng rng) {
-        return new Profile((int) Math.min(MAX_SIZE, (long) MIN_SIZE << Math.min(number, Integer.SIZE)),
-                turn(number), rate(RARELY, rng),
-                rate(OFTEN, rng), rate(RARELY, rng), rate(OFTEN, rng), RATE.next(rng),
-                rng.chance(OFTEN) ? Math.max(2, rng.nextBetween(1, MAX_DEPTH)) : 0);
+        int size = (int) Math.min(MAX_SIZE, (long) MIN_SIZE << Math.min(number, Integer.SIZE));
+        double stallRate = rate(RARELY, rng);
+        double preemptionRate = rate(OFTEN, rng);
+        double timerRate = rate(RARELY, rng);
+        double callRate = rate(OFTEN, rng);
+        double packetRate = RATE.next(rng);
+        int cascade = rng.chance(OFTEN) ? Math.max(2, rng.nextBetween(1, MAX_DEPTH)) : 0;
+        boolean moving = !rng.chance(OFTEN);
+        // Under load, the idle timeouts that a round with a timer rate waits for would not expire.
+        boolean load = timerRate == 0 && rng.chance(1 - OFTEN);
+        return new Profile(number, size, turn(number), stallRate, preemptionRate, timerRate, callRate, packetRate,
+                cascade, moving, load);
     }
 
     /** Returns the turn at the given 0-based position in the portfolio's cycle. */
@@ -126,6 +147,28 @@ public record Profile(int size, Turn turn, double stallRate,
         return turn.algorithm() == Algorithm.POS && turn.number() >= SHALLOW_TURNS;
     }
 
+    /** Returns true if the round has only one kind of fault. */
+    boolean focusesOnOneFault() {
+        return number % FOCUS_PERIOD == FOCUS_PERIOD - 1;
+    }
+
+    /**
+     * Returns the index of the kind of fault whose turn it is. Each pass over the kinds starts one further, so that a
+     * kind that appears late in an execution does not always lose its turn to the same early one.
+     */
+    int focusAmong(int kinds) {
+        long position = number / FOCUS_PERIOD;
+        return (int) ((position + position / kinds) % kinds);
+    }
+
+    /**
+     * Returns true if faults may be injected before the system has used their subject. Otherwise, the first write to a
+     * disk or the first DNS lookup could never fail.
+     */
+    boolean anticipatesFirstUse() {
+        return number % ANTICIPATION_PERIOD == FIRST_ANTICIPATION;
+    }
+
     /** Returns the numbers that apply to an existing test, in one line. */
     public String forTest() {
         return String.format(Locale.ROOT, "%s, turn %d, size %d, stalls %.2f", turn.algorithm(), turn.number(), size,
@@ -135,8 +178,9 @@ public record Profile(int size, Turn turn, double stallRate,
     /** Returns the numbers that apply to a scenario in simulated time, in one line. */
     public String forScenario() {
         return String.format(Locale.ROOT,
-                "size %d, preemptions %.2f, timers %.2f, calls %.2f, packets %.2f, cascade %d",
-                size, preemptionRate, timerRate, callRate, packetRate, cascade);
+                "size %d, preemptions %.2f, timers %.2f, calls %.2f, packets %.2f, cascade %s%s",
+                size, preemptionRate, timerRate, callRate, packetRate,
+                cascade > 0 && moving ? "moving" : String.valueOf(cascade), load ? ", load" : "");
     }
 
     /** Returns the numbers that apply to a scenario in asynchronous time, in one line. */

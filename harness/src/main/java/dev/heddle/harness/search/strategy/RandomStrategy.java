@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A strategy that starts every node, then makes a weighted choice of a {@link Move} and picks one of its actions. */
@@ -23,7 +24,10 @@ public final class RandomStrategy implements Strategy {
     private final Rng rng;
     private final FaultTurns turns;
     private final CommandMove commands;
-    /** The moves that are possible in this execution. */
+    private final Mix mix;
+    private final Function<World, FaultSelector.Selection> selector;
+    private FaultSelector.Selection selection = FaultSelector.Selection.ALL;
+    /** The moves that are possible with the current selection of faults. */
     private Mix.Weighted[] moves;
     /** The weight of each move if it is possible now, otherwise 0. Null before the first choice. */
     private double[] chances;
@@ -39,14 +43,15 @@ public final class RandomStrategy implements Strategy {
 
     /** Creates a strategy for an execution of full size. */
     public RandomStrategy(FuzzSettings settings, Rng rng) {
-        this(settings, Profile.MAX_COMMANDS, rng);
+        this(settings, Profile.MAX_COMMANDS, world -> FaultSelector.Selection.ALL, rng);
     }
 
-    RandomStrategy(FuzzSettings settings, int maxCommands, Rng rng) {
+    RandomStrategy(FuzzSettings settings, int maxCommands, Function<World, FaultSelector.Selection> selector, Rng rng) {
+        this.selector = selector;
         this.rng = rng;
         turns = new FaultTurns(rng);
         commands = new CommandMove(settings.workload(), settings.clients());
-        moves = Mix.draw(rng, commands, settings).moves().toArray(Mix.Weighted[]::new);
+        mix = Mix.draw(rng, commands, settings);
         commands.allow(settings.commands() >= 0 ? settings.commands() : Math.max(1, rng.nextInt(maxCommands + 1)));
     }
 
@@ -60,7 +65,7 @@ public final class RandomStrategy implements Strategy {
 
     @Override
     public Action choose(World world) {
-        begin(world);
+        updateMoves(world);
         if (!atOnce.isEmpty()) {
             return atOnce.remove();
         }
@@ -79,7 +84,7 @@ public final class RandomStrategy implements Strategy {
      * @param mayWait false to exclude the moves that only let time pass
      */
     List<Action> draw(World world, boolean mayWait) {
-        begin(world);
+        updateMoves(world);
         List<Action> actions = new ArrayList<>();
         for (Action action = drawAction(world, mayWait); action != null; action = atOnce.poll()) {
             actions.add(action);
@@ -106,16 +111,21 @@ public final class RandomStrategy implements Strategy {
         return null;
     }
 
-    private void begin(World world) {
-        if (chances != null) {
+    private void updateMoves(World world) {
+        boolean first = chances == null;
+        FaultSelector.Selection current = selector.apply(world);
+        if (!first && current.equals(selection)) {
             return;
         }
-        moves = Stream.of(moves).filter(each -> Moves.exists(each.move(), world)).toArray(Mix.Weighted[]::new);
+        selection = current;
+        moves = mix.moves(selection).stream().filter(each -> Moves.exists(each.move(), world))
+                .toArray(Mix.Weighted[]::new);
         chances = new double[moves.length];
         counts = new int[moves.length];
         // The debugger starts strategies in the middle of an execution.
-        if (world.deliveries() == 0) {
-            Stream.of(moves).forEach(each -> atOnce.addAll(each.move().beforeBoot(world, rng)));
+        if (first && world.deliveries() == 0) {
+            Stream.of(moves).map(Mix.Weighted::move).filter(selection::includes)
+                    .forEach(move -> atOnce.addAll(move.beforeBoot(world, rng)));
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.List;
  */
 final class Rollout implements PerturbationSource {
     private final FuzzSettings settings;
+    private final FaultSelector selector;
     private final CommandMove commands;
     private final Rng rng;
     private final boolean turnsBack;
@@ -26,7 +27,8 @@ final class Rollout implements PerturbationSource {
     private Move move = Upgrade.FORWARD;
     private boolean planned;
 
-    Rollout(FuzzSettings settings, CommandMove commands, Rng rng) {
+    Rollout(FuzzSettings settings, FaultSelector selector, CommandMove commands, Rng rng) {
+        this.selector = selector;
         this.commands = commands;
         this.settings = settings;
         this.rng = rng;
@@ -54,6 +56,10 @@ final class Rollout implements PerturbationSource {
         }
         agenda.add(Agenda.later(world.nowNanos(), gapNanos), () -> {
             planned = false;
+            if (!selector.select(world).includes(move)) {
+                move = null;
+                return List.of();
+            }
             if (move.count(world) == 0 && settings.allows(Upgrade.BACK.name())) {
                 // An earlier round already upgraded all nodes.
                 move = Upgrade.BACK;

@@ -1,8 +1,8 @@
 package dev.heddle.harness.search.strategy;
 
+import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.command.Workload;
-import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.inject.fault.NetworkFault;
 import dev.heddle.harness.inject.phase.BeginRecovery;
 import dev.heddle.harness.inject.phase.Boot;
@@ -14,6 +14,7 @@ import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.search.interleaving.Survey;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Packet;
 import dev.heddle.harness.world.delivery.SimulatedTime;
 import dev.heddle.harness.world.delivery.Timer;
 import dev.heddle.harness.world.host.Impairment;
@@ -50,7 +51,10 @@ public final class Round implements Strategy {
     private final Bounds bounds;
     private final Profile profile;
     private final Rng rng;
-    private final boolean cascades;
+    /** The generator of the sources that only some settings have, so that they do not shift the other draws. */
+    private final Rng optionalRng;
+    private final boolean wantsCascade;
+    private final FaultSelector selector;
     private final RandomStrategy moves;
     private final List<PerturbationSource> sources = new ArrayList<>();
 
@@ -79,15 +83,17 @@ public final class Round implements Strategy {
         this.profile = profile;
         this.rng = rng.fork();
         Limits limits = bounds.limits();
-        cascades = profile.cascade() > 0 && !bounds.reaction().isZero() && limits.timed()
+        wantsCascade = profile.cascade() > 0 && !bounds.reaction().isZero() && limits.timed()
                 && Cascade.isPossible(settings);
-        moves = new RandomStrategy(cascades ? Cascade.withMinorFaults(settings) : settings,
-                Math.min(Profile.MAX_COMMANDS, profile.size()), rng);
+        selector = new FaultSelector(settings, profile);
+        moves = new RandomStrategy(wantsCascade ? Cascade.withMinorFaults(settings) : settings,
+                Math.min(Profile.MAX_COMMANDS, profile.size()), selector::select, rng);
         Rng end = this.rng.fork();
         boolean recovers = bounds.recoveryMillis() > 0 && end.chance(bounds.recoveryShare());
         recovery = recovers ? new BeginRecovery(bounds.recoveryMillis()) : null;
         length = recovers ? end.nextDouble() : 1;
         endsOnTime = recovers && end.chance(Profile.OFTEN);
+        optionalRng = end.fork();
         maxDeliveries = (long) (length * limits.deliveries());
     }
 
@@ -99,6 +105,21 @@ public final class Round implements Strategy {
 
     @Override
     public Action choose(World world) {
+        if (world.simulated() && world.time().next() instanceof Packet packet) {
+            selector.notice(packet);
+        }
+        Action action = next(world);
+        if (action instanceof Intervention timed && isFault(timed.action())) {
+            selector.faultInjected();
+        }
+        return action;
+    }
+
+    private static boolean isFault(Action action) {
+        return !(action instanceof ExternalAction external && external.faultFree());
+    }
+
+    private Action next(World world) {
         if (interleaving == null) {
             interleaving = new RoundInterleaving(world, profile, rng.fork());
             world.preemptions().search(interleaving);
@@ -145,16 +166,20 @@ public final class Round implements Strategy {
             // As a source, it begins only after the quiet period.
             sources.add((any, planned) -> interleaving.overlapWith(moves.commands(), planned));
         }
+        boolean cascades = wantsCascade && Cascade.isPossible(settings.withFaults(kind -> kind.appliesTo(world)));
         if (cascades) {
-            Cascade cascade = new Cascade(world, settings, bounds.reaction(), rng.fork());
-            recoverAt(Math.min(limitNanos, cascade.plan(profile.cascade(), limits, agenda)));
+            Cascade cascade = new Cascade(world, settings, bounds, rng.fork());
+            recoverAt(Math.min(limitNanos, cascade.plan(profile, selector, agenda)));
         }
         // Without a reaction time, the gaps between faults are measured in steps, and so they hit calls anyway.
         if (!bounds.reaction().isZero()) {
-            aimAtTraffic();
+            aimAtTraffic(world, cascades);
+            if (profile.load() && limits.timed() && !settings.weights().containsKey(CommandMove.NAME)) {
+                sources.add(new Load(moves.commands(), optionalRng.fork()));
+            }
         }
         if (Rollout.isPossible(world.nodes(), settings) && rng.chance(Profile.MOSTLY)) {
-            sources.add(new Rollout(settings, moves.commands(), rng.fork()));
+            sources.add(new Rollout(settings, selector, moves.commands(), rng.fork()));
             recoverAt(limitNanos);
         } else if (!cascades && limits.timed() && settings.workload() != Workload.NONE && rng.chance(Profile.RARELY)) {
             // Many systems serve only some time after their start, and do not signal when.
@@ -170,25 +195,29 @@ public final class Round implements Strategy {
         }
     }
 
-    private void aimAtTraffic() {
+    private void aimAtTraffic(World world, boolean cascades) {
         if (profile.callRate() > 0) {
-            sources.add(new AtCalls(settings, profile.callRate(), rng.fork()));
+            sources.add(new AtCalls(settings, selector, profile.callRate(), rng.fork()));
         }
         // Some properties are checked only in rounds without faults, so those rounds must not become too rare.
-        if ((cascades || profile.callRate() > 0) && rng.chance(Profile.MOSTLY)) {
-            impair(Faults.ALL.stream().filter(settings.faults()::contains)
-                    .flatMap(kind -> kind.impairments().stream()));
-        }
+        boolean impairs = (cascades || profile.callRate() > 0) && rng.chance(Profile.MOSTLY);
+        sources.add(new AtPackets(() -> impairmentsOf(selector.select(world), impairs), profile.packetRate(),
+                optionalRng.fork()));
         if (!rng.chance(Profile.OFTEN)) {
-            impair(NetworkFault.ORDINARY.stream());
+            sources.add(new AtPackets(allowed(NetworkFault.ORDINARY.stream()), profile.packetRate(), rng.fork()));
         }
     }
 
-    private void impair(Stream<Impairment> impairments) {
-        List<Impairment> allowed = impairments.filter(impairment -> settings.allows(impairment.id())).toList();
-        if (!allowed.isEmpty()) {
-            sources.add(new AtPackets(allowed, profile.packetRate(), rng.fork()));
+    /** @param impairs false if only a kind of fault whose turn it is may impair packets */
+    private List<Impairment> impairmentsOf(FaultSelector.Selection selection, boolean impairs) {
+        if (!impairs && !selection.focused()) {
+            return List.of();
         }
+        return allowed(selection.kinds().stream().flatMap(kind -> kind.impairments().stream()));
+    }
+
+    private List<Impairment> allowed(Stream<Impairment> impairments) {
+        return impairments.filter(impairment -> settings.allows(impairment.id())).toList();
     }
 
     private Action nextDue(World world) {

@@ -71,7 +71,8 @@ class AtCallsTest {
             Bench bench = calling(texts);
             Rng rng = new Rng(seed);
             Agenda agenda = new Agenda(bench.world, Long.MAX_VALUE);
-            AtCalls source = new AtCalls(settings, Profile.RATE.next(rng), rng);
+            AtCalls source =
+                    new AtCalls(settings, new FaultSelector(settings, Profile.PLAIN), Profile.RATE.next(rng), rng);
             Strategy strategy = world -> {
                 source.plan(world, agenda);
                 return world.time().next() == null ? null : agenda.next();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.Crash;
 import dev.heddle.harness.inject.fault.FaultKind;
@@ -20,6 +21,7 @@ import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.toy.Bench;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -70,6 +72,25 @@ class CascadeTest {
         long during = executions.stream().map(events -> events.get(1).atNanos() - events.get(0).atNanos())
                 .filter(gap -> gap > REACTION.toNanos() / 6 && gap < REACTION.toNanos()).count();
         assertTrue(during > executions.size() / 3, during + " of " + executions.size());
+    }
+
+    @Test
+    void aFaultThatWasNoticedOftenMovesToOtherNodesAsItEnds() {
+        List<List<Event>> executions = executions(settings(Map.of(), Crash.KIND, PartitionFault.KIND), LIMITS);
+        long moving = executions.stream().filter(CascadeTest::isMovingFault).count();
+        assertTrue(moving > executions.size() / 8, moving + " of " + executions.size());
+    }
+
+    private static boolean isMovingFault(List<Event> events) {
+        if (events.size() != 3 || !events.get(1).ends(events.get(0))) {
+            return false;
+        }
+        ExternalAction first = (ExternalAction) At.plain(events.get(0));
+        ExternalAction second = (ExternalAction) At.plain(events.get(2));
+        long repairNanos = events.get(1).atNanos();
+        return Collections.disjoint(first.victims(), second.victims())
+                && repairNanos - events.get(0).atNanos() > REACTION.toNanos() / 6
+                && events.get(2).atNanos() - repairNanos < Duration.ofSeconds(1).toNanos();
     }
 
     @Test

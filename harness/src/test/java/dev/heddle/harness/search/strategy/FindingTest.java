@@ -178,7 +178,7 @@ class FindingTest {
             CommandMove commands = new CommandMove((count, rng) -> new Workload.Draw("go"), 1).allow(1000);
             for (Move move : Mix.draw(RNG, commands,
                     new FuzzSettings(Workload.NONE, 0, 0, Faults.of(network), EVEN))
-                    .moves().stream().map(Mix.Weighted::move)
+                    .moves(FaultSelector.Selection.ALL).stream().map(Mix.Weighted::move)
                     .filter(m -> Moves.exists(m, bench.world)).toList()) {
                 for (int i = 0; i < move.count(bench.world); i++) {
                     Action offered = move.at(bench.world, i, RNG);

@@ -29,11 +29,11 @@ class MixTest {
     }
 
     private static boolean anyFault(Mix mix) {
-        return mix.moves().stream().anyMatch(Mix.Weighted::fault);
+        return mix.moves(FaultSelector.Selection.ALL).stream().anyMatch(Mix.Weighted::fault);
     }
 
     private static double weight(Mix mix, String move) {
-        return mix.moves().stream()
+        return mix.moves(FaultSelector.Selection.ALL).stream()
                 .filter(m -> m.move().name().equals(move))
                 .mapToDouble(Mix.Weighted::weight)
                 .findFirst()

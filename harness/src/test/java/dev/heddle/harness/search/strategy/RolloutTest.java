@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.schedule.event.Action;
@@ -30,7 +31,9 @@ class RolloutTest {
         bench.world.nodes().forEach(node -> node.deploy(AppVersion.OLD));
         bench.boot();
         Agenda agenda = new Agenda(bench.world, Long.MAX_VALUE);
-        Rollout rollout = new Rollout(new FuzzSettings(Workload.NONE, 0, 0, Set.of(), Map.of(), minimum, 0),
+        FuzzSettings settings =
+                new FuzzSettings(Workload.NONE, 0, 0, Set.of(Faults.named("upgrade")), Map.of(), minimum, 0);
+        Rollout rollout = new Rollout(settings, new FaultSelector(settings, Profile.PLAIN),
                 new CommandMove(Workload.NONE, 0), new Rng(seed));
         List<Long> times = new ArrayList<>();
         while (times.size() < 2) {
