@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +32,9 @@ import java.util.stream.Stream;
  * PLDI 2008).
  */
 final class SharedAccesses {
+    /** A constant, so that it is linked before the first preemption point in the JDK. */
+    private static final Supplier<Boolean> IS_CALLED_BY_APPLICATION = JdkPoints::isCalledByApplication;
+
     /**
      * The number of simulations in this JVM in which a preemption can happen now. While it is 0, the application's
      * code runs at full speed. A simulation needs to see only its own changes, so the field is not volatile.
@@ -87,7 +91,7 @@ final class SharedAccesses {
         }
         if (!hasJdkPoints && preemptions.depth() == Depth.JDK) {
             // The first check links lambdas, which must not happen in the middle of an update to the JDK's own maps.
-            isCalledByApplication();
+            SimulatedJvm.outside(IS_CALLED_BY_APPLICATION);
             SimulatedJvm.runOutside(JdkRewriter::addPreemptionPoints);
             hasJdkPoints = true;
         }
@@ -149,14 +153,12 @@ final class SharedAccesses {
         SharedAccesses own = thread == null ? null : thread.process.jvm.accesses;
         if (own != null && own.countedInside && own.isWatched(thread) && !thread.spinning.sampler.skips(location)) {
             Depth needed = Depth.of(location);
-            if (own.preemptions.depth().includes(needed) && (needed != Depth.JDK || isCalledByApplication())) {
+            // Each frame between here and the stack walk adds to its cost.
+            if (own.preemptions.depth().includes(needed)
+                    && (needed != Depth.JDK || thread.carrier.outside(IS_CALLED_BY_APPLICATION))) {
                 own.synchronizeInside(thread, object, variable, writes, location);
             }
         }
-    }
-
-    private static boolean isCalledByApplication() {
-        return SimulatedJvm.outside(JdkPoints::isCalledByApplication);
     }
 
     /** Like {@link #synchronize}, for code that is not the application's. */

@@ -41,12 +41,15 @@ public final class JdkPoints implements ClassFileTransformer, Opcodes {
      * number of processors, or they hold a lock that the engine needs to inspect a pool.
      */
     private static final Set<String> ATOMIC = Set.of("initTable", "addCount", "tryPresize", "helpTransfer",
-            "treeifyBin", "putTreeVal", "removeTreeNode", "find", "tryGrow", "fullyLock", "<clinit>");
+            "transfer", "treeifyBin", "putTreeVal", "removeTreeNode", "find", "tryGrow", "fullyLock", "<clinit>");
     /** The cache-free classes without untracked locks, which may lie between the application and a preemption. */
     private static final Pattern TRANSPARENT = Pattern.compile("java\\.(lang\\.(Iterable|String|StringBuilder)"
             + "|util\\.(\\w*(Map|Set|List|Queue|Deque)|\\w*Collections?|Iterator|Spliterators?|stream\\.\\w+"
             + "|concurrent\\.(Concurrent\\w+|CopyOnWrite\\w+|" + String.join("|", MARKED) + ")))(\\$.*)?");
-    private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    /** The frames of the handler and of most JDK methods, and their caller. A walker fetches frames in batches. */
+    private static final int USUAL_FRAMES = 12;
+    private static final StackWalker WALKER =
+            StackWalker.getInstance(Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE), USUAL_FRAMES);
     private static final String BRIDGE = Forwarding.BRIDGE.replace('/', '.');
 
     private final Handlers handlers;
