@@ -195,7 +195,14 @@ public final class ObjectText {
     }
 
     private boolean isTooMuch(Object object) {
-        return ++objects > MAX_OBJECTS || path.size() == MAX_DEPTH || path.stream().anyMatch(outer -> outer == object);
+        objects++;
+        // A recording renders each node's state after every step, and a stream would take a third of that time.
+        for (Object outer : path) {
+            if (outer == object) {
+                return true;
+            }
+        }
+        return objects > MAX_OBJECTS || path.size() == MAX_DEPTH;
     }
 
     private static boolean same(Object before, Object after, boolean sharedMemory) {
