@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 /**
  * The flags of every JVM that runs Heddle. The launcher script asks {@link #main} for them, so this class must load
  * quickly.
+ *
+ * <p>The compiler is chosen in advance. A JVM that may still optimize a method runs it with profiling, at half the
+ * speed, so higher thresholds make both short and long runs slow.
  */
 public enum JvmFlags {
     /** For a run that ends before the optimizing compiler pays off. */
@@ -42,11 +45,11 @@ public enum JvmFlags {
             Pattern.compile("-XX:\\+Use\\w+GC\\b|-XX:(Flags|VMOptionsFile)=|(^|\\s)@");
     /** The libraries of services and clusters, whose executions are long, and spread over much code. */
     private static final Pattern SERVICE_LIBRARY =
-            Pattern.compile("((akka|pekko)-(http|remote)|play-server|kafka-clients)[-_]");
+            Pattern.compile("((akka|pekko)-(http|remote)|play-server|kafka-clients|postgresql)[-_]");
 
     private static final long UNLIMITED = Long.MAX_VALUE;
     private static final long SHORT_NANOS = TimeUnit.SECONDS.toNanos(20);
-    private static final long SHORT_SERVICE_NANOS = TimeUnit.MINUTES.toNanos(5);
+    private static final long LARGE_PROGRAM_NANOS = TimeUnit.MINUTES.toNanos(10);
     private static final long SHORT_EXECUTIONS = 1_000;
 
     private final String compiler;
@@ -62,14 +65,22 @@ public enum JvmFlags {
 
     private static JvmFlags ofSearch(long nanos, long executions, boolean isService) {
         if (isService) {
-            return nanos <= SHORT_SERVICE_NANOS || executions == 1 ? SHORT_RUN : LONG_RUN;
+            return ofLargeProgram(nanos, executions);
         }
         return nanos < SHORT_NANOS || executions <= SHORT_EXECUTIONS ? SHORT_RUN : LONG_RUN;
     }
 
     /** Returns the flags for existing tests. A limit is {@link Long#MAX_VALUE} if there is none. */
     public static JvmFlags ofTests(long nanos, long executions) {
-        return nanos < SHORT_NANOS || executions <= 1 ? SHORT_RUN : LONG_RUN;
+        return ofLargeProgram(nanos, executions);
+    }
+
+    /** Returns the flags for work that is spread over so much code that optimizing it takes minutes. */
+    private static JvmFlags ofLargeProgram(long nanos, long executions) {
+        boolean hasDefaultBudget = nanos == UNLIMITED && executions == UNLIMITED;
+        return hasDefaultBudget || nanos <= LARGE_PROGRAM_NANOS || executions <= SHORT_EXECUTIONS
+                ? SHORT_RUN
+                : LONG_RUN;
     }
 
     /** Returns the flags for a command line. It ignores invalid arguments, which the command itself reports. */
@@ -79,11 +90,16 @@ public enum JvmFlags {
         String time = value(arguments, "--time");
         long nanos = Durations.nanos(time.isEmpty() && count.isEmpty() ? INTERACTIVE_TIME : time).orElse(UNLIMITED);
         return switch (arguments.isEmpty() ? "" : arguments.get(0)) {
-            case "fuzz" -> ofSearch(nanos, executions, namesService(arguments));
+            case "fuzz" -> expectsFailure(arguments) ? SHORT_RUN : ofSearch(nanos, executions, namesService(arguments));
             case "test" -> ofTests(nanos, value(arguments, "--schedule").isEmpty() ? executions : 0);
-            case "minimize", "audit" -> LONG_RUN;
+            case "minimize", "audit" -> namesService(arguments) ? SHORT_RUN : LONG_RUN;
             default -> SHORT_RUN;
         };
+    }
+
+    /** Returns true for a search that ends when it finds a seeded bug, which is long before its budget does. */
+    private static boolean expectsFailure(List<String> arguments) {
+        return !value(arguments, "--bug").isEmpty() && !arguments.contains("--keep-going");
     }
 
     /** Returns the value of an option, or an empty string. Repeated values are joined as in a classpath. */

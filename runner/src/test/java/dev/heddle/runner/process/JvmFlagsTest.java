@@ -15,7 +15,12 @@ class JvmFlagsTest {
     @CsvSource({"replay a.schedule, SHORT_RUN", "merge shards, SHORT_RUN", "fuzz raft, LONG_RUN",
         "fuzz raft --time=5s, SHORT_RUN", "fuzz raft --executions 200, SHORT_RUN", "fuzz raft --time, LONG_RUN",
         "fuzz Shop --classpath a:akka-http_2.13-10.2.10.jar, SHORT_RUN", "fuzz cluster --time 1h, LONG_RUN",
-        "test, LONG_RUN", "test --executions 1, SHORT_RUN", "test --schedule a.schedule, SHORT_RUN"})
+        "fuzz cluster --time 10m, SHORT_RUN", "fuzz cluster --executions 20, SHORT_RUN",
+        "fuzz raft --executions 20000, LONG_RUN", "fuzz raft --bug raft-45, SHORT_RUN",
+        "fuzz raft --bug raft-45 --keep-going, LONG_RUN", "minimize a.schedule, LONG_RUN",
+        "minimize a.schedule --classpath postgresql-42.7.4.jar, SHORT_RUN",
+        "test --time 1h, LONG_RUN", "test --executions 5000, LONG_RUN",
+        "test, SHORT_RUN", "test --executions 1, SHORT_RUN", "test --schedule a.schedule, SHORT_RUN"})
     void onlyALongRunGetsTheOptimizingCompiler(String command, JvmFlags expected) {
         assertEquals(expected, JvmFlags.ofCommand(List.of(command.split(" "))));
     }

@@ -88,8 +88,8 @@ public final class HeddleGradlePlugin implements Plugin<Project> {
     private static void prepareJvm(Test task) {
         // One JVM uses all cores, and gives each class fresh static fields.
         task.setMaxParallelForks(1);
-        // Settings can come from the test classpath, so the length of the run is not known yet.
-        List<String> flags = new ArrayList<>(JvmFlags.LONG_RUN.before(task.getAllJvmArgs(), task.getEnvironment()));
+        // Settings can come from the test classpath, so the budget is not known yet. The default one is short.
+        List<String> flags = new ArrayList<>(JvmFlags.SHORT_RUN.before(task.getAllJvmArgs(), task.getEnvironment()));
         flags.addAll(Objects.requireNonNullElse(task.getJvmArgs(), List.of()));
         task.setJvmArgs(flags);
         if (task.getMaxHeapSize() == null) {
