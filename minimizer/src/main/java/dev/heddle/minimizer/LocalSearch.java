@@ -167,13 +167,22 @@ public final class LocalSearch {
         return result;
     }
 
-    /** Returns true if further variants are worth trying. The limit is cubic in the schedule length. */
+    /** Returns true if further variants are worth trying. */
     private boolean mayGain() {
-        long length = best.events().size();
         // Without deliveries to rearrange, mutations are far less likely to shrink the schedule.
         long steps = best.simulated() ? Tuning.RETIMING_STEPS : Tuning.REDUCTION_STEPS / 2;
-        return attemptsWithoutGain < options.effort() * Tuning.MUTATIONS * length * length * length
+        return attemptsWithoutGain < patience()
                 && stepsWithoutGain < options.effort() * steps && !options.isExpensive(best) && !isOver();
+    }
+
+    /** Returns the limit on attempts without improvement. A readable schedule is not worth a long wait. */
+    private double patience() {
+        long length = best.events().size();
+        double attempts = options.effort() * Tuning.MUTATIONS * length * length * length;
+        if (options.isThorough() || Size.total(best) > Tuning.READABLE_SIZE) {
+            return attempts;
+        }
+        return Math.min(attempts, Tuning.READABLE_MUTATIONS * length);
     }
 
     private boolean isOver() {

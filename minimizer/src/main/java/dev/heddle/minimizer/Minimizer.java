@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /**
  * A minimizer for the schedules of scenarios. It runs a {@link LocalSearch} on a thread of its own, so that the caller
- * can detect a candidate that hangs, and confirms that both the input and the result are repeatable.
+ * can detect a candidate that hangs. The result has been run only once, so the caller must verify it.
  */
 public final class Minimizer {
     private final Supplier<? extends Experiment> experiments;
@@ -23,9 +23,9 @@ public final class Minimizer {
     private final LongSupplier clock;
     private volatile Ending ending = Ending.DONE;
     private volatile LocalSearch search;
-    private long confirmations;
+    private long inputReplays;
 
-    /** @param experiments creates an experiment for the search, and a new one for each replay that confirms a result */
+    /** @param experiments creates an experiment for the search, and a new one for each replay of the input */
     public Minimizer(Supplier<? extends Experiment> experiments, MinimizerOptions options, MinimizerListener listener) {
         this(experiments, options, listener, WallClock::nanos);
     }
@@ -40,32 +40,39 @@ public final class Minimizer {
     }
 
     /**
-     * Minimizes a schedule. If the time limit is reached or the result is expensive, the result is not replayed again;
-     * the caller must verify it.
+     * Minimizes a schedule, after checking that it is repeatable.
      *
      * @throws UnreliableException if the schedule does not reproduce the violation every time
-     * @throws UncontrolledException if the target's behavior is uncontrolled in the schedule or in the result
+     * @throws UncontrolledException if the target's behavior is uncontrolled in the schedule
      */
     public Minimized run(Schedule schedule) {
         long startNanos = clock.getAsLong();
-        return run(reproduce(schedule), startNanos);
+        Execution start = reproduce(schedule);
+        return run(experiment -> start, startNanos);
     }
 
-    /** Like {@link #run(Schedule)}, for an execution that has already been run. It is not replayed first. */
-    public Minimized run(Execution start) {
-        return run(start, clock.getAsLong());
+    /** Like {@link #run(Schedule)}, for an execution that a search has just run. */
+    public Minimized run(Execution found) {
+        return run(experiment -> found.simulated() ? found : withCauses(found, experiment), clock.getAsLong());
     }
 
-    private Minimized run(Execution start, long startNanos) {
+    /** Replays an execution in asynchronous time, whose reductions need causes that a search does not record. */
+    private Execution withCauses(Execution found, Experiment experiment) {
+        inputReplays++;
+        Execution replayed = experiment.run(new Candidate(found.schedule(), Matching.EQUAL));
+        if (replayed == null || !replayed.violation().sameSignature(found.violation())) {
+            throw UnreliableException.absent("the schedule does not show its violation when it is replayed leniently");
+        }
+        return replayed;
+    }
+
+    private Minimized run(Function<Experiment, Execution> start, long startNanos) {
         Minimized result = withExperiment(experiment -> {
-            search = new LocalSearch(experiment, start, options, () -> isCancelled(startNanos));
+            search = new LocalSearch(experiment, start.apply(experiment), options, () -> isCancelled(startNanos));
             return search.run();
         });
-        // Confirming the result starts the target twice, which takes seconds for a cluster.
-        if (ending != Ending.TIME && !options.isExpensive(result.execution())) {
-            confirm(result.execution());
-        }
-        return new Minimized(start, result.execution(), result.replays() + confirmations,
+        listener.progress(result.execution(), result.replays());
+        return new Minimized(result.start(), result.execution(), result.replays() + inputReplays,
                 clock.getAsLong() - startNanos, result.oneMinimal(), ending == Ending.DONE ? result.ending() : ending,
                 result.others(), result.passed());
     }
@@ -107,18 +114,10 @@ public final class Minimizer {
         Candidate candidate = new Candidate(schedule, Matching.EQUAL);
         List<Execution> runs = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
-            confirmations++;
+            inputReplays++;
             runs.add(withExperiment(experiment -> experiment.run(candidate)));
         }
         return runs;
-    }
-
-    private void confirm(Execution result) {
-        for (Execution again : replayTwice(result.schedule())) {
-            if (again == null || !again.schedule().equals(result.schedule())) {
-                throw new UnreliableException("a shorter schedule reproduced the violation only once");
-            }
-        }
     }
 
     /** Runs a task with a new experiment on a new thread, and reports the progress until the task ends. */

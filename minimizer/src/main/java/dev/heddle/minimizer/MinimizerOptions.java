@@ -16,7 +16,12 @@ public record MinimizerOptions(int effort, Set<Move> faults, boolean afresh, lon
     public static final MinimizerOptions DEFAULT = new MinimizerOptions(1, Set.of(), false, Long.MAX_VALUE);
 
     /** Returns true if an execution is worth only the replays that can shorten its schedule. */
-    public boolean isExpensive(Execution execution) {
+    boolean isExpensive(Execution execution) {
         return execution.simulated() && execution.length() > effort * Tuning.EXPENSIVE_STEPS;
+    }
+
+    /** Returns true if the shortest schedule is wanted, and not just a readable one. */
+    boolean isThorough() {
+        return effort > 1;
     }
 }

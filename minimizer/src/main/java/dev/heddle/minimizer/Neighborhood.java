@@ -38,6 +38,8 @@ public final class Neighborhood {
     private final BiPredicate<Schedule, StepListener> replay;
     private long replays;
     private long steps;
+    /** The cost of a replay beyond the number of its steps. */
+    private long startCost;
 
     /** The kinds of change. The last three apply only to tests. */
     public enum Change {
@@ -72,27 +74,34 @@ public final class Neighborhood {
     public Stream<Neighbor> passing(ExecutionRecord execution, long cost, List<Integer> movable, List<StepId> ids) {
         Predicate<Event> fault = event -> EventShape.external(event) && !event.faultFree() && !event.last()
                 && events.stream().map(At::plain).noneMatch(event::ends) && !(event instanceof Boot);
-        // A delay takes two replays, and most delays fail and therefore run in full.
-        boolean delaysFit = 2 * cost <= Tuning.MAX_REPLAY_STEPS;
+        startCost = Tuning.START_STEPS + cost - execution.steps().size();
+        boolean smallChangesFit = triesSmallChanges(failing, cost);
+        // A delay takes two replays, and most delays and milder faults fail and therefore run in full.
+        boolean degreesFit = 2 * cost <= Tuning.MAX_REPLAY_STEPS;
         Stream<Stream<Neighbor>> small = Stream.of(
                 last(List.of(SpuriousWakeup.class::isInstance,
                         event -> event instanceof Preempt preempt && preempt.location().contains(":"),
                         Postpone.class::isInstance, event -> event instanceof Preempt || event instanceof Hold))
                         .map(this::removed),
-                last(List.of(fault)).filter(any -> cost <= Tuning.EXPENSIVE_STEPS).flatMap(this::milder),
-                last(List.of(fault, Command.class::isInstance)).limit(delaysFit ? 1 : 0).flatMap(this::later),
+                last(List.of(fault)).filter(any -> degreesFit).flatMap(this::milder),
+                last(List.of(fault, Command.class::isInstance)).limit(degreesFit ? 1 : 0).flatMap(this::later),
                 movable.stream().flatMap(step -> overtaken(execution, step, ids.get(step)))
                         .limit(Tuning.MAX_REPLAY_STEPS / Tuning.START_STEPS));
         Stream<Neighbor> large = ids.stream().anyMatch(Objects::nonNull) ? Stream.concat(defaultSchedules(), known())
                 : last(List.of(fault, HandoverFault.class::isInstance, NetworkFault.class::isInstance,
                         Command.class::isInstance, Fire.class::isInstance)).map(this::removed);
         // A large change nearly always passes, so it is tried even if the small ones have reached the limit.
-        return Stream.of(small.flatMap(kind -> kind), large).flatMap(neighbors -> {
+        return Stream.of(small.filter(any -> smallChangesFit).flatMap(kind -> kind), large).flatMap(neighbors -> {
             replays = 0;
             steps = 0;
             return neighbors.toList().stream();
         }).filter(this::passes)
                 .map(found -> found.change == Change.OTHER_SCHEDULE ? simplified(found.schedule) : narrowed(found));
+    }
+
+    /** Returns false for a long and expensive schedule. Few of its events matter, so most replays would be in vain. */
+    public static boolean triesSmallChanges(Schedule failing, long cost) {
+        return cost <= Tuning.EXPENSIVE_STEPS || failing.events().size() <= Tuning.READABLE_SIZE;
     }
 
     /** Returns true if no more neighbors are tried. Even a very long execution gets a few replays. */
@@ -202,7 +211,7 @@ public final class Neighborhood {
 
     private boolean passes(Schedule schedule) {
         replays++;
-        steps += Tuning.START_STEPS;
+        steps += startCost;
         if (isExhausted()) {
             return false;
         }

@@ -7,7 +7,7 @@ public final class Tuning {
     /** The cost of starting a system in simulated time, in steps. */
     static final long START_STEPS = 1_500;
     /** In simulated time, an execution that costs more steps than this is expensive: a replay takes seconds. */
-    public static final long EXPENSIVE_STEPS = 64_000;
+    public static final long EXPENSIVE_STEPS = 40_000;
     /** The maximum cost of one replay, and the step limit of a {@link Neighborhood} and of testing settings. */
     public static final long MAX_REPLAY_STEPS = 100_000;
     /** Minimization ends after this many steps without improvement. Mutation may use half of this budget. */
@@ -19,6 +19,10 @@ public final class Tuning {
     static final long RETIMING_STEPS = 200_000;
     /** The limit on mutation attempts without improvement, as a multiple of the cube of the event count. */
     static final double MUTATIONS = 0.5;
+    /** The size up to which a schedule is readable. */
+    static final int READABLE_SIZE = 20;
+    /** After a search, the limit on mutation attempts without improvement for each event of a readable schedule. */
+    static final int READABLE_MUTATIONS = 25;
     /** A mutation may grow the schedule to this multiple of the smallest size, plus one event. */
     static final double MAX_GROWTH = 1.1;
     /** The probability that a mutation which grows the schedule is kept. */

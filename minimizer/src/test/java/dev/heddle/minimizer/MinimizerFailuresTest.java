@@ -10,12 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.invariant.Violation;
-import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.error.UncontrolledException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Tests the minimizer with experiments that fail or do not repeat. */
@@ -48,14 +46,8 @@ class MinimizerFailuresTest {
     }
 
     @Test
-    void irreproducibleResultIsRejected() {
-        AtomicInteger runs = new AtomicInteger();
-        Function<List<Event>, Violation> onceOnly =
-                events -> events.size() == 10 || runs.getAndIncrement() == 0 ? WANTED : null;
-
-        UnreliableException e =
-                assertThrows(UnreliableException.class, () -> minimizer(onceOnly).run(first(10)));
-        assertTrue(e.getMessage().contains("violation only once"), e.getMessage());
+    void aFoundExecutionThatDoesNotRepeatIsRefused() {
+        assertThrows(UnreliableException.class, () -> minimizer(events -> null).run(Fake.execution(first(3), WANTED)));
     }
 
     private static UncontrolledException uncontrolled() {
@@ -82,25 +74,6 @@ class MinimizerFailuresTest {
             throw uncontrolled();
         }).run(first(3)));
         assertEquals("n1 ran out of memory", e.behavior().what());
-    }
-
-    @Test
-    void uncontrolledBehaviorWhileConfirmingTheResultIsReportedAsSuch() {
-        AtomicInteger runs = new AtomicInteger();
-        Function<List<Event>, Violation> counted = events -> {
-            runs.incrementAndGet();
-            return THREE_AND_SEVENTY.apply(events);
-        };
-        minimizer(counted).run(first(100));
-        int last = runs.getAndSet(0);
-
-        assertThrows(UncontrolledException.class, () -> minimizer(events -> {
-            Violation met = counted.apply(events);
-            if (runs.get() == last) {
-                throw uncontrolled();
-            }
-            return met;
-        }).run(first(100)));
     }
 
     @Test

@@ -167,4 +167,20 @@ class MinimizerLimitsTest {
             assertTrue(result.nanos() >= limitNanos, result.nanos() + " of " + limitNanos);
         }
     }
+
+    /** Returns the number of replays for a schedule that cannot shrink. */
+    private static long replaysInVain(int length, int effort) {
+        Minimized result = new Minimizer(() -> new Fake(left -> left.size() >= length ? WANTED : null),
+                new MinimizerOptions(effort, Set.of(), false, NO_TIME_LIMIT), MinimizerListener.NONE)
+                .run(first(length));
+        return result.replays();
+    }
+
+    @Test
+    void aReadableScheduleGetsFewMutationsUnlessTheEffortIsHigh() {
+        long readable = replaysInVain(Tuning.READABLE_SIZE, 1);
+
+        assertTrue(3 * readable < replaysInVain(Tuning.READABLE_SIZE + 1, 1), readable + " replays");
+        assertTrue(3 * readable < replaysInVain(Tuning.READABLE_SIZE, 2), readable + " replays");
+    }
 }

@@ -117,4 +117,20 @@ class NeighborhoodTest {
         assertEquals(List.of(timed("at 0s preempt n1 at A.java:2", "at 9s end")),
                 passing(neighborhood, null, new StepId("n1", "start", 1)).stream().map(Neighbor::schedule).toList());
     }
+
+    @Test
+    void aLongScheduleWithAnExpensiveStartGetsFourReplays() {
+        Schedule failing = timed(IntStream.range(1, 20).boxed()
+                .flatMap(second -> Stream.of("crash n1", "command c1 -> n1 add 1", "preempt n1 at A.java:1")
+                        .map(event -> "at " + second + "s " + event))
+                .toArray(String[]::new));
+        List<Schedule> replayed = new ArrayList<>();
+        Neighborhood neighborhood = new Neighborhood(failing, Map.of(), (other, any) -> {
+            replayed.add(other);
+            return false;
+        });
+
+        assertEquals(List.of(), neighborhood.passing(NO_STEPS, 45_000, List.of(), List.of()).toList());
+        assertEquals(4, replayed.size());
+    }
 }

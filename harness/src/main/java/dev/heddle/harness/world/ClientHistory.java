@@ -36,6 +36,7 @@ final class ClientHistory {
     private final BitSet answered = new BitSet();
     private final BitSet turnedAway = new BitSet();
     private int operations;
+    private long stepsBeforeFirst;
 
     /** The node at which an operation began, with its incarnation at that time. */
     record Origin(Node node, int incarnation, FaultMarks.MarkTime time, String text) {}
@@ -56,6 +57,18 @@ final class ClientHistory {
         turnedAway.clear();
         exchanges.clear();
         operations = 0;
+        stepsBeforeFirst = 0;
+    }
+
+    /** Counts a step that is about to run. */
+    void countStep() {
+        if (events.isEmpty()) {
+            stepsBeforeFirst++;
+        }
+    }
+
+    long stepsBeforeFirst() {
+        return stepsBeforeFirst;
     }
 
     List<ClientEvent> events() {

@@ -164,6 +164,7 @@ public final class World {
             port.calls().faults().nextStep(action, time());
         }
         phases.countStep();
+        clients.countStep();
         context.nextStep();
         log.nextStep();
         failures.nextStep(action);
@@ -380,6 +381,11 @@ public final class World {
 
     public List<ClientEvent> clients() {
         return clients.events();
+    }
+
+    /** Returns the number of steps up to the first command. */
+    public long stepsUntilFirstCommand() {
+        return clients.stepsBeforeFirst();
     }
 
     /** Returns true if no fault has happened. This is for reports; see {@link Excuses} for what a fault explains. */

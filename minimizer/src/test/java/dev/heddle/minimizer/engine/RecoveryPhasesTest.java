@@ -160,12 +160,5 @@ class RecoveryPhasesTest {
         UnreliableException first =
                 assertThrows(UnreliableException.class, () -> minimizer(time -> time == 1).run(RESET));
         assertTrue(first.getMessage().contains("only intermittently"), first.getMessage());
-
-        recoveryPhases.set(0);
-        minimizer(time -> true).run(RESET);
-        int all = recoveryPhases.getAndSet(0);
-        UnreliableException last =
-                assertThrows(UnreliableException.class, () -> minimizer(time -> time < all).run(RESET));
-        assertTrue(last.getMessage().contains("violation only once"), last.getMessage());
     }
 }

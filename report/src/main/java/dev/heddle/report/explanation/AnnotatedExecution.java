@@ -82,7 +82,7 @@ final class AnnotatedExecution implements StepListener {
     private final BitSet ofServices = new BitSet();
     private final BitSet toServices = new BitSet();
     private int clientEvents;
-    private long serverCost;
+    private long startCost;
     private ExecutionRecord record;
     private Set<String> runners;
 
@@ -113,7 +113,6 @@ final class AnnotatedExecution implements StepListener {
     @Override
     public void begins(World world) {
         world.log().notes().begin(true, "");
-        serverCost = ReplayCost.ofServers(world.nodes());
     }
 
     @Override
@@ -123,6 +122,7 @@ final class AnnotatedExecution implements StepListener {
             return;
         }
         recorder.stepped(action, world);
+        startCost = ReplayCost.ofStart(world);
         List<Note> own = new ArrayList<>(world.log().notes().take());
         own.stream().filter(note -> note.kind() == Kind.CREATION).forEach(note -> addOrigin(note, world.history()));
         Node acting = world.acted() < 0 ? null : world.nodes().get(world.acted());
@@ -206,7 +206,8 @@ final class AnnotatedExecution implements StepListener {
 
     /** Returns the {@link ReplayCost}. */
     long cost() {
-        return size() + serverCost;
+        // The containers of a test are not nodes, so only their steps reveal them.
+        return size() + (ofServers.isEmpty() ? startCost : ReplayCost.SERVER_START_STEPS);
     }
 
     StepRecord step(int step) {
