@@ -47,15 +47,28 @@ public final class Recordings {
         return entry;
     }
 
-    /** Explains a violation, and keeps the steps that were recorded for the explanation. */
-    public Explanation explain(Schedule schedule, Violation violation, Map<Schedule, Long> passed) {
-        Narrator.Narration narration = target.narration(schedule, violation, passed);
-        // In asynchronous time, the narrator's replay continues after the schedule has ended.
-        if (narration.steps() != null && schedule.header().timing().simulated()) {
-            entries.putIfAbsent(key(schedule),
-                    new SoftReference<>(new Entry(narration.steps(), narration.outcome(), true)));
-        }
-        return narration.explanation();
+    /**
+     * Explains a violation, and keeps the steps that were recorded for the explanation.
+     *
+     * @param onRecorded runs on another thread as soon as these steps are kept, if they are complete
+     */
+    public Explanation explain(Schedule schedule, Violation violation, Map<Schedule, Long> passed, RunControl control,
+            Runnable onRecorded) {
+        return target.explanation(schedule, violation, passed, new Narrator.Audience() {
+            @Override
+            public boolean isInterrupted() {
+                return control.stopRequested();
+            }
+
+            @Override
+            public void recorded(ExecutionRecord steps, Outcome outcome) {
+                // In asynchronous time, the narrator's replay continues after the schedule has ended.
+                if (schedule.header().timing().simulated()) {
+                    entries.putIfAbsent(key(schedule), new SoftReference<>(new Entry(steps, outcome, true)));
+                }
+                onRecorded.run();
+            }
+        });
     }
 
     /** Returns true if a schedule's recording was made for its explanation. */

@@ -166,10 +166,11 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
 
     /** {@linkplain Narrator#tell Explains} the violation in a schedule. If that fails, the explanation says why. */
     public Explanation explanation(Schedule schedule, Violation violation, Map<Schedule, Long> passed) {
-        return narration(schedule, violation, passed).explanation();
+        return explanation(schedule, violation, passed, Narrator.Audience.PATIENT);
     }
 
-    Narrator.Narration narration(Schedule schedule, Violation violation, Map<Schedule, Long> passed) {
+    Explanation explanation(
+            Schedule schedule, Violation violation, Map<Schedule, Long> passed, Narrator.Audience audience) {
         Heartbeat heartbeat = new Heartbeat();
         int nodes = schedule.header().nodes();
         try {
@@ -177,12 +178,12 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
                 try (Replayer own = replayer(ofSize(nodes));
                         Replayer right = withoutBugs(nodes).map(this::replayer).orElse(null)) {
                     Replays fixed = right == null ? null : new TargetReplays(right.coordinator(), heartbeat);
-                    return Narrator.tell(
-                            new TargetReplays(own.coordinator(), heartbeat), fixed, schedule, violation, passed);
+                    return Narrator.tell(new TargetReplays(own.coordinator(), heartbeat), fixed, schedule, violation,
+                            passed, audience);
                 }
             }, heartbeat);
         } catch (HookError | RuntimeException failed) {
-            return Narrator.Narration.untold(violation, "a replay failed with " + failed);
+            return Explanation.untold(violation, "a replay failed with " + failed);
         }
     }
 

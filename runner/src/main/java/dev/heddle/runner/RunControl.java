@@ -18,6 +18,11 @@ public interface RunControl {
     /** Returns true if the run was asked to stop. */
     boolean stopRequested();
 
+    /** Returns true if a run that was asked to stop has no more time to explain its current failure. */
+    default boolean isOverdue() {
+        return stopRequested();
+    }
+
     /** Sets the action that asks the current work to stop promptly. It must not block. */
     void onStop(Runnable stopSoon);
 }

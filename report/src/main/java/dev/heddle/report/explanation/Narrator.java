@@ -55,12 +55,16 @@ public final class Narrator {
     private final AnnotatedExecution execution;
     private final Sentences failing;
 
-    /** An explanation with the steps and the outcome of its execution. Both are null if nothing was explained. */
-    public record Narration(Explanation explanation, ExecutionRecord steps, Outcome outcome) {
-        /** Returns the narration of a violation that could not be explained. */
-        public static Narration untold(Violation violation, String reason) {
-            return new Narration(Explanation.untold(violation, reason), null, null);
-        }
+    /** The run that waits for an explanation. */
+    public interface Audience {
+        /** An audience that only waits. */
+        Audience PATIENT = () -> false;
+
+        /** Returns true if no further replays may begin. The failing execution is explained nevertheless. */
+        boolean isInterrupted();
+
+        /** Receives all steps of the failing execution, before any variant of it is replayed. */
+        default void recorded(ExecutionRecord steps, Outcome outcome) {}
     }
 
     private Narrator(Replays replays, Schedule schedule, Outcome.Violated end, AnnotatedExecution execution) {
@@ -72,25 +76,28 @@ public final class Narrator {
     }
 
     /**
-     * Explains a schedule's violation. This takes up to about a hundred replays. If it fails, the explanation says
-     * so, because the counterexample matters more than its explanation.
+     * Explains a schedule's violation. The number of replays is limited by their cost, so an expensive execution gets
+     * only a few. If this fails, the explanation says so, because the counterexample matters more.
      *
      * @param withoutBugs replays the target without its seeded bugs; null if it has none
      * @param passed the candidates that passed while the schedule was minimized, if it was
      */
-    public static Narration tell(Replays replays, Replays withoutBugs, Schedule schedule, Violation violation,
-            Map<Schedule, Long> passed) {
+    public static Explanation tell(Replays replays, Replays withoutBugs, Schedule schedule, Violation violation,
+            Map<Schedule, Long> passed, Audience audience) {
         try {
             AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()), schedule);
             Outcome outcome = replays.run(schedule, execution);
-            return outcome instanceof Outcome.Violated end && end.violation().sameSignature(violation)
-                    ? new Narration(new Narrator(replays, schedule, end, execution).explanation(withoutBugs, passed),
-                            execution.isComplete() ? execution.record() : null, end)
-                    : Narration.untold(violation, "the violation does not occur when step recording is enabled");
+            if (!(outcome instanceof Outcome.Violated end) || !end.violation().sameSignature(violation)) {
+                return Explanation.untold(violation, "the violation does not occur when step recording is enabled");
+            }
+            if (execution.isComplete()) {
+                audience.recorded(execution.record(), end);
+            }
+            return new Narrator(replays, schedule, end, execution).explanation(withoutBugs, passed, audience);
         } catch (CancellationException cutShort) {
-            return Narration.untold(violation, Objects.toString(cutShort.getMessage(), "the time limit was reached"));
+            return Explanation.untold(violation, Objects.toString(cutShort.getMessage(), "the time limit was reached"));
         } catch (RuntimeException | VirtualMachineError failed) {
-            return Narration.untold(violation, "the analysis failed with " + failed);
+            return Explanation.untold(violation, "the analysis failed with " + failed);
         }
     }
 
@@ -108,11 +115,18 @@ public final class Narrator {
     /** Returns null if a neighbor cannot be recorded or described. */
     private NearestPass.Found describe(Neighborhood.Neighbor other) {
         try {
-            return new NearestPass(schedule.events(), failing, record(replays, other.schedule()), end.violation())
+            // A large change is described in terms of the failing execution alone.
+            Sentences passing = isContrasted() ? record(replays, other.schedule()) : failing;
+            return new NearestPass(schedule.events(), failing, passing, end.violation())
                     .describe(other, variant -> record(replays, variant));
         } catch (HookError | CancellationException unfit) {
             return null;
         }
+    }
+
+    /** Returns true if the passing execution is recorded too, which costs as much as several replays. */
+    private boolean isContrasted() {
+        return execution.size() <= Tuning.EXPENSIVE_STEPS || Neighborhood.triesSmallChanges(schedule, execution.cost());
     }
 
     private Sentences record(Replays on, Schedule variant) {
@@ -123,15 +137,16 @@ public final class Narrator {
         return new Sentences(recorded, end.violation());
     }
 
-    private Explanation explanation(Replays withoutBugs, Map<Schedule, Long> passed) {
+    private Explanation explanation(Replays withoutBugs, Map<Schedule, Long> passed, Audience audience) {
         Violation violation = end.violation();
-        Neighborhood neighborhood = new Neighborhood(schedule, passed, replays::passes);
+        Neighborhood neighborhood = new Neighborhood(schedule, passed,
+                (variant, listener) -> !audience.isInterrupted() && replays.passes(variant, listener));
         List<Integer> movable = Stream.iterate(execution.end(violation), step -> step >= 0, step -> step - 1)
                 .filter(step -> failing.of(step).weight() > 0).toList();
         Optional<NearestPass.Found> pass = neighborhood
                 .passing(execution.record(), execution.cost(), movable, execution.ids())
-                .map(this::describe).filter(Objects::nonNull).findFirst();
-        FirstDifference difference = difference(withoutBugs);
+                .filter(any -> !audience.isInterrupted()).map(this::describe).filter(Objects::nonNull).findFirst();
+        FirstDifference difference = audience.isInterrupted() ? null : difference(withoutBugs);
         Relevance relevance = new Relevance(failing, execution.end(violation));
         relevance.addViolation(end.liveness() || !execution.isComplete() ? -1 : execution.end(violation));
         List<Integer> decisive = new ArrayList<>(difference == null ? List.of() : List.of(difference.event() - 1));
@@ -139,8 +154,9 @@ public final class Narrator {
         decisive.forEach(relevance::require);
         relevance.follow(execution.unanswered(violation), 2);
         relevance.addEvidence(violation);
-        relevance.addLandmarks(pass.isPresent());
-        Contrast contrast = pass.filter(found -> execution.isComplete() && found.passing().execution().isComplete())
+        relevance.addLandmarks(pass.isPresent() && isContrasted());
+        Contrast contrast = pass.filter(any -> isContrasted())
+                .filter(found -> execution.isComplete() && found.passing().execution().isComplete())
                 .map(found -> new Contrast(failing, found.passing(), violation)).orElse(null);
         if (contrast != null) {
             contrast.addTo(relevance);
@@ -154,16 +170,22 @@ public final class Narrator {
         }
         ending.addAll(difference != null ? List.of(difference.words())
                 : contrast == null ? List.of() : contrast.words());
-        decisiveSetting(told).ifPresent(ending::add);
+        decisiveSetting(told, audience).ifPresent(ending::add);
         ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
-                .orElse("No similar passing execution was found"
-                        + (neighborhood.isExhausted() ? " (search limit reached)." : ".")));
+                .orElse("No similar passing execution was found" + earlyEnd(neighborhood, audience) + "."));
         int located = decisive.stream().limit(1).filter(step -> told.contains(step) && failing.of(step).isLocated())
                 .findFirst().orElse(-1);
         return new Explanation(violation.headline(),
                 new Lines(failing, told, contrast == null ? List.of() : contrast.unique(told)).all(),
                 contrast == null ? List.of() : contrast.counterparts(told),
                 new Explanation.Conclusion(ending, pass.isPresent(), difference, located + 1));
+    }
+
+    private static String earlyEnd(Neighborhood neighborhood, Audience audience) {
+        if (audience.isInterrupted()) {
+            return " (interrupted)";
+        }
+        return neighborhood.isExhausted() ? " (search limit reached)" : "";
     }
 
     /** Returns the stacks of the deadlocked threads. The violation itself names only their innermost frames. */
@@ -177,7 +199,7 @@ public final class Narrator {
      * Looks for a setting that determines the outcome by extending durations: those set by the user, and defaults that
      * match the delay of a timer in the explanation.
      */
-    private Optional<String> decisiveSetting(Set<Integer> told) {
+    private Optional<String> decisiveSetting(Set<Integer> told, Audience audience) {
         Set<String> delays = told.stream().map(step -> execution.origin(execution.event(step)).delayNanos())
                 .filter(nanos -> nanos > 0).map(ShortForms::duration).collect(Collectors.toSet());
         String values = told.stream().flatMap(step -> Stream.concat(
@@ -194,7 +216,7 @@ public final class Narrator {
                 .filter(setting -> setting.nanos() <= MAX_SETTING_NANOS && paths.add(setting.about()))
                 .sorted(Comparator.comparingLong(mentions).reversed())
                 .limit(Math.min(MAX_SETTINGS, Tuning.MAX_REPLAY_STEPS / Math.max(1, execution.cost())))
-                .filter(this::passesIfExtended).findFirst()
+                .filter(any -> !audience.isInterrupted()).filter(this::passesIfExtended).findFirst()
                 .map(setting -> "The setting " + setting.about() + " = " + Form.seconds(setting.nanos())
                         + " matters: with " + Form.seconds(setting.nanos() * StepNotes.PROLONGATION)
                         + ", this schedule passes.");

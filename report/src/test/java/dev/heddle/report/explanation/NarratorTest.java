@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
@@ -18,8 +19,10 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.search.watchdog.Heartbeat;
 import dev.heddle.harness.support.text.Clause;
+import dev.heddle.minimizer.Tuning;
 import dev.heddle.minimizer.engine.Racy;
 import dev.heddle.minimizer.engine.Relay;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -65,8 +68,8 @@ class NarratorTest {
                 Replayer right = new Replayer(withoutBug, withoutBug.invariants(), schedule.header())) {
             Outcome outcome = own.strict(schedule, StepListener.NONE).outcome();
             return Narrator.tell(replays(own), replays(right), schedule,
-                    assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString()).violation(), Map.of())
-                    .explanation();
+                    assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString()).violation(), Map.of(),
+                    Narrator.Audience.PATIENT);
         }
     }
 
@@ -224,7 +227,8 @@ class NarratorTest {
         Schedule schedule = schedule(target, BOOT + commands("add 1"));
         try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
             Explanation explanation = Narrator.tell(replays(replayer), null, schedule,
-                    Violation.of("limit", List.of("n1"), "too much"), Map.of()).explanation();
+                    Violation.of("limit", List.of("n1"), "too much"), Map.of(),
+                    Narrator.Audience.PATIENT);
             assertTells(explanation, "No explanation was found");
             assertEquals(List.of(), explanation.told());
         }
@@ -242,7 +246,8 @@ class NarratorTest {
             return Narrator.tell((variant, listener) -> {
                 Outcome outcome = replayer.lenient(variant, listener).outcome();
                 return variant.events().contains(Faults.VOCABULARY.parse(culprit)) ? end : outcome;
-            }, null, schedule, end.violation(), Map.of()).explanation();
+            }, null, schedule, end.violation(), Map.of(),
+                    Narrator.Audience.PATIENT);
         }
     }
 
@@ -276,5 +281,26 @@ class NarratorTest {
     void passesWithoutATimer() {
         String timer = "fire n1 late #1";
         assertPassesIf("step 5 does not happen", blaming(timer, BOOT + commands("later 3") + timer));
+    }
+
+    @Test
+    void aVeryLongExecutionIsRecordedOnlyOnce() {
+        Relay target = Relay.of(2, 100);
+        Schedule schedule = schedule(target, BOOT + "command c1 -> n1 add 1\n".repeat(30));
+        Outcome.Violated end = new Outcome.Violated(Violation.of("limit", List.of("n1"), ""));
+        List<Boolean> recorded = new ArrayList<>();
+        try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
+            Explanation explanation = Narrator.tell((variant, listener) -> {
+                recorded.add(listener.recordsLog());
+                Outcome outcome = replayer.lenient(variant, listener).outcome();
+                for (int step = 0; step < Tuning.EXPENSIVE_STEPS; step++) {
+                    listener.stepped(new NextRound(), replayer.coordinator().world());
+                }
+                return variant.equals(schedule) ? end : outcome;
+            }, null, schedule, end.violation(), Map.of(), Narrator.Audience.PATIENT);
+
+            assertTells(explanation, "It passes if c1 does not send add 1");
+            assertEquals(List.of(true, false), recorded);
+        }
     }
 }

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * The explanations, traces and report pages of a scenario's schedules. Work on them is abandoned if the run is stopped.
+ * The explanations, traces and report pages of a scenario's schedules. Work on them is abandoned if the run is overdue.
  */
 public record Explainer(RunContext context, Recordings recordings, RunFiles files) {
     /** The file name of the primary failure's page. */
@@ -37,11 +37,17 @@ public record Explainer(RunContext context, Recordings recordings, RunFiles file
         return Explanation.untold(violation, "the run was interrupted");
     }
 
-    /** Explains a violation, and notifies the listener before and after. */
-    public Explanation explain(Schedule schedule, Violation violation, Map<Schedule, Long> passed) {
+    /**
+     * Explains a violation, and notifies the listener before and after.
+     *
+     * @param onRecorded see {@link Recordings#explain}
+     */
+    public Explanation explain(
+            Schedule schedule, Violation violation, Map<Schedule, Long> passed, Runnable onRecorded) {
         context.listener().failed(violation.headline());
         long startNanos = WallClock.nanos();
-        Explanation explanation = context.unlessStopped(() -> recordings.explain(schedule, violation, passed))
+        Explanation explanation = context
+                .unlessOverdue(() -> recordings.explain(schedule, violation, passed, context.control(), onRecorded))
                 .orElse(interrupted(violation));
         context.listener().explained(explanation, recordings.target()::sourcePath, WallClock.nanos() - startNanos);
         return explanation;
@@ -77,6 +83,6 @@ public record Explainer(RunContext context, Recordings recordings, RunFiles file
     }
 
     private Path save(String name, Callable<String> content) {
-        return files.saveOptional(name, () -> context.unlessStopped(content));
+        return files.saveOptional(name, () -> context.unlessOverdue(content));
     }
 }

@@ -40,8 +40,8 @@ import java.util.stream.Stream;
 public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
     private static final String COMMAND_MAIN = "dev.heddle.cli.Main";
     private static final String REQUEST_MAIN = "dev.heddle.cli.RequestMain";
-    /** The time that the child has to report its failures after Ctrl-C. */
-    private static final int REPORTING_SECONDS = 5;
+    /** The time for reading the rest of the output after the child has exited. */
+    private static final int READING_SECONDS = 5;
 
     /**
      * The environment that the JVM runs in.
@@ -183,7 +183,12 @@ public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
         CompletableFuture<Void> logged = CompletableFuture.runAsync(
                 () -> process.inputReader(StandardCharsets.UTF_8).lines().forEach(log),
                 reader -> new Thread(reader, "heddle-log").start());
-        Runnable awaitLastWords = () -> logged.completeOnTimeout(null, REPORTING_SECONDS, TimeUnit.SECONDS).join();
+        Runnable awaitLastWords = () -> {
+            // Unlike Process.destroy, this leaves the output open.
+            process.toHandle().destroy();
+            process.onExit().completeOnTimeout(process, Interrupts.GRACE_SECONDS, TimeUnit.SECONDS).join();
+            logged.completeOnTimeout(null, READING_SECONDS, TimeUnit.SECONDS).join();
+        };
         // Ctrl-C reaches both JVMs. Without this hook, the build would exit before Heddle reports its failures.
         Thread hook = new Thread(awaitLastWords);
         Runtime.getRuntime().addShutdownHook(hook);
@@ -199,8 +204,6 @@ public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
         try {
             return process.waitFor();
         } catch (InterruptedException e) {
-            // Unlike Process.destroy, this leaves the output open for the child's last words.
-            process.toHandle().destroy();
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while waiting for Heddle's JVM", e);
         }

@@ -32,11 +32,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** Minimizes schedules and saves the results, including the best schedule so far. */
+/** Minimizes schedules, and saves, explains and verifies the results. The best schedule so far is on disk too. */
 public record Minimization(RunContext context, Recordings recordings, RunFiles files, Terms terms) {
     /**
      * The settings of a minimization.
@@ -57,7 +58,7 @@ public record Minimization(RunContext context, Recordings recordings, RunFiles f
         return run(schedule, origin, number, minimizer -> minimizer.run(schedule));
     }
 
-    /** Minimizes an execution of the search, without replaying it first. */
+    /** Minimizes an execution of the search. */
     public MinimizedFailure run(Execution found, int number) {
         return run(found.schedule(), ScheduleOrigin.FOUND, number, minimizer -> minimizer.run(found));
     }
@@ -105,19 +106,20 @@ public record Minimization(RunContext context, Recordings recordings, RunFiles f
         Execution smallest = minimized.execution();
         Path file = files.saveSchedule(progress.name + ".schedule", progress.text(smallest));
         context.listener().begins("explaining " + progress.name + ".schedule");
-        // The result is explained before it is verified, because the user is waiting, and a fresh JVM takes seconds.
+        Optional<ReplayCheck.Attempt> check = Optional.ofNullable(file)
+                .map(saved -> new ReplayCheck(context, recordings, files).of(saved, recorded(smallest)));
         Explainer explainer = new Explainer(context, recordings, files);
-        Explanation explanation = explainer.explain(smallest.schedule(), smallest.violation(), minimized.passed());
+        Explanation explanation = explainer.explain(smallest.schedule(), smallest.violation(), minimized.passed(),
+                () -> check.ifPresent(ReplayCheck.Attempt::start));
         explainer.saveTrace(progress.name + ".trace", smallest.schedule(), explanation);
         List<MinimizedFailure.Other> others = new ArrayList<>();
         for (Execution other : minimized.others()) {
             others.add(new MinimizedFailure.Other(other, files.saveNext("other", progress.text(other))));
         }
-        if (file == null || context.control().stopRequested()) {
+        if (check.isEmpty()) {
             return new MinimizedFailure(minimized, file, explanation, others, Verification.NONE, null);
         }
-        ReplayCheck.Verified verified = new ReplayCheck(context, recordings, files)
-                .verify(file, recorded(smallest), "unrepeatable-" + progress.name + ".schedule");
+        ReplayCheck.Verified verified = check.get().finish("unrepeatable-" + progress.name + ".schedule");
         return new MinimizedFailure(minimized, verified.file(), explanation, others, verified.result(), null);
     }
 

@@ -10,13 +10,13 @@ public interface Counterexample {
     /** Returns the schedule file, or null if the schedule could only be printed. */
     Path schedule();
 
-    /** Replays the schedule, unless the run was stopped. Returns false if the later stages do not apply. */
-    boolean verify();
+    /** Examines the failure. Returns false if the stages do not apply to it. */
+    boolean screen();
 
     /** Looks for a shorter schedule with the same failure, and saves it. */
     void minimize();
 
-    /** Computes the explanation of the shortest schedule. */
+    /** Computes the explanation of the shortest schedule that reproduces the failure. */
     void explain();
 
     /** Saves the report page. */

@@ -46,10 +46,9 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
     /**
      * Runs the search and the later stages, and saves the summary page.
      *
-     * @param verified receives each failure before it is minimized. An expensive failure has not been verified by then,
-     *     and is passed again if its verification fails.
+     * @param found receives each failure before it is minimized, and again if it fails verification
      */
-    public SearchSummary run(Consumer<FailureSummary> verified) {
+    public SearchSummary run(Consumer<FailureSummary> found) {
         double secondsBefore = Launch.secondsSinceStart();
         target.source().remark().ifPresent(context.listener()::note);
         SearchSetup.Accepted accepted =
@@ -58,10 +57,9 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
                 .run(plan.options, accepted::accepts, plan::missingFrom);
         List<ScenarioFailure> failures = new ArrayList<>();
         search.failures().forEach(saved -> failures.add(new ScenarioFailure(this, saved, failures)));
-        new Pipeline(context.control()::stopRequested, context.listener()::note)
-                .run(failures, failure -> verified.accept(failure.summary()));
-        failures.stream().filter(ScenarioFailure::failedDeferredVerification).map(ScenarioFailure::summary)
-                .forEach(verified);
+        failures.forEach(failure -> found.accept(failure.summary()));
+        failures.forEach(new Pipeline(context.control()::stopRequested, context.listener()::note)::run);
+        failures.stream().filter(ScenarioFailure::failedVerification).map(ScenarioFailure::summary).forEach(found);
         boolean mayPass = failures.isEmpty() && !context.control().stopRequested();
         Shard shard = plan.distribution.shard();
         SearchEvidence.Completeness completeness = new SearchEvidence.Completeness(

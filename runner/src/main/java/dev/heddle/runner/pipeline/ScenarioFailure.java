@@ -2,10 +2,10 @@ package dev.heddle.runner.pipeline;
 
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
-import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.search.FailingExecution;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.minimizer.Execution;
+import dev.heddle.minimizer.Tuning;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Recordings;
 import dev.heddle.runner.UsageException;
@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A failing execution of a scenario, with the results of the stages that it has completed. */
+/**
+ * A failing execution of a scenario, with the results of the stages that it has completed. Its own schedule is verified
+ * and explained only if there is no minimized one that can be replayed.
+ */
 final class ScenarioFailure implements Counterexample {
     private final FuzzRun run;
     private final FailingExecution failing;
@@ -35,8 +38,6 @@ final class ScenarioFailure implements Counterexample {
     private final List<ScenarioFailure> all;
     private final Recordings recordings;
     private final Explainer explainer;
-    /** True if the execution is expensive. Its own schedule is then replayed only if the minimized one is unusable. */
-    private boolean deferred;
     private Path schedule;
     private Verification verification = Verification.NONE;
     private MinimizedFailure minimized;
@@ -50,57 +51,47 @@ final class ScenarioFailure implements Counterexample {
         schedule = saved.schedule();
         recordings = new Recordings(run.target());
         explainer = new Explainer(run.context(), recordings, run.files());
+        explanation = isRepeatableViolation() ? Explainer.interrupted(violation()) : Explanation.NONE;
     }
 
     @Override
-    public boolean verify() {
-        deferred = minimizable() && run.plan().minimizing().options().isExpensive(execution());
-        return verify(replayable() && !deferred);
-    }
-
-    private boolean verify(boolean replays) {
-        if (replays) {
-            ReplayCheck.Verified verified = new ReplayCheck(run.context(), recordings, run.files())
-                    .verify(schedule, failing.schedule(),
-                            RunFiles.name("unrepeatable", all.indexOf(this), ".schedule"));
-            schedule = verified.file();
-            verification = verified.result();
-        }
-        explanation = isRepeatableViolation() ? Explainer.interrupted(violation()) : Explanation.NONE;
+    public boolean screen() {
         return isRepeatableViolation();
     }
 
     @Override
     public void minimize() {
-        if (!minimizable()) {
+        if (schedule == null || run.plan().minimizing() == null) {
             return;
         }
-        Minimization minimization = new Minimization(run.context(), recordings, run.files(), run.plan().minimizing());
-        try {
-            minimized = deferred ? minimization.run(execution(), all.indexOf(this))
-                    : minimization.run(failing.schedule(), ScheduleOrigin.FOUND, all.indexOf(this));
-        } finally {
-            verify(deferred && !shortened());
-        }
+        Execution found = Execution.of(run.target().target().nodes(), failing.schedule(), violation(), failing.cost());
+        minimized = new Minimization(run.context(), recordings, run.files(), run.plan().minimizing())
+                .run(found, all.indexOf(this));
     }
 
-    private boolean minimizable() {
-        return replayable() && run.plan().minimizing() != null;
-    }
-
-    private Execution execution() {
-        return Execution.of(run.target().target().nodes(), failing.schedule(), violation(), failing.cost());
-    }
-
-    /** Returns true if verification failed after the failure had been reported. */
-    boolean failedDeferredVerification() {
-        return deferred && verification.failed();
+    /** Returns true if not even the schedule that the search found reproduces the violation. */
+    boolean failedVerification() {
+        return verification.failed();
     }
 
     @Override
     public void explain() {
-        if (!shortened() && !verification.failed()) {
-            explanation = explainer.explain(failing.schedule(), violation(), Map.of());
+        if (shortened()) {
+            return;
+        }
+        if (schedule == null) {
+            explanation = explainer.explain(failing.schedule(), violation(), Map.of(), () -> {});
+            return;
+        }
+        run.context().listener().begins("explaining " + schedule.getFileName());
+        ReplayCheck.Attempt check =
+                new ReplayCheck(run.context(), recordings, run.files()).of(schedule, failing.schedule());
+        explanation = explainer.explain(failing.schedule(), violation(), Map.of(), check::start);
+        ReplayCheck.Verified verified = check.finish(RunFiles.name("unrepeatable", all.indexOf(this), ".schedule"));
+        schedule = verified.file();
+        verification = verified.result();
+        if (verification.failed()) {
+            explanation = Explanation.NONE;
         }
     }
 
@@ -109,12 +100,18 @@ final class ScenarioFailure implements Counterexample {
         if (replayable()) {
             boolean primary = this == Collections.min(
                     all, Comparator.comparing(ScenarioFailure::summary, FailureSummary.PRECEDENCE));
-            Explainer.Shown found = new Explainer.Shown("found", failing.schedule(), schedule);
-            List<Explainer.Shown> shown = !shortened() ? List.of(found)
-                    : deferred ? List.of(minimized.shown()) : List.of(minimized.shown(), found);
             page = explainer.savePage(primary ? Explainer.PAGE : RunFiles.name("found", all.indexOf(this), ".html"),
-                    shown, explanation(), run.plan().options().keepGoing() ? RunSummary.SUMMARY : null);
+                    shown(), explanation(), run.plan().options().keepGoing() ? RunSummary.SUMMARY : null);
         }
+    }
+
+    /** Returns the schedules of the page. Showing the original beside the minimized one takes a replay. */
+    private List<Explainer.Shown> shown() {
+        Explainer.Shown found = new Explainer.Shown("found", failing.schedule(), schedule);
+        if (!shortened()) {
+            return List.of(found);
+        }
+        return failing.cost() > Tuning.EXPENSIVE_STEPS ? List.of(minimized.shown()) : List.of(minimized.shown(), found);
     }
 
     @Override

@@ -13,10 +13,14 @@ import java.util.stream.Stream;
  * Any other command exits immediately after a final message.
  */
 public final class Interrupts {
-    private static final long GRACE_SECONDS = 20;
+    /** The time that a command has after an interrupt. */
+    public static final long GRACE_SECONDS = 20;
+    /** The part of that time in which a failure may still be explained. The rest is for reporting the results. */
+    private static final long EXPLAINING_SECONDS = 15;
 
     private final CountDownLatch finished = new CountDownLatch(1);
     private volatile boolean requested;
+    private volatile boolean overdue;
     private volatile Runnable stop;
     private volatile Runnable lastWords = () -> {};
     private volatile Consumer<Throwable> exited = caller -> {};
@@ -24,6 +28,11 @@ public final class Interrupts {
     /** Returns true if the process was asked to terminate. */
     public boolean requested() {
         return requested;
+    }
+
+    /** Returns true if the process has only enough time left to report its results. */
+    public boolean isOverdue() {
+        return overdue;
     }
 
     /**
@@ -104,7 +113,8 @@ public final class Interrupts {
         try {
             if (stopSoon != null) {
                 stopSoon.run();
-                if (finished.await(GRACE_SECONDS, TimeUnit.SECONDS)) {
+                overdue = !finished.await(EXPLAINING_SECONDS, TimeUnit.SECONDS);
+                if (finished.await(GRACE_SECONDS - EXPLAINING_SECONDS, TimeUnit.SECONDS)) {
                     return;
                 }
             }

@@ -146,7 +146,8 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
             what.add("  with the seeded bugs and target options that the schedule has recorded");
         }
         Recordings recordings = new Recordings(target);
-        Explanation explanation = recordings.explain(result.executed(), violation, Map.of());
+        Explanation explanation =
+                recordings.explain(result.executed(), violation, Map.of(), context.control(), () -> {});
         RunFiles files = RunFiles.in(page.getParent(), header, context.listener()::note);
         String tab = file().getFileName().toString().replaceFirst("\\.schedule$", "");
         Path report = new Explainer(context, recordings, files).savePage(page.getFileName().toString(),

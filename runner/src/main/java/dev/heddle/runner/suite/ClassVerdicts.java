@@ -106,7 +106,7 @@ final class ClassVerdicts {
             }
         });
         Pipeline pipeline = new Pipeline(stopped, files.listener()::note);
-        saved.forEach(failure -> pipeline.run(List.of(failure), verified -> {}));
+        saved.forEach(pipeline::run);
     }
 
     /** Returns true if a failure is new, or if its test has passed for the first time since it was explained. */

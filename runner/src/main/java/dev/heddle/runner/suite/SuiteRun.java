@@ -93,7 +93,7 @@ public final class SuiteRun {
         // An invalid limit must end the run here, because it would otherwise count as a failure in every class.
         Watchdog.stepLimitNanos();
         SearchWorkers pool = new SearchWorkers(plain::kill);
-        control.onStop(pool::stop);
+        control.onStop(plain::kill);
         BooleanSupplier stopped = () -> pool.isStopped() || control.stopRequested();
         FailureFiles files = new FailureFiles(options, listener);
         List<ClassRun> runs = classes.stream().map(tests -> new ClassRun(tests, files, plain::run, stopped)).toList();
@@ -103,8 +103,12 @@ public final class SuiteRun {
         try {
             pool.run(jobs, () -> work(scheduler), () -> {
                 profiler.sample();
+                // The workers notice a stop request by themselves, and may still explain their current failures.
+                if (control.isOverdue()) {
+                    pool.stop();
+                }
                 // After a worker error, the other classes are cut short, and must not be reported as passed.
-                collector.collectUnless(pool::isStopped);
+                collector.collectUnless(stopped);
                 List<String> progress = scheduler.slowWork();
                 progress.add(0, SuiteProgress.of(runs, options.plan(), WallClock.nanos() - startNanos).line());
                 listener.progress(String.join("\n", progress));
@@ -125,7 +129,7 @@ public final class SuiteRun {
 
     private void work(ClassScheduler scheduler) {
         TestExecutor executor = Objects.requireNonNullElseGet(
-                spare == null ? null : spare.poll(), () -> new TestExecutor(options.classes(), control::stopRequested));
+                spare == null ? null : spare.poll(), () -> new TestExecutor(options.classes(), control));
         executor.allowSpuriousWakeups(options.plan().spuriousWakeups());
         executor.setProfiler(profiler);
         ClassScheduler.Work work = null;

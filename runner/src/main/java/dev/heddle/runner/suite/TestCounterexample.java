@@ -64,7 +64,7 @@ final class TestCounterexample implements Counterexample {
     }
 
     @Override
-    public boolean verify() {
+    public boolean screen() {
         // An accepted failure needs no explanation.
         if (tally.kept && tally.passing != null && tally.isListed()) {
             return false;
@@ -73,8 +73,8 @@ final class TestCounterexample implements Counterexample {
             return tally.passing != null && tally.failing.steps() > livelockSteps();
         }
         // If a stop request interrupted the replay, its result is inconclusive.
-        repeats = executor.isStopped() || executor.replay(tally.failing.interleaving(), test).failed(test)
-                || executor.isStopped();
+        Trial again = executor.replay(tally.failing.interleaving(), test);
+        repeats = again.failed(test) || executor.isStopped();
         return repeats;
     }
 
@@ -90,10 +90,10 @@ final class TestCounterexample implements Counterexample {
 
     @Override
     public void minimize() {
-        if (isOverLimit()) {
+        if (isOverLimit() || executor.isStopped()) {
             return;
         }
-        executor.untilStopped(() -> {
+        executor.untilOverdue(() -> {
             lookForPass();
             minimized = isolate() && record(replays.shortest(examples.failing), this::failsAlike);
         });
@@ -137,7 +137,7 @@ final class TestCounterexample implements Counterexample {
         Examples found = known;
         ClassSurvey survey = ClassSurvey.NONE;
         long steps = 0;
-        for (int i = 0; i < executions && !found.isComplete()
+        for (int i = 0; i < executions && !found.isComplete() && !executor.isStopped()
                 && (i < ClassSearch.FEWEST_SCHEDULES || steps < Tuning.TEST_STEPS); i++) {
             NumberedExecution execution = new NumberedExecution(plan.seed(), i);
             Trial trial = executor.search(fixed, test, execution, survey);
@@ -166,12 +166,13 @@ final class TestCounterexample implements Counterexample {
     @Override
     public void explain() {
         long startNanos = WallClock.nanos();
-        executor.untilStopped(() -> {
+        executor.untilOverdue(() -> {
             if (isOverLimit()) {
                 Violation livelock = tally.failing.failures().get(test).violation();
                 replays.addPassing(tally.passing);
                 explanation = Narrator.tell(replays.within(livelockSteps(), livelock), null,
-                        tally.failing.interleaving().schedule(test), livelock, replays.passed()).explanation();
+                        tally.failing.interleaving().schedule(test), livelock, replays.passed(),
+                        executor::isStopped);
                 remarks.add("Only the first " + Quantity.of(livelockSteps(), "step") + " were examined.");
             } else if (minimized || record(examples.failing.interleaving(), trial -> trial.failed(test))) {
                 narrate(shortest.trial());
@@ -189,7 +190,8 @@ final class TestCounterexample implements Counterexample {
         }
         Optional.ofNullable(examples.passing).ifPresent(replays::addPassing);
         explanation = Narrator.tell(passesSomehow() || tally.kept ? replays : replays.withoutVariants(), null,
-                interleaving.schedule(test), failing.failures().get(test).violation(), replays.passed()).explanation();
+                interleaving.schedule(test), failing.failures().get(test).violation(), replays.passed(),
+                executor::isStopped);
         failing.failedBefore(test).ifPresent(
                 first -> remarks.add("The earlier test " + first + " failed too, and may have caused this failure."));
     }

@@ -31,6 +31,7 @@ import dev.heddle.harness.world.thread.LoopThrottle;
 import dev.heddle.harness.world.thread.LoopThrottle.Mode;
 import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.jvm.DeadlockDetector;
+import dev.heddle.runner.RunControl;
 import dev.heddle.runner.UsageException;
 import dev.heddle.system.suite.TestFailure;
 import dev.heddle.system.suite.TestProgram;
@@ -68,7 +69,7 @@ final class TestExecutor implements AutoCloseable {
     private static final int WITH_LEFTOVERS = 10;
 
     private final TestClasses classes;
-    private final BooleanSupplier stopped;
+    private final RunControl control;
     private final List<TestLoader> loaders = new ArrayList<>();
     private ExecutionProfiler profiler = ExecutionProfiler.silent();
     private TestLoader loader;
@@ -77,8 +78,8 @@ final class TestExecutor implements AutoCloseable {
     private long maxSteps = Long.MAX_VALUE;
     private boolean spuriousWakeups;
 
-    /** True if a stop request prevents further executions; see {@link #untilStopped}. */
-    private boolean cancellable;
+    /** True while a failure is examined, which may go on after a stop request; see {@link #untilOverdue}. */
+    private boolean examining;
 
     /**
      * The coordinator of the last execution, which the next one reuses if it runs the same tests with the same start
@@ -90,10 +91,9 @@ final class TestExecutor implements AutoCloseable {
         }
     }
 
-    /** @param stopped returns true if the run has to end early */
-    TestExecutor(TestClasses classes, BooleanSupplier stopped) {
+    TestExecutor(TestClasses classes, RunControl control) {
         this.classes = classes;
-        this.stopped = stopped;
+        this.control = control;
     }
 
     /**
@@ -190,9 +190,9 @@ final class TestExecutor implements AutoCloseable {
         return loaders.stream().flatMap(one -> one.code().sourcePath(file).stream()).findFirst();
     }
 
-    /** Runs a task that performs executions, and cuts it short if the run is stopped. */
-    void untilStopped(Runnable work) {
-        cancellable = true;
+    /** Runs a task that performs executions, and cuts it short only if a stopped run is out of time. */
+    void untilOverdue(Runnable work) {
+        examining = true;
         try {
             work.run();
         } catch (CancellationException cutShort) {
@@ -201,7 +201,7 @@ final class TestExecutor implements AutoCloseable {
             reload();
             throw e;
         } finally {
-            cancellable = false;
+            examining = false;
         }
     }
 
@@ -215,7 +215,7 @@ final class TestExecutor implements AutoCloseable {
     }
 
     boolean isStopped() {
-        return stopped.getAsBoolean();
+        return control.stopRequested();
     }
 
     /** An execution with its steps. */
@@ -224,7 +224,7 @@ final class TestExecutor implements AutoCloseable {
     /** @param afterBoot called when the process exists, but has not run yet; returns the action before each step */
     private Trial run(Interleaving interleaving, String focus, StepListener listener, LoopThrottle throttle,
             Function<World, Runnable> afterBoot) {
-        if (cancellable && isStopped()) {
+        if (examining && control.isOverdue()) {
             throw new CancellationException("the run was interrupted");
         }
         Opened own = open(interleaving, focus);
@@ -268,6 +268,7 @@ final class TestExecutor implements AutoCloseable {
 
     private void runWithinLimits(Supplier<Outcome> execution, Opened own, long seed) {
         Callable<Outcome> profiled = () -> profiler.profile(own.coordinator.world(), execution);
+        BooleanSupplier stopped = examining ? control::isOverdue : control::stopRequested;
         try {
             if (HangGuard.call(profiled, measures(own, seed), stopped) instanceof Outcome.Unsupported rejected) {
                 abandon(own, progress -> progress.abandoned(rejected.uncontrolled()));

@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.runner.RunControl;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public record TestFilter(List<String> tags, List<String> excludedTags, List<Stri
             return all;
         }
         List<TestSelection> kept = new ArrayList<>();
-        try (TestExecutor executor = new TestExecutor(classes, () -> false)) {
+        try (TestExecutor executor = new TestExecutor(classes, RunControl.NONE)) {
             for (TestSelection selection : all) {
                 TestProgress listed = list(selection, executor);
                 List<String> selected = listed.planned().stream().filter(selection::includes).toList();

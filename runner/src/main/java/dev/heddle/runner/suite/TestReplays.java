@@ -81,9 +81,11 @@ final class TestReplays implements Experiment, Replays {
         if (fixed.failedAs(failing, test)) {
             return fixed.interleaving();
         }
-        Minimized result = LocalSearch.minimize(this, execution(failing), () -> totalSteps > Tuning.TEST_STEPS);
+        Minimized result = LocalSearch.minimize(
+                this, execution(failing), () -> totalSteps > Tuning.TEST_STEPS || executor.isStopped());
         passed.putAll(result.passed());
-        return withOneWait(Interleaving.of(result.execution().schedule()), failing);
+        Interleaving minimal = Interleaving.of(result.execution().schedule());
+        return executor.isStopped() ? minimal : withOneWait(minimal, failing);
     }
 
     /**

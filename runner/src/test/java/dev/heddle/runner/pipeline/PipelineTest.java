@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 class PipelineTest {
@@ -12,8 +13,8 @@ class PipelineTest {
 
     private record Fake(Path schedule, boolean repeats, List<String> log) implements Counterexample {
         @Override
-        public boolean verify() {
-            log.add("verify " + schedule);
+        public boolean screen() {
+            log.add("screen " + schedule);
             return repeats;
         }
 
@@ -33,23 +34,21 @@ class PipelineTest {
         }
     }
 
-    private void run(boolean stopped) {
+    private void run(BooleanSupplier stopped) {
         List<Fake> failures = List.of(new Fake(Path.of("a"), true, log), new Fake(Path.of("b"), false, log));
-        new Pipeline(() -> stopped, log::add).run(failures, failure -> log.add("report " + failure.schedule));
+        failures.forEach(new Pipeline(stopped, log::add)::run);
     }
 
     @Test
     void aRepeatableFailurePassesAllStagesDespiteAnError() {
-        run(false);
-
-        assertEquals(List.of("verify a", "verify b", "report a", "report b",
-                "a could not be minimized: java.lang.IllegalStateException", "explain a", "save a"), log);
+        run(() -> false);
+        assertEquals(List.of("screen a", "a could not be minimized: java.lang.IllegalStateException", "explain a",
+                "save a", "screen b"), log);
     }
 
     @Test
-    void aStoppedRunStillReportsItsFailures() {
-        run(true);
-
-        assertEquals(List.of("verify a", "verify b", "report a", "report b"), log);
+    void aStoppedRunCompletesOnlyItsCurrentFailure() {
+        run(() -> !log.isEmpty());
+        assertEquals(List.of("explain a", "save a"), log.subList(2, log.size()));
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.harness.world.thread.LoopThrottle;
+import dev.heddle.runner.RunControl;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.system.suite.TestSelection;
@@ -20,7 +21,7 @@ class ClassSearchTest {
     private static final TestClasses CLASSES = TestClasses.of(ClassSearchTest.class);
 
     @AutoClose
-    private static final TestExecutor EXECUTOR = new TestExecutor(CLASSES, () -> false);
+    private static final TestExecutor EXECUTOR = new TestExecutor(CLASSES, RunControl.NONE);
 
     private static TestSelection select(String name) {
         return TestSelection.parse("dev.heddle.awkward." + name);

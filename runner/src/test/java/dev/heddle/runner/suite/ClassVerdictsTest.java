@@ -1,9 +1,12 @@
 package dev.heddle.runner.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.search.watchdog.Watchdog;
+import dev.heddle.minimizer.LocalSearch;
 import dev.heddle.report.explanation.Explanation;
+import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.settings.InterleavingPlan;
@@ -19,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +43,7 @@ class ClassVerdictsTest {
                 AcceptedFailures.read(list, false), directory, Path::toString);
         ClassRun run = new ClassRun(
                 TestSelection.parse(NAME), new FailureFiles(options, new RunListener() {}), null, () -> false);
-        try (TestExecutor executor = new TestExecutor(options.classes(), () -> false)) {
+        try (TestExecutor executor = new TestExecutor(options.classes(), RunControl.NONE)) {
             IntStream.range(0, EXECUTIONS).forEach(number -> run.runSchedule(executor, number));
             assertEquals(Kind.KNOWN, run.judge(executor).get(0).outcome());
 
@@ -57,7 +61,7 @@ class ClassVerdictsTest {
                 directory, Path::toString);
         TestSelection tests = TestSelection.parse("dev.heddle.awkward.threads.DeadlocksInVector");
         ClassSearch search = new ClassSearch(tests, options, () -> false);
-        try (TestExecutor executor = new TestExecutor(options.classes(), () -> false)) {
+        try (TestExecutor executor = new TestExecutor(options.classes(), RunControl.NONE)) {
             search.run(executor, 0);
             ClassVerdicts.Result result =
                     new ClassVerdicts(tests, new FailureFiles(options, new RunListener() {}), () -> false)
@@ -88,7 +92,7 @@ class ClassVerdictsTest {
                 directory, Path::toString);
         TestSelection tests = TestSelection.parse("dev.heddle.awkward.UnluckyDraw");
         ClassSearch search = new ClassSearch(tests, options, () -> false);
-        try (TestExecutor executor = new TestExecutor(options.classes(), () -> false)) {
+        try (TestExecutor executor = new TestExecutor(options.classes(), RunControl.NONE)) {
             IntStream.range(0, EXECUTIONS).forEach(number -> search.run(executor, number));
             TestVerdict flaky = new ClassVerdicts(tests, new FailureFiles(options, listener), () -> false)
                     .of(search, executor).verdicts().stream().filter(verdict -> verdict.outcome() == Kind.FLAKY)
@@ -97,6 +101,45 @@ class ClassVerdictsTest {
             assertEquals(0, flaky.executions().firstFailed());
             assertEquals("It passes if the test runs in the default schedule with another seed.",
                     flaky.reason().cause());
+        }
+    }
+
+    /** A control that stops a run as soon as it minimizes, and then leaves it enough time. */
+    private static final class StopsWhileMinimizing implements RunControl {
+        private volatile boolean stopped;
+
+        @Override
+        public boolean stopRequested() {
+            stopped |= Stream.of(new Throwable().getStackTrace())
+                    .anyMatch(frame -> frame.getClassName().equals(LocalSearch.class.getName()));
+            return stopped;
+        }
+
+        @Override
+        public boolean isOverdue() {
+            return false;
+        }
+
+        @Override
+        public void onStop(Runnable stopSoon) {}
+    }
+
+    @Test
+    @SetSystemProperty(key = "unsupported", value = "false")
+    void aFailureIsExplainedIfMinimizingIsInterrupted(@TempDir Path directory) {
+        InterleavingPlan plan = new InterleavingPlan(1, null, EXECUTIONS, InterleavingPlan.UNTIMED);
+        SuiteOptions options = new SuiteOptions(TestClasses.of(getClass()), plan, List.of(), AcceptedFailures.NONE,
+                directory, Path::toString);
+        RunControl control = new StopsWhileMinimizing();
+        ClassRun run = new ClassRun(TestSelection.parse(NAME), new FailureFiles(options, new RunListener() {}), null,
+                control::stopRequested);
+        try (TestExecutor executor = new TestExecutor(options.classes(), control)) {
+            IntStream.range(0, EXECUTIONS).forEach(number -> run.runSchedule(executor, number));
+            TestVerdict verdict = run.judge(executor).get(0);
+
+            assertEquals(Kind.FLAKY, verdict.outcome());
+            assertTrue(verdict.toString().contains("No similar passing execution was found (interrupted)."),
+                    verdict::toString);
         }
     }
 }

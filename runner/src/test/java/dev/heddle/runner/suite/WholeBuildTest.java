@@ -74,7 +74,7 @@ class WholeBuildTest {
     /** Returns one of the executors that all tests share, because loading classes takes long. */
     private static TestExecutor executor() {
         if (EXECUTORS.queue.isEmpty()) {
-            EXECUTORS.queue.add(new TestExecutor(TestClasses.of(WholeBuildTest.class), () -> false));
+            EXECUTORS.queue.add(new TestExecutor(TestClasses.of(WholeBuildTest.class), RunControl.NONE));
         }
         return EXECUTORS.queue.element();
     }
@@ -162,7 +162,7 @@ class WholeBuildTest {
     @Test
     void anOrderDoesNotDependOnTheEarlierOrdersOfItsWorker() {
         Interleaving fixed = Interleaving.fixed(TestSelection.parse(PACKAGE + "SharedFields"), null);
-        try (TestExecutor worker = new TestExecutor(TestClasses.of(getClass()), () -> false)) {
+        try (TestExecutor worker = new TestExecutor(TestClasses.of(getClass()), RunControl.NONE)) {
             assertTrue(worker.search(fixed, "", new NumberedExecution(1, 0), ClassSurvey.NONE).survey().shared()
                     .contains("dev/heddle/awkward/SharedFields.left"));
             for (int number = 1; number <= 10; number++) {

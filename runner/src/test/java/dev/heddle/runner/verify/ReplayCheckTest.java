@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -46,10 +47,15 @@ class ReplayCheckTest {
 
     /** Verifies a schedule by a replay that diverges. */
     private ReplayCheck.Verified verified(BooleanSupplier stopped) {
+        return attempt(stopped, () -> {}).finish("unrepeatable.schedule");
+    }
+
+    private ReplayCheck.Attempt attempt(BooleanSupplier stopped, Runnable duringReplay) {
         Verifier diverging = new Verifier() {
             @Override
             public Verification verify(Path file, Schedule schedule) {
                 replays++;
+                duringReplay.run();
                 return new Verification(Status.DIVERGED, "");
             }
 
@@ -61,7 +67,7 @@ class ReplayCheckTest {
         RunFiles files = RunFiles.in(directory, SCHEDULE.header(), note -> {});
         Path found = files.saveSchedule("found.schedule", "");
         return new ReplayCheck(new RunContext(new RunListener() {}, control(stopped), diverging), null, files)
-                .verify(found, SCHEDULE, "unrepeatable.schedule");
+                .of(found, SCHEDULE);
     }
 
     @Test
@@ -99,10 +105,22 @@ class ReplayCheckTest {
         AtomicBoolean stopped = new AtomicBoolean();
         CompletableFuture<String> hashes = new CompletableFuture<>();
         RunContext context = new RunContext(new RunListener() {}, control(stopped::get), null);
-        assertEquals(Optional.empty(), context.unlessStopped(() -> {
+        assertEquals(Optional.empty(), context.unlessOverdue(() -> {
             stopped.set(true);
             return hashes.get();
         }));
         hashes.complete("too late");
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void oneReplayRunsBesideTheCaller() {
+        Phaser meeting = new Phaser(2);
+        ReplayCheck.Attempt attempt = attempt(() -> false, meeting::arriveAndAwaitAdvance);
+        attempt.start();
+        meeting.arriveAndAwaitAdvance();
+
+        assertEquals(Status.DIVERGED, attempt.finish("unrepeatable.schedule").result().status());
+        assertEquals(1, replays);
     }
 }

@@ -107,6 +107,11 @@ record Environment(
             }
 
             @Override
+            public boolean isOverdue() {
+                return interrupts.isOverdue();
+            }
+
+            @Override
             public void onStop(Runnable stopSoon) {
                 interrupts.onInterrupt(() -> {
                     stopSoon.run();

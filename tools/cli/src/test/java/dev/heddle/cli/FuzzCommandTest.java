@@ -79,7 +79,7 @@ class FuzzCommandTest {
                 () -> assertTrue(found.get("profile").toString().contains("size ")),
                 () -> assertEquals("fair-share", ((Map<?, ?>) json.get("violation")).get("invariant")),
                 () -> assertEquals(schedule.toString(), found.get("schedule")),
-                () -> assertEquals(true, found.get("verified")),
+                () -> assertNull(found.get("verified")),
                 () -> assertTrue((long) found.get("deliveries") > 0),
                 () -> assertTrue((long) json.get("executions") > (long) found.get("execution")),
                 () -> assertTrue((double) json.get("seconds") > 0),
@@ -176,7 +176,7 @@ class FuzzCommandTest {
         assertEquals(1, violations.size());
         assertTrue((long) json.get("deliveriesPerSecond") > 0);
         assertEquals("fair-share", ((Map<?, ?>) violations.get(0)).get("invariant"));
-        assertEquals(true, ((Map<?, ?>) violations.get(0)).get("verified"));
+        assertEquals(true, ((Map<?, ?>) ((Map<?, ?>) violations.get(0)).get("minimized")).get("verified"));
         Path search = out.resolve("toy-greedy-45-1/index.html");
         assertEquals(search.toString(), json.get("search"));
         String page = Files.readString(search);
@@ -268,7 +268,6 @@ class FuzzCommandTest {
     @Test
     void identityHashesInViolationsAreIgnored() {
         Map<?, ?> json = fuzz("--bug", ToyTargets.NAMELESS, "--seed", "7", "--json").json();
-        assertEquals(true, ((Map<?, ?>) json.get("found")).get("verified"), json::toString);
         assertEquals(true, ((Map<?, ?>) json.get("minimized")).get("verified"), json::toString);
     }
 

@@ -10,6 +10,7 @@ import dev.heddle.runner.process.FreshJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -175,5 +176,24 @@ class FuzzFailuresTest {
         assertTrue(Files.exists(directory.resolve("minimized.trace")));
         assertTrue(Files.exists(directory.resolve("minimized.schedule")));
         assertTrue(Files.exists(directory.resolve("summary.json")));
+    }
+
+    @Test
+    void theFoundScheduleIsVerifiedOnlyAfterTheMinimizedOneHasFailed() {
+        List<String> replayed = new ArrayList<>();
+        FreshJvm jvm = new FreshJvm("unused") {
+            @Override
+            public Result run(List<String> flags, List<String> arguments) {
+                replayed.add(Path.of(arguments.get(1)).getFileName().toString());
+                return new Result(replayed.size() == 1 ? ExitCode.DIVERGED : ExitCode.VIOLATION, "", "");
+            }
+        };
+        CliRun run = CliRun.with(ToyMain.catalog(), jvm, "fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7",
+                "--out", out.toString());
+
+        assertEquals(List.of("minimized.schedule", "found.schedule"), replayed);
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertTrue(run.out().contains("found.schedule was reproduced in a fresh JVM"), run.out());
+        assertTrue(run.out().endsWith("found.schedule\n"), run.out());
     }
 }

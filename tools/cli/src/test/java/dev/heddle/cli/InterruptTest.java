@@ -61,10 +61,26 @@ class InterruptTest {
         }
     }
 
+    @Test
+    void aFailureIsExplainedIfMinimizingIsInterrupted() throws IOException, InterruptedException {
+        Path stdout = out.resolve("stdout");
+        Process process =
+                start(stdout, "fuzz", "toy", "--bug", ToyTargets.GREEDY, "--seed", "7", "--out", out.toString());
+        waitForTheFirstDelivery(process);
+        process.destroy();
+        assertTrue(process.waitFor(60, TimeUnit.SECONDS));
+        String said = Files.readString(stdout).replaceAll("\\s+", " ");
+        assertEquals(ExitCode.INTERRUPTED, process.exitValue());
+        assertTrue(said.contains("greeted from 1 to 2"), said);
+        assertTrue(said.contains("(interrupted) 'heddle minimize' may shorten it further"), said);
+        assertTrue(Files.exists(out.resolve("toy-greedy-45-7/report.html")));
+    }
+
     private Process start(Path stdout, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Djava.io.tmpdir=" + Files.createDirectories(temporary), "-cp",
+                "-Djava.io.tmpdir=" + Files.createDirectories(temporary),
+                "-D" + ToyTargets.STALLS_MINIMIZER + "=true", "-cp",
                 System.getProperty("java.class.path"), ToyMain.class.getName()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command).redirectOutput(stdout.toFile()).start();

@@ -48,6 +48,8 @@ final class ToyTargets implements TargetFactory {
     static final String NAMELESS = "nameless";
     static final String SLUGGISH = "sluggish";
     static final String EXPENSIVE = "expensive";
+    /** The system property that makes the minimizer say "slowly", and wait until the process is interrupted. */
+    static final String STALLS_MINIMIZER = "toy.stallsMinimizer";
 
     /** The number of executions that have started with the bug {@link #EXPENSIVE}. */
     static final AtomicLong EXPENSIVE_RUNS = new AtomicLong();
@@ -268,6 +270,9 @@ final class ToyTargets implements TargetFactory {
                 }
                 LockSupport.parkNanos(20_000_000);
             }
+            if (Boolean.getBoolean(STALLS_MINIMIZER) && Thread.currentThread().getName().equals("heddle-minimizer")) {
+                awaitInterrupt();
+            }
             while (bugs.contains(HANGING)
                     || bugs.contains(SLUGGISH) && Thread.currentThread().getName().equals("heddle-watched")) {
                 LockSupport.park();
@@ -336,5 +341,14 @@ final class ToyTargets implements TargetFactory {
     /** Returns the supplier to register in the catalog. */
     static Supplier<TargetFactory> supplier() {
         return ToyTargets::new;
+    }
+
+    private static void awaitInterrupt() {
+        System.clearProperty(STALLS_MINIMIZER);
+        System.err.println("slowly");
+        while (Thread.getAllStackTraces().keySet().stream().noneMatch(
+                hook -> hook.getName().equals("heddle-interrupted") && hook.getState() == Thread.State.TIMED_WAITING)) {
+            Thread.yield();
+        }
     }
 }

@@ -6,6 +6,7 @@ import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.sweep.Matrix;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.json.Json;
+import dev.heddle.runner.Verification;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.result.FailureSummary;
@@ -175,6 +176,10 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
         lines.addAll(result.reach());
         result.failures().stream().filter(failing -> failing.minimized().isPresent())
                 .forEach(failing -> lines.addAll(minimizedLines(failing)));
+        result.failures().stream().map(failing -> failing.found().schedule())
+                .filter(found -> found.verification().status() == Verification.Status.CONFIRMED)
+                .flatMap(found -> found.file().stream())
+                .forEach(file -> lines.add(file.getFileName() + " was reproduced in a fresh JVM"));
         lines.addAll(signatures());
         result.report().ifPresent(page -> lines.add("report: " + page));
         return lines;
@@ -269,15 +274,16 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
         if (failing != result.primary().orElse(null)) {
             failing.found().schedule().file().ifPresent(file -> lines.set(0, file.getFileName() + " " + lines.get(0)));
         }
+        if (failing.shortened().filter(small -> !small.effort().oneMinimal()).isPresent()) {
+            lines.add(1, "  'heddle minimize' may shorten it further");
+        }
         return lines;
     }
 
     private static String location(FailureSummary failing) {
-        boolean confirmed = Boolean.TRUE.equals(failing.found().schedule().verification().confirmed());
-        return String.format(Locale.ROOT, "  execution %,d, %s%s%s",
+        return String.format(Locale.ROOT, "  execution %,d, %s%s",
                 failing.found().execution(), failing.found().schedule().size().length(),
-                failing.found().schedule().file().map(file -> ", saved in " + file.resolveSibling("")).orElse(""),
-                confirmed ? ", reproduced in a fresh JVM" : "");
+                failing.found().schedule().file().map(file -> ", saved in " + file.resolveSibling("")).orElse(""));
     }
 
     private boolean timeWasLimited() {
