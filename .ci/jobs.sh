@@ -23,10 +23,14 @@ ways-in          nightly  the table of the ways in, and the remaining builds
 postgres         nightly  PostgreSQL: searches, repeatability and kills
 linux            nightly  the network inventory on real Linux, killed runs, and a full disk
 doc-commands     nightly  all commands of the documentation
+speed            nightly  the CPU time of typical commands, against a fixed commit
 scoreboard-1     nightly  one half of the scoreboard
 scoreboard-2     nightly  the other half"
 
 LANDING_BUILDS=(gradle-guide sbt-guide sbt-play sbt-service sbt-specs2)
+
+# The job "speed" compares with this commit. Only a full hash can be fetched into a shallow clone.
+SPEED_BASELINE=d46b0db92f5b3e057a08f62804c6547f64d50f08
 
 # The quick job runs the tests without the tag "long", but it does not build the modules in checks/.
 LONG_TESTS=-Dtest.tier=long
@@ -195,6 +199,19 @@ job_doc_commands() {
     build
     step "all commands"
     docs/site/check.js --all
+}
+
+# Only reports its figures, because those of a shared machine vary too much for a threshold.
+job_speed() {
+    build
+    step "the baseline, $SPEED_BASELINE"
+    git cat-file -e "$SPEED_BASELINE" || git fetch -q --depth 1 origin "$SPEED_BASELINE"
+    mkdir "$work/baseline"
+    git archive "$SPEED_BASELINE" | tar -x -C "$work/baseline"
+    (cd "$work/baseline" && maven -q -DskipTests -pl tools/cli,examples/existing-tests,examples/web-shop -am package)
+    step "the workloads"
+    checks/benchmarks/run --against "$work/baseline" 3 raft replay test
+    checks/benchmarks/run --against "$work/baseline" 1 shop raft-minute
 }
 
 job_scoreboard_1() {
