@@ -106,7 +106,8 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
             new Profile(FIRST_ANTICIPATION, MAX_SIZE, new Turn(Algorithm.POS, 0, 1, 1), 0, 0, 0, 0, 0, 0, false, false);
 
     /** The profile that only preempts threads. */
-    public static final Profile PREEMPTING = new Profile(MAX_SIZE, PLAIN.turn, 0, RARELY, 0, 0, 0, 0);
+    public static final Profile PREEMPTING =
+            new Profile(0, MAX_SIZE, PLAIN.turn, 0, RARELY, 0, 0, 0, 0, false, false);
 
     /** Draws the profile for the execution with the given 0-based number. */
     public static Profile draw(long number, Rng rng) {

@@ -31,16 +31,10 @@ class RolloutTest {
         bench.world.nodes().forEach(node -> node.deploy(AppVersion.OLD));
         bench.boot();
         Agenda agenda = new Agenda(bench.world, Long.MAX_VALUE);
-<<<<<<< HEAD
-        Rollout rollout =
-                new Rollout(new FuzzSettings(Workload.NONE, 0, 0, Set.of(), Map.of(), minimum, SweepLimits.NO_SWEEP),
-                        new CommandMove(Workload.NONE, 0), new Rng(seed));
-=======
         FuzzSettings settings =
-                new FuzzSettings(Workload.NONE, 0, 0, Set.of(Faults.named("upgrade")), Map.of(), minimum, 0);
+                new FuzzSettings(Workload.NONE, 0, 0, Set.of(Faults.named("upgrade")), Map.of(), minimum, SweepLimits.NO_SWEEP);
         Rollout rollout = new Rollout(settings, new FaultSelector(settings, Profile.PLAIN),
                 new CommandMove(Workload.NONE, 0), new Rng(seed));
->>>>>>> faults
         List<Long> times = new ArrayList<>();
         while (times.size() < 2) {
             bench.world.nodes().forEach(node -> node.handle((NodeProcess) () -> {}));
