@@ -101,7 +101,8 @@ final class LastingGoal {
             return;
         }
         boolean holds = !goal.isAwaited();
-        samples.add(holds, Math.min(nextTimerNanos, dueNanos) - world.nowNanos());
+        long fromNanos = Math.max(world.nowNanos(), dueNanos - MAX_SETTLING_NANOS);
+        samples.add(holds, Math.min(nextTimerNanos, dueNanos) - fromNanos);
         if (holds) {
             settledNanos = Math.max(settledNanos, latestNanos);
         }

@@ -2,6 +2,11 @@ package dev.heddle.harness.search;
 
 import dev.heddle.harness.search.Job.JobKind;
 import dev.heddle.harness.search.sweep.SharedSweep;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -16,7 +21,8 @@ final class JobQueue {
     private final LongSupplier numbers;
     private final SharedSweep sweep;
     private final boolean owedTrialsFirst;
-    private final NavigableSet<Job> waiting = new TreeSet<>();
+    /** The jobs that have not begun. Those of one kind become ready in order. */
+    private final Map<JobKind, Deque<Job>> waiting = new EnumMap<>(JobKind.class);
     private final NavigableSet<Job> unfinished = new TreeSet<>();
     private long lastNumber = -1;
     private boolean exhausted;
@@ -38,9 +44,11 @@ final class JobQueue {
                 addNextNumber();
             }
             Optional<Job> next = firstReady();
-            if (next.isPresent() || exhausted && waiting.isEmpty()) {
-                next.ifPresent(waiting::remove);
-                return next;
+            if (next.isPresent()) {
+                return Optional.of(waiting.get(next.get().kind()).remove());
+            }
+            if (exhausted && firstOfEachKind().isEmpty()) {
+                return Optional.empty();
             }
             if (exhausted) {
                 wait();
@@ -58,7 +66,7 @@ final class JobQueue {
 
     /** Returns true if the given job has overtaken one that has still not begun. */
     synchronized boolean hasWaitingBefore(Job job) {
-        return !waiting.headSet(job).isEmpty();
+        return firstOfEachKind().stream().anyMatch(other -> other.compareTo(job) < 0);
     }
 
     private void addNextNumber() {
@@ -74,16 +82,20 @@ final class JobQueue {
                 case TRIALS, RANDOM_EXECUTION -> true;
             };
             if (belongs) {
-                waiting.add(new Job(number, kind));
+                waiting.computeIfAbsent(kind, absent -> new ArrayDeque<>()).add(new Job(number, kind));
                 unfinished.add(new Job(number, kind));
             }
         }
         lastNumber = number;
     }
 
+    private List<Job> firstOfEachKind() {
+        return waiting.values().stream().filter(jobs -> !jobs.isEmpty()).map(Deque::getFirst).sorted().toList();
+    }
+
     private Optional<Job> firstReady() {
-        return waiting.stream().takeWhile(job -> job.number() < sweep.owedBatches()).filter(this::isUrgent)
-                .filter(this::isReady).findFirst().or(() -> waiting.stream().filter(this::isReady).findFirst());
+        List<Job> ready = firstOfEachKind().stream().filter(this::isReady).toList();
+        return ready.stream().filter(this::isUrgent).findFirst().or(() -> ready.stream().findFirst());
     }
 
     private boolean isUrgent(Job job) {

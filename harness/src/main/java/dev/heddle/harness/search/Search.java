@@ -74,7 +74,7 @@ public final class Search {
         this.sampler = sampler;
         pool = new SearchWorkers(queue::stop);
         failures = new EarliestFailures(options);
-        clock = new SearchClock(options.time());
+        clock = new SearchClock(budget());
     }
 
     /**
@@ -125,8 +125,13 @@ public final class Search {
         return new SearchResult(failures(), tally());
     }
 
+    /** Returns the time of this search. One process of several cannot know what a pass still needs. */
+    public TimeBudget budget() {
+        return queue.isLocal() ? options.time() : TimeBudget.of(options.time().minNanos());
+    }
+
     private void keepTime() {
-        clock.update(realNanos.getAsLong() - startNanos, () -> queue.isLocal() && lacksEvidence());
+        clock.update(realNanos.getAsLong() - startNanos, this::lacksEvidence);
         // A long step may be a hang. If the search could pass otherwise, the watchdog must decide that first.
         if (clock.hasReached(BudgetStage.OVERDUE) && queue.isLocal() && lacksEvidence()) {
             pool.abandon();

@@ -100,8 +100,8 @@ final class Worker {
                 try {
                     run(next.get(), sweep);
                 } catch (ExecutionCancelled cancelled) {
-                    // Its remarks must not count for the next execution.
-                    addUncounted(Matrix.EMPTY, Map.of(), SearchCoverage.ofLast(own));
+                    // Its properties were not decided, so its remarks are no evidence.
+                    own.world().port().takeRemarks();
                 }
                 busy = false;
                 jobs.finish(next.get());

@@ -38,6 +38,7 @@ final class Forwarder implements Target, TargetSystem {
 
     private static final List<String> CALLS = List.of("Reserve", "Debit", "Credit", "Audit");
     private static final long CALL_GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** Runs at each start of the system. */
@@ -52,7 +53,11 @@ final class Forwarder implements Target, TargetSystem {
     boolean failsLate;
     /** The number of calls that a migration tool makes at the start. If there are any, the service also polls. */
     int migrations;
+    /** The time after which the needed call is repeated if it was lost; 0 if it never is. */
+    long retryNanos;
+
     int starts;
+    int retries;
     int recoveries;
     private World world;
     private int commands;
@@ -148,6 +153,20 @@ final class Forwarder implements Target, TargetSystem {
         missing += weight;
         Endpoint peer = world.nodes().get(1 - node.index()).endpoint();
         world.port().send(new ToyMessage(node.endpoint(), peer, text, message -> missing -= weight));
+        if (weight > 0 && retryNanos > 0) {
+            int missingBefore = missing - weight;
+            after(TIMEOUT_NANOS, node, () -> {
+                if (missing > missingBefore) {
+                    after(retryNanos, node, () -> retry(node));
+                }
+            });
+        }
+    }
+
+    private void retry(Node node) {
+        retries++;
+        missing--;
+        call(node, needed);
     }
 
     private void poll(Node node) {

@@ -18,10 +18,12 @@ import dev.heddle.harness.search.sweep.Sweep;
 import dev.heddle.harness.search.sweep.SweepContext;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +35,7 @@ class TrialsTest {
     private final Forwarder target = new Forwarder();
     private final SharedSweep shared = new SharedSweep();
     private final List<Matrix.Cell> results = new ArrayList<>();
+    private final Set<Stage> plannedStages = new HashSet<>();
     private final List<String> failures = new ArrayList<>();
 
     private final class Recorder implements Sweep.Listener {
@@ -57,6 +60,7 @@ class TrialsTest {
 
         @Override
         public void executed(Matrix matrix) {
+            matrix.cells().forEach(cell -> plannedStages.add(cell.row().stage()));
             matrix.cells().stream().filter(cell -> cell.status() != CellStatus.NOT_TRIED).forEach(results::add);
         }
     }
@@ -174,5 +178,29 @@ class TrialsTest {
         }
         assertTrue(found.get(0).get(0).startsWith("0 arrives"), found::toString);
         assertEquals(Collections.nCopies(3, found.get(0)), found);
+    }
+
+    private void retryAfterMinutes(String call) {
+        target.needed = call;
+        target.failsLate = true;
+        target.retryNanos = TimeUnit.MINUTES.toNanos(3);
+    }
+
+    @Test
+    void aRetryThatComesAfterItsTrialStillGetsASecondFault() {
+        retryAfterMinutes("Debit");
+        runFirstBatch(100, "drop");
+        assertEquals(Collections.nCopies(4, CellStatus.PASSED), statuses());
+        assertTrue(plannedStages.contains(Stage.RETRY), plannedStages::toString);
+    }
+
+    @Test
+    void aRetryIsAwaitedEvenIfTheLastTrialMissesItsCall() {
+        retryAfterMinutes("Reserve");
+        target.forwards = number -> number == 1;
+        List<Integer> retriesAtStart = new ArrayList<>();
+        target.onStart = number -> retriesAtStart.add(target.retries);
+        runFirstBatch(2, "drop");
+        assertEquals(List.of(0, 0, 1), retriesAtStart.subList(0, 3));
     }
 }

@@ -17,7 +17,7 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
     private static final Set<ObligationType> WITHOUT_FAULTS = EnumSet.of(ObligationType.STARTED,
             ObligationType.SESSIONS, ObligationType.SERVED, ObligationType.CONNECTED, ObligationType.DECIDED);
     /** The random executions after which a default search stops waiting, for example for a request that is wrong. */
-    private static final int PATIENT_EXECUTIONS = 30;
+    private static final int MAX_AWAITING_EXECUTIONS = 30;
 
     /**
      * The part of a search that a tally covers.
@@ -74,7 +74,15 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         if (completeness.shards > 1 && obligation instanceof CallSwept) {
             return !ranOwnTrials();
         }
+        if (obligation instanceof SearchCompleted && endedBeforeItsFirstExecution()) {
+            return true;
+        }
         return completeness.shard == 1 || obligation instanceof CallsSurveyed;
+    }
+
+    /** Returns false for a shard that was given no execution, since it runs no survey either. */
+    private boolean endedBeforeItsFirstExecution() {
+        return tally.executions() == 0 && new Observed(tally).has(new Remark(Remark.Topic.SURVEYED, ""));
     }
 
     /** The sweep begins with one trial for each call, in batches that the shards take in turn. */
@@ -108,7 +116,7 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
 
     /** Returns the names of the unmet obligations that are worth more time. */
     private List<String> awaited() {
-        boolean mayChange = tally.executions() < PATIENT_EXECUTIONS;
+        boolean mayChange = tally.executions() < MAX_AWAITING_EXECUTIONS;
         return assessments().stream().filter(one -> one.type() == ObligationType.SWEPT
                 ? one.state() == Assessment.State.MISSING
                 : one.preventsPass() && mayChange).map(Assessment::name).toList();

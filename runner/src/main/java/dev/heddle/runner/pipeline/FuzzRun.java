@@ -1,6 +1,5 @@
 package dev.heddle.runner.pipeline;
 
-import dev.heddle.harness.search.MissingEvidence;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.runner.ResolvedTarget;
@@ -38,8 +37,10 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      */
     public record Plan(SearchOptions options, Minimization.Terms minimizing, Distribution distribution,
             AcceptedFailures accepted, ScenarioFacts scenario) {
-        private MissingEvidence missingFrom(Tally tally) {
-            return new SearchEvidence(scenario, tally, SearchEvidence.Completeness.COMPLETE).missing();
+        private SearchEvidence evidenceOf(Tally tally, Optional<String> lost) {
+            Shard shard = distribution.shard();
+            SearchEvidence.Completeness share = new SearchEvidence.Completeness(shard.number(), shard.of(), lost);
+            return new SearchEvidence(scenario, tally, share);
         }
     }
 
@@ -54,17 +55,15 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         SearchSetup.Accepted accepted =
                 new SearchSetup.Accepted(plan.accepted.signatures(target.header().target()), plan.accepted.growing());
         ScenarioSearch.Result search = new ScenarioSearch(context, target, files, plan.distribution)
-                .run(plan.options, accepted::accepts, plan::missingFrom);
+                .run(plan.options, accepted::accepts, tally -> plan.evidenceOf(tally, Optional.empty()).missing());
         List<ScenarioFailure> failures = new ArrayList<>();
         search.failures().forEach(saved -> failures.add(new ScenarioFailure(this, saved, failures)));
         failures.forEach(failure -> found.accept(failure.summary()));
         failures.forEach(new Pipeline(context.control()::stopRequested, context.listener()::note)::run);
         failures.stream().filter(ScenarioFailure::failedVerification).map(ScenarioFailure::summary).forEach(found);
         boolean mayPass = failures.isEmpty() && !context.control().stopRequested();
-        Shard shard = plan.distribution.shard();
-        SearchEvidence.Completeness completeness = new SearchEvidence.Completeness(
-                shard.number(), shard.of(), mayPass ? plan.distribution.lostExecutions() : Optional.empty());
-        SearchEvidence evidence = new SearchEvidence(plan.scenario, search.tally(), completeness);
+        SearchEvidence evidence =
+                plan.evidenceOf(search.tally(), mayPass ? plan.distribution.lostExecutions() : Optional.empty());
         SearchSummary summary = new SearchSummary(SearchSetup.of(plan.options, target.target(), accepted), evidence,
                 failures.stream().map(ScenarioFailure::summary).toList(),
                 new SearchSummary.Coverage(secondsBefore + search.nanosToFailure() / 1e9, search.code().summary(),

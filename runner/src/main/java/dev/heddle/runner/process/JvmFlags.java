@@ -23,9 +23,6 @@ public enum JvmFlags {
     /** For any other run. With less inlining, the optimizing compiler takes less time away from the workers. */
     LONG_RUN("-XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5");
 
-    /** The length of a search that a person starts without a limit. */
-    public static final String INTERACTIVE_TIME = "60s";
-
     private static final List<String> COMMON = List.of(
             // Newer JDKs warn about Unsafe and about agents, and older ones do not know the flags that allow them.
             "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
@@ -87,8 +84,7 @@ public enum JvmFlags {
     public static JvmFlags ofCommand(List<String> arguments) {
         String count = value(arguments, "--executions");
         long executions = count.matches("[0-9]{1,18}") ? Long.parseLong(count) : UNLIMITED;
-        String time = value(arguments, "--time");
-        long nanos = Durations.nanos(time.isEmpty() && count.isEmpty() ? INTERACTIVE_TIME : time).orElse(UNLIMITED);
+        long nanos = Durations.nanos(value(arguments, "--time")).orElse(UNLIMITED);
         return switch (arguments.isEmpty() ? "" : arguments.get(0)) {
             case "fuzz" -> expectsFailure(arguments) ? SHORT_RUN : ofSearch(nanos, executions, namesService(arguments));
             case "test" -> ofTests(nanos, value(arguments, "--schedule").isEmpty() ? executions : 0);

@@ -60,12 +60,16 @@ final class ProgressLine {
         if (progress.phase() == SearchPhase.FINISHING) {
             return Optional.empty();
         }
-        if (budget.equals(TimeBudget.UNLIMITED)) {
-            long done = tally.executions();
-            return done == 0 ? Optional.empty() : Optional.of(about(extrapolate(tally.nanos(), done, maxExecutions)));
-        }
         long leastNanos = Math.max(0, budget.minNanos() - tally.nanos());
         long mostNanos = Math.max(0, budget.maxNanos() - tally.nanos());
+        long executionsNanos =
+                tally.executions() == 0 ? Long.MAX_VALUE : extrapolate(tally.nanos(), tally.executions(), maxExecutions);
+        if (executionsNanos < leastNanos) {
+            return Optional.of(about(executionsNanos));
+        }
+        if (budget.equals(TimeBudget.UNLIMITED)) {
+            return Optional.empty();
+        }
         List<String> awaited = leastNanos == mostNanos ? List.of() : missing.apply(tally).awaited();
         if (awaited.isEmpty()) {
             return Optional.of(duration(leastNanos) + " left");

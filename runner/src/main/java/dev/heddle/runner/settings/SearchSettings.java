@@ -231,7 +231,7 @@ public record SearchSettings(SettingValues values) {
     private SweepLimits sweep(Target target, Header header) {
         int commands = values.find(Settings.COMMANDS).orElse(target.maxCommands());
         return values.find(Settings.TRIALS).map(trials -> SweepLimits.ofTrials(trials, commands))
-                .orElseGet(() -> SweepLimits.beside(limits(target, header.timing()), commands));
+                .orElseGet(() -> SweepLimits.defaultFor(limits(target, header.timing()), commands));
     }
 
     /** Rejects a weight for a disabled fault. */

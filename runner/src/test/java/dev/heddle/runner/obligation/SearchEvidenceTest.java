@@ -196,4 +196,13 @@ class SearchEvidenceTest {
         remarks.remove(new Remark(Remark.Topic.SURVEYED, ""));
         assertTrue(evidence().unmet().get(0).reason().startsWith("the time ran out before the sweep had listed"));
     }
+
+    @Test
+    void aLaterShardAwaitsItsFirstExecutionButNotTheEvidenceOfOthers() {
+        shard = 2;
+        transfer = RequestResults.RequestOutcome.FAILED;
+        assertEquals(List.of(), evidence().missing().awaited());
+        executions = 0;
+        assertEquals(List.of(ObligationType.COMPLETED), unmet());
+    }
 }

@@ -43,4 +43,10 @@ class ProgressLineTest {
         assertEquals("searching: 25 executions, 10 s, about 30 s left",
                 line(TimeBudget.UNLIMITED, 100).of(new SearchProgress(SearchPhase.EXPLORING, 0, 0), after(10, 25)));
     }
+
+    @Test
+    void theEarlierOfTwoLimitsIsForetold() {
+        assertEquals("searching: 500 executions, 10 s, about 10 s left",
+                line(TimeBudget.DEFAULT, 1_000).of(new SearchProgress(SearchPhase.EXPLORING, 0, 0), after(10, 500)));
+    }
 }

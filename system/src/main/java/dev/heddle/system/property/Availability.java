@@ -33,8 +33,6 @@ import java.util.stream.IntStream;
  */
 record Availability(Definition scenario, Duration limit,
         Predicate<ClientEvent.Replied> serves) implements Invariant {
-    /** The most sessions that are retried although they have succeeded. */
-    private static final int MAX_SERVED_SESSIONS = 12;
 
     @Override
     public String id() {
@@ -137,19 +135,29 @@ record Availability(Definition scenario, Duration limit,
 
         private void noteSession(ClientEvent.Replied reply) {
             String session = openSessions.remove(reply.operation());
+            if (session == null) {
+                return;
+            }
             servedSessions.remove(session);
-            if (session != null && serves.test(reply)) {
+            if (serves.test(reply)) {
                 servedSessions.add(session);
             }
         }
 
-        /** Keeps a long sweep from retrying all its successful sessions at once, which is slow and adds little. */
+        /**
+         * Keeps a long sweep from retrying all its successful sessions at once, which is slow and adds little. As many
+         * remain as a random round can have, and the last one of each client.
+         */
         private void forgetOldSessions() {
-            while (servedSessions.size() > MAX_SERVED_SESSIONS) {
-                String oldest = servedSessions.remove(0);
-                commands.remove(oldest);
-                unconfirmed.remove(oldest);
-            }
+            Map<Integer, String> lastOfClient = new HashMap<>();
+            servedSessions.forEach(session -> lastOfClient.put(commands.get(session).node(), session));
+            int excess = Math.max(0, servedSessions.size() - scenario.preferences().commands());
+            List<String> old = new ArrayList<>(servedSessions.subList(0, excess));
+            old.removeAll(lastOfClient.values());
+            servedSessions.removeAll(old);
+            old.forEach(commands::remove);
+            old.forEach(unconfirmed::remove);
+            openSessions.values().removeAll(old);
         }
 
         private boolean isReadBack(ClientEvent event) {
@@ -186,7 +194,7 @@ record Availability(Definition scenario, Duration limit,
         @Override
         public List<Query> queries(Cluster cluster) {
             Collection<ClientEvent> open = unconfirmed(cluster);
-            if (!repeating) {
+            if (!repeating && !servedSessions.isEmpty()) {
                 forgetOldSessions();
             }
             List<Query> queries = open.stream().map(command -> new Query(command.client(),

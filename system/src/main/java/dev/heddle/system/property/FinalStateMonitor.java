@@ -48,6 +48,20 @@ public final class FinalStateMonitor implements RecoveryPhaseMonitor {
         return isOwedBy(cluster) && !holds(cluster);
     }
 
+    @Override
+    public boolean isSettled(Cluster cluster) {
+        if (remembers) {
+            // A replay lacks this evaluation, so the property must not see it.
+            return false;
+        }
+        try {
+            return property.test(new ReadStates(cluster, scenario));
+        } catch (RuntimeException | AssertionError tooEarly) {
+            // The property may assume a recovery phase. The one that now follows reports any real problem.
+            return false;
+        }
+    }
+
     /** Evaluates the property without building the violation message, which is slow. */
     private boolean holds(Cluster cluster) {
         try {

@@ -18,7 +18,7 @@ public record SweepLimits(int trials, int costlyTrials, int commands) {
     private static final long COSTLY_TRIALS_PER_ROUND = 4;
 
     /** Returns the default for random executions with the given limits. */
-    public static SweepLimits beside(Limits limits, int commands) {
+    public static SweepLimits defaultFor(Limits limits, int commands) {
         return new SweepLimits(capped(TRIALS_PER_ROUND * limits.rounds()),
                 capped(COSTLY_TRIALS_PER_ROUND * limits.rounds()), commands);
     }

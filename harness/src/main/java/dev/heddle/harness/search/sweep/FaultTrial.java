@@ -110,6 +110,10 @@ record FaultTrial(RequestSequence sequence, int requests, List<PlannedFault> fau
         return !faults.stream().allMatch(one -> one.injection.hitsOnlyItsCall());
     }
 
+    boolean isSurvey() {
+        return faults.isEmpty() && !isConcurrent();
+    }
+
     boolean isConcurrent() {
         return sequence.burst() > 1;
     }

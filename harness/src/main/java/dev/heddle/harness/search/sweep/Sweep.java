@@ -100,6 +100,10 @@ public final class Sweep {
 
     /** Runs the batch with the given 0-based number, if there is one. */
     public void run(long number) {
+        if (!isSurveyed()) {
+            // A joined search may hand this batch to a worker whose survey it has cancelled.
+            survey();
+        }
         shared.plan.ifPresent(plan -> {
             long later = number - plan.batches.size();
             if (later < 0) {

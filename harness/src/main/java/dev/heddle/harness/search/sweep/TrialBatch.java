@@ -31,6 +31,8 @@ final class TrialBatch {
     private final SweepPlan plan;
     private final Sweep.Listener listener;
     private final Waiting quick = new Waiting(Pace.QUICK);
+    /** The trials that must wait for their own retries, to learn their results and their second faults. */
+    private final Waiting retriedLate = new Waiting(Pace.THOROUGH);
     /** The calls whose trials did not work after other trials, such as the filling of a cache. */
     private final Set<Matrix.Row> onlyAfterStart = new HashSet<>();
     /** The calls at which this batch owes a result, and has none yet. */
@@ -94,15 +96,21 @@ final class TrialBatch {
     void run(List<FaultTrial> trials) {
         quick.trials.addAll(trials);
         trials.stream().filter(trial -> plan.tierOf(trial) == Tier.OWED).forEach(trial -> owed.add(trial.last().row()));
-        while (!quick.trials.isEmpty() && listener.wantsMore()) {
-            execute(quick.takeFirst(), quick);
-            if (quick.trials.isEmpty()) {
-                quick.trials.addAll(substitutes());
-            }
+        while (!isDone() && listener.wantsMore()) {
+            Waiting next = retriedLate.trials.isEmpty() ? quick : retriedLate;
+            execute(next.takeFirst(), next);
+            List<FaultTrial> substitutes = new ArrayList<>(substitutes());
+            substitutes.removeAll(quick.trials);
+            substitutes.removeAll(retriedLate.trials);
+            quick.trials.addAll(0, substitutes);
         }
-        if (quick.trials.isEmpty()) {
+        if (isDone()) {
             shared.secondFaults.put(number, secondFaults);
         }
+    }
+
+    private boolean isDone() {
+        return quick.trials.isEmpty() && retriedLate.trials.isEmpty();
     }
 
     /** Returns another fault for each call at which this batch still owes a result. */
@@ -119,7 +127,9 @@ final class TrialBatch {
         try {
             outcome = execution.run(located(first));
         } catch (ExecutionCancelled cancelled) {
-            concludeJudged(execution);
+            if (!execution.judged().isEmpty()) {
+                concludeJudged(execution);
+            }
             throw cancelled;
         }
         if (outcome instanceof Outcome.Passed) {
@@ -135,7 +145,9 @@ final class TrialBatch {
     private void concludeJudged(TrialExecution execution) {
         List<Attempt> finished = new ArrayList<>();
         for (Attempt attempt : execution.judged()) {
-            if (attempt.status == CellStatus.PASSED || execution.isFirst(attempt)) {
+            if (attempt.retriedLate) {
+                retriedLate.trials.add(attempt.trial);
+            } else if (attempt.status == CellStatus.PASSED || execution.isFirst(attempt)) {
                 finished.add(attempt);
             } else {
                 onlyAfterStart.add(attempt.trial.last().row());

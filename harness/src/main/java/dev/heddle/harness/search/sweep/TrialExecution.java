@@ -84,6 +84,8 @@ final class TrialExecution implements Strategy {
         Optional<TrialPhase> faults = Optional.empty();
         /** The result if the properties hold. */
         CellStatus status = CellStatus.NOT_TRIED;
+        /** True if the failed call was retried during a later trial, which cannot tell what the retry causes. */
+        boolean retriedLate;
         private int misses;
 
         private Attempt(FaultTrial trial) {
@@ -212,10 +214,10 @@ final class TrialExecution implements Strategy {
         if (last().status == CellStatus.PASSED) {
             source.ran(last().trial);
         }
-        if (pace == Pace.QUICK) {
-            prepareShortcut(world);
-        }
-        if (phase != over) {
+        noteLateRetries(over);
+        Optional<Runnable> shortcut = pace == Pace.QUICK ? shortcut(world) : Optional.empty();
+        if (shortcut.isPresent()) {
+            shortcut.get().run();
             tookShortcut = true;
             phase.follow(over);
             return choose(world);
@@ -228,23 +230,51 @@ final class TrialExecution implements Strategy {
         return recoveryPhase(world);
     }
 
-    /** Prepares a phase in the same round, unless the properties must be decided first. */
-    private void prepareShortcut(World world) {
-        boolean settled = phase.ended() == PhaseEnd.SETTLED;
-        boolean missedCall = step == TrialStep.FAULTS && phase.injected == 0 && phase.ended() != PhaseEnd.LIMIT;
-        FaultTrial trial = last().trial;
-        if (missedCall && trial.requests() > 0 && last().misses < MAX_MISSES && fits(trial)) {
-            // The call may need other values, or the effects of the requests that preceded it in the survey.
-            last().misses++;
-            prepareFaults(0);
-        } else if (missedCall) {
-            nextInSameRound(world).ifPresent(this::prepareTrial);
-        } else if (settled && step == TrialStep.FAULTS || deservesSecondCheck()) {
-            step = step == TrialStep.FAULTS ? TrialStep.BRIEF_CHECK : TrialStep.SECOND_BRIEF_CHECK;
-            phase = checkPhase(0, 1, PhaseEnd.SETTLED);
-        } else if (settled) {
-            nextInSameRound(world).ifPresentOrElse(this::prepareTrial, () -> prepareCheck(1));
+    private void noteLateRetries(TrialPhase over) {
+        for (Attempt attempt : suspects()) {
+            attempt.retriedLate |= attempt.faults.filter(faults -> faults.isRetriedIn(over)).isPresent();
         }
+    }
+
+    /** Returns the preparation of a phase in the same round, or empty if the properties must be decided first. */
+    private Optional<Runnable> shortcut(World world) {
+        if (step == TrialStep.FAULTS && phase.injected == 0 && phase.ended() != PhaseEnd.LIMIT) {
+            return afterMissedCall(world);
+        }
+        if (deservesSecondCheck()) {
+            return Optional.of(() -> prepareBriefCheck(TrialStep.SECOND_BRIEF_CHECK));
+        }
+        if (phase.ended() != PhaseEnd.SETTLED) {
+            return Optional.empty();
+        }
+        if (step == TrialStep.FAULTS) {
+            return Optional.of(() -> prepareBriefCheck(TrialStep.BRIEF_CHECK));
+        }
+        return Optional.of(() -> nextInSameRound(world).ifPresentOrElse(this::prepareTrial, () -> prepareCheck(1)));
+    }
+
+    private Optional<Runnable> afterMissedCall(World world) {
+        FaultTrial trial = last().trial;
+        if (trial.requests() > 0 && last().misses < MAX_MISSES && fits(trial)) {
+            return Optional.of(this::prepareOtherRequests);
+        }
+        Optional<FaultTrial> next = nextInSameRound(world);
+        if (next.isPresent()) {
+            return Optional.of(() -> prepareTrial(next.get()));
+        }
+        boolean earlierTrialsAwaitCheck = suspects().size() > 1;
+        return earlierTrialsAwaitCheck ? Optional.of(() -> prepareCheck(0)) : Optional.empty();
+    }
+
+    /** Tries again, as the call may need other values, or the effects of the requests before it in the survey. */
+    private void prepareOtherRequests() {
+        last().misses++;
+        prepareFaults(0);
+    }
+
+    private void prepareBriefCheck(TrialStep check) {
+        step = check;
+        phase = checkPhase(0, 1, PhaseEnd.SETTLED);
     }
 
     /** Returns true if only the first request after a fault has failed, as it does on a pool's broken connection. */
@@ -305,7 +335,7 @@ final class TrialExecution implements Strategy {
 
     private PhaseEnd earliestEndOf(FaultTrial trial) {
         if (trial.faults().isEmpty()) {
-            return trial.isConcurrent() ? PhaseEnd.FAMILIAR : PhaseEnd.LIMIT;
+            return trial.isConcurrent() ? PhaseEnd.NO_NEW_CALLS : PhaseEnd.LIMIT;
         }
         return pace == Pace.QUICK ? PhaseEnd.SETTLED : PhaseEnd.QUIET;
     }
@@ -337,13 +367,25 @@ final class TrialExecution implements Strategy {
         if (!context.allowsRounds()) {
             return recoveryMillis > 0 ? new Intervention(nanos, new BeginRecovery(recoveryMillis)) : null;
         }
-        // The last recovery phase looks further ahead. Requests without faults leave that to their trials.
-        boolean isLast = !last().trial.faults().isEmpty() && !needsCheck() && peek(any -> true).isEmpty();
-        if (!isLast || recoveryMillis == 0) {
+        rounds++;
+        if (!looksFarAhead() || recoveryMillis == 0) {
             world.operator().continueAfterRecovery();
         }
         long quietMillis = 1 + TimeUnit.NANOSECONDS.toMillis(context.nanos(Span.CALM) - 1);
         return new Intervention(nanos, new BeginRecovery(recoveryMillis > 0 ? recoveryMillis : (int) quietMillis));
+    }
+
+    /** Returns true if the coming recovery phase is the long one that ends the execution. */
+    private boolean looksFarAhead() {
+        if (last().trial.isSurvey()) {
+            // Its trials repeat its requests.
+            return false;
+        }
+        return !needsCheck() && (wasCutShort() || peek(any -> true).isEmpty());
+    }
+
+    private boolean wasCutShort() {
+        return phase.ended() == PhaseEnd.LIMIT || last().status == CellStatus.UNDECIDED;
     }
 
     /** Returns the start of the next round, a step that is due before it, or null to end the execution. */
@@ -354,14 +396,11 @@ final class TrialExecution implements Strategy {
         if (begin == null) {
             return time.next();
         }
-        rounds++;
-        boolean decided = context.coordinator().undecided().isEmpty();
         if (needsCheck()) {
-            judged = decided ? attempts.size() - 1 : judged;
             prepareCheck(0);
             return begin;
         }
-        if (!decided || phase.ended() == PhaseEnd.LIMIT || last().status == CellStatus.UNDECIDED) {
+        if (!context.coordinator().undecided().isEmpty() || wasCutShort()) {
             return null;
         }
         judged = attempts.size();

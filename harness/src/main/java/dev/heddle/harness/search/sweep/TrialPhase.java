@@ -2,6 +2,7 @@ package dev.heddle.harness.search.sweep;
 
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.search.sweep.Matrix.CellStatus;
 import dev.heddle.harness.search.sweep.SweepContext.Deadline;
@@ -22,7 +23,7 @@ final class TrialPhase {
     /** The ways in which a phase ends. Each phase is given one, and may also end in those that follow it. */
     enum PhaseEnd {
         /** There have been no new calls for a while. This needs no survey. */
-        FAMILIAR,
+        NO_NEW_CALLS,
         /** The system is briefly idle, and owes nothing. Late calls and timers are left to a later phase. */
         SETTLED,
         /** The system has been idle for longer than between any two surveyed calls, and no retry is due. */
@@ -55,6 +56,8 @@ final class TrialPhase {
     private long expectedNanos;
     private boolean awaitsRetries;
     private PhaseEnd ended = PhaseEnd.LIMIT;
+    /** The due times of the timers that may start a retry after this phase. */
+    private List<Long> laterRetryNanos = List.of();
 
     TrialPhase(SweepContext context, Baseline baseline, Script script) {
         this.context = context;
@@ -120,8 +123,9 @@ final class TrialPhase {
         if (action != null) {
             return action;
         }
-        if (earliestEnd == PhaseEnd.FAMILIAR && familiarNanos() < limitNanos && seen.requests == plannedRequests) {
-            return endAt(familiarNanos(), PhaseEnd.FAMILIAR);
+        boolean sentAll = seen.requests == plannedRequests;
+        if (earliestEnd == PhaseEnd.NO_NEW_CALLS && noNewCallsNanos() < limitNanos && sentAll) {
+            return endAt(noNewCallsNanos(), PhaseEnd.NO_NEW_CALLS);
         }
         if (earliestEnd == PhaseEnd.SETTLED && settledNanos() < limitNanos && isSettled()) {
             return endAt(settledNanos(), PhaseEnd.SETTLED);
@@ -140,11 +144,12 @@ final class TrialPhase {
         long nowNanos = Math.max(earliestNanos, world.nowNanos());
         seen.endNanos = soon(Math.max(nowNanos, nanos), world.time().nextNanos());
         ended = reason;
+        laterRetryNanos = seen.retryNanos(0).boxed().toList();
         world.port().calls().stopListening();
         return null;
     }
 
-    private long familiarNanos() {
+    private long noNewCallsNanos() {
         return Math.max(seen.lastNewsNanos, seen.lastRequestNanos) + context.nanos(Span.CALM);
     }
 
@@ -262,6 +267,27 @@ final class TrialPhase {
     private Action at(long nanos, Action action) {
         seen.activeUntil(nanos);
         return new Intervention(nanos - World.EPOCH_NANOS, action);
+    }
+
+    /** Returns true if a timer of this phase seems to have repeated its failed call in a later phase. */
+    boolean isRetriedIn(TrialPhase later) {
+        if (injected == 0 || ended != PhaseEnd.SETTLED) {
+            return false;
+        }
+        CallId.Route failed = trial.faults().get(injected - 1).row().site().id().route();
+        return later.seen.calls.stream().filter(call -> call.site().id().route().equals(failed))
+                .filter(call -> !seen.baseline.polls.contains(call.site()))
+                .filter(this::followsRetryTimer).anyMatch(call -> !belongsToLaterRequest(call.call()));
+    }
+
+    private boolean belongsToLaterRequest(Call call) {
+        return !call.site().id().request().isEmpty()
+                && seen.calls.stream().noneMatch(own -> own.call().cause().equals(call.cause()));
+    }
+
+    private boolean followsRetryTimer(Sighting call) {
+        return laterRetryNanos.stream()
+                .anyMatch(dueNanos -> dueNanos <= call.nanos() && call.nanos() < dueNanos + context.nanos(Span.GAP));
     }
 
     PhaseEnd ended() {
