@@ -267,6 +267,22 @@ final class Frames {
                 .findFirst().filter(frame -> isApplication.test(frame.getClassName())).map(Frames::location)));
     }
 
+    /** Returns true if the calling thread waits inside a runtime's static state, so only for another worker. */
+    static boolean waitsForStateOfAllWorkers() {
+        return SimulatedJvm.outside(() -> WALKER.walk(frames -> frames
+                .dropWhile(frame -> SpecialCase.SHARED_BY_HEDDLE.appliesTo(frame.getClassName())
+                        || SpecialCase.PLATFORM.appliesTo(frame.getClassName()))
+                .limit(1).anyMatch(frame -> SpecialCase.LOCKED_BY_ALL_WORKERS.appliesTo(frame.getClassName())
+                        || initializesStaticLazyVal(frame))));
+    }
+
+    /** Scala 3 lets other threads wait on a latch while one evaluates a lazy val. */
+    private static boolean initializesStaticLazyVal(StackWalker.StackFrame frame) {
+        boolean isObject = frame.getClassName().endsWith("$");
+        return isObject && frame.getMethodName().contains("$lzyINIT")
+                && SpecialCase.ACTOR_RUNTIME.appliesTo(frame.getClassName());
+    }
+
     private static String location(StackWalker.StackFrame frame) {
         return (frame.getFileName() + ":" + frame.getLineNumber()).replace(' ', '_');
     }

@@ -13,11 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractQueuedLongSynchronizer;
 import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 
 /** The primitives behind all waiting: park, wait, sleep and yield. */
@@ -107,11 +109,14 @@ public final class WaitCalls {
         return wakes;
     }
 
-    /** Returns true if a thread waits for one of the JDK's own locks, which all simulations in this JVM share. */
+    /** Returns true if a thread waits for a lock of the JDK or a runtime that all simulations in this JVM share. */
     private static boolean isHeldOutside(SimulatedThread thread) {
         Class<?> lock = thread.blocker == null ? null : thread.blocker.getClass().getEnclosingClass();
         if (lock == ConcurrentHashMap.class) {
             return !hasReaderOfMap(thread.process.jvm, thread.blocker.getClass());
+        } else if (lock == ReentrantReadWriteLock.class || lock == CountDownLatch.class) {
+            // Readers and latches record no owner.
+            return Frames.waitsForStateOfAllWorkers();
         } else if (lock != ReentrantLock.class) {
             return false;
         }

@@ -119,6 +119,9 @@ public enum SpecialCase {
 
     // ---- threads and the outside world ----
 
+    /** Scala's table of symbols, which all workers share. It never calls the application while it holds its lock. */
+    LOCKED_BY_ALL_WORKERS("scala.UniquenessCache"),
+
     /** Classes designed for concurrent use. Code can be preempted before each call to them. */
     CONCURRENT("java.util.concurrent.", "scala.concurrent.", "scala.collection.concurrent."),
     /** The {@link #CONCURRENT} classes that only represent time values. */

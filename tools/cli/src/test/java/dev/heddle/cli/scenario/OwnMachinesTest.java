@@ -52,4 +52,11 @@ class OwnMachinesTest {
         CliRun without = fuzz("logs");
         assertTrue(without.out().contains("own-log violated"), without.toString());
     }
+
+    @Test
+    void workersWaitForEachOtherAtScalasSymbolTable(@TempDir Path runs) {
+        CliRun run = CliRun.withTestClasses("fuzz", "dev.heddle.cases.verdict.Symbols", "--seed=1", "--executions=4",
+                "--jobs=2", "--faults=none", "--no-minimize", "--out=" + runs);
+        assertEquals(ExitCode.OK, run.exit(), run::toString);
+    }
 }
