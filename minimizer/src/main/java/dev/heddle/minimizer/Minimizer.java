@@ -53,11 +53,11 @@ public final class Minimizer {
 
     /** Like {@link #run(Schedule)}, for an execution that a search has just run. */
     public Minimized run(Execution found) {
-        return run(experiment -> found.simulated() ? found : withCauses(found, experiment), clock.getAsLong());
+        return run(experiment -> options.isExpensive(found) ? found : repeated(found, experiment), clock.getAsLong());
     }
 
-    /** Replays an execution in asynchronous time, whose reductions need causes that a search does not record. */
-    private Execution withCauses(Execution found, Experiment experiment) {
+    /** Replays an execution, to see that it repeats, and to learn the causes that a search does not record. */
+    private Execution repeated(Execution found, Experiment experiment) {
         inputReplays++;
         Execution replayed = experiment.run(new Candidate(found.schedule(), Matching.EQUAL));
         if (replayed == null || !replayed.violation().sameSignature(found.violation())) {

@@ -54,7 +54,7 @@ public final class Recordings {
      */
     public Explanation explain(Schedule schedule, Violation violation, Map<Schedule, Long> passed, RunControl control,
             Runnable onRecorded) {
-        return target.explanation(schedule, violation, passed, new Narrator.Audience() {
+        return target.explanation(schedule, violation, passed, new Narrator.Requester() {
             @Override
             public boolean isInterrupted() {
                 return control.stopRequested();

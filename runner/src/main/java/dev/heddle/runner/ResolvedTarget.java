@@ -166,11 +166,11 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
 
     /** {@linkplain Narrator#tell Explains} the violation in a schedule. If that fails, the explanation says why. */
     public Explanation explanation(Schedule schedule, Violation violation, Map<Schedule, Long> passed) {
-        return explanation(schedule, violation, passed, Narrator.Audience.PATIENT);
+        return explanation(schedule, violation, passed, Narrator.Requester.UNINTERRUPTED);
     }
 
     Explanation explanation(
-            Schedule schedule, Violation violation, Map<Schedule, Long> passed, Narrator.Audience audience) {
+            Schedule schedule, Violation violation, Map<Schedule, Long> passed, Narrator.Requester requester) {
         Heartbeat heartbeat = new Heartbeat();
         int nodes = schedule.header().nodes();
         try {
@@ -179,7 +179,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
                         Replayer right = withoutBugs(nodes).map(this::replayer).orElse(null)) {
                     Replays fixed = right == null ? null : new TargetReplays(right.coordinator(), heartbeat);
                     return Narrator.tell(new TargetReplays(own.coordinator(), heartbeat), fixed, schedule, violation,
-                            passed, audience);
+                            passed, requester);
                 }
             }, heartbeat);
         } catch (HookError | RuntimeException failed) {

@@ -56,9 +56,9 @@ public final class Narrator {
     private final Sentences failing;
 
     /** The run that waits for an explanation. */
-    public interface Audience {
-        /** An audience that only waits. */
-        Audience PATIENT = () -> false;
+    public interface Requester {
+        /** A requester that only waits. */
+        Requester UNINTERRUPTED = () -> false;
 
         /** Returns true if no further replays may begin. The failing execution is explained nevertheless. */
         boolean isInterrupted();
@@ -83,7 +83,7 @@ public final class Narrator {
      * @param passed the candidates that passed while the schedule was minimized, if it was
      */
     public static Explanation tell(Replays replays, Replays withoutBugs, Schedule schedule, Violation violation,
-            Map<Schedule, Long> passed, Audience audience) {
+            Map<Schedule, Long> passed, Requester requester) {
         try {
             AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()), schedule);
             Outcome outcome = replays.run(schedule, execution);
@@ -91,9 +91,9 @@ public final class Narrator {
                 return Explanation.untold(violation, "the violation does not occur when step recording is enabled");
             }
             if (execution.isComplete()) {
-                audience.recorded(execution.record(), end);
+                requester.recorded(execution.record(), end);
             }
-            return new Narrator(replays, schedule, end, execution).explanation(withoutBugs, passed, audience);
+            return new Narrator(replays, schedule, end, execution).explanation(withoutBugs, passed, requester);
         } catch (CancellationException cutShort) {
             return Explanation.untold(violation, Objects.toString(cutShort.getMessage(), "the time limit was reached"));
         } catch (RuntimeException | VirtualMachineError failed) {
@@ -137,16 +137,16 @@ public final class Narrator {
         return new Sentences(recorded, end.violation());
     }
 
-    private Explanation explanation(Replays withoutBugs, Map<Schedule, Long> passed, Audience audience) {
+    private Explanation explanation(Replays withoutBugs, Map<Schedule, Long> passed, Requester requester) {
         Violation violation = end.violation();
         Neighborhood neighborhood = new Neighborhood(schedule, passed,
-                (variant, listener) -> !audience.isInterrupted() && replays.passes(variant, listener));
+                (variant, listener) -> !requester.isInterrupted() && replays.passes(variant, listener));
         List<Integer> movable = Stream.iterate(execution.end(violation), step -> step >= 0, step -> step - 1)
                 .filter(step -> failing.of(step).weight() > 0).toList();
         Optional<NearestPass.Found> pass = neighborhood
                 .passing(execution.record(), execution.cost(), movable, execution.ids())
-                .filter(any -> !audience.isInterrupted()).map(this::describe).filter(Objects::nonNull).findFirst();
-        FirstDifference difference = audience.isInterrupted() ? null : difference(withoutBugs);
+                .filter(any -> !requester.isInterrupted()).map(this::describe).filter(Objects::nonNull).findFirst();
+        FirstDifference difference = requester.isInterrupted() ? null : difference(withoutBugs);
         Relevance relevance = new Relevance(failing, execution.end(violation));
         relevance.addViolation(end.liveness() || !execution.isComplete() ? -1 : execution.end(violation));
         List<Integer> decisive = new ArrayList<>(difference == null ? List.of() : List.of(difference.event() - 1));
@@ -170,9 +170,9 @@ public final class Narrator {
         }
         ending.addAll(difference != null ? List.of(difference.words())
                 : contrast == null ? List.of() : contrast.words());
-        decisiveSetting(told, audience).ifPresent(ending::add);
+        decisiveSetting(told, requester).ifPresent(ending::add);
         ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
-                .orElse("No similar passing execution was found" + earlyEnd(neighborhood, audience) + "."));
+                .orElse("No similar passing execution was found" + earlyEnd(neighborhood, requester) + "."));
         int located = decisive.stream().limit(1).filter(step -> told.contains(step) && failing.of(step).isLocated())
                 .findFirst().orElse(-1);
         return new Explanation(violation.headline(),
@@ -181,8 +181,8 @@ public final class Narrator {
                 new Explanation.Conclusion(ending, pass.isPresent(), difference, located + 1));
     }
 
-    private static String earlyEnd(Neighborhood neighborhood, Audience audience) {
-        if (audience.isInterrupted()) {
+    private static String earlyEnd(Neighborhood neighborhood, Requester requester) {
+        if (requester.isInterrupted()) {
             return " (interrupted)";
         }
         return neighborhood.isExhausted() ? " (search limit reached)" : "";
@@ -199,7 +199,7 @@ public final class Narrator {
      * Looks for a setting that determines the outcome by extending durations: those set by the user, and defaults that
      * match the delay of a timer in the explanation.
      */
-    private Optional<String> decisiveSetting(Set<Integer> told, Audience audience) {
+    private Optional<String> decisiveSetting(Set<Integer> told, Requester requester) {
         Set<String> delays = told.stream().map(step -> execution.origin(execution.event(step)).delayNanos())
                 .filter(nanos -> nanos > 0).map(ShortForms::duration).collect(Collectors.toSet());
         String values = told.stream().flatMap(step -> Stream.concat(
@@ -216,7 +216,7 @@ public final class Narrator {
                 .filter(setting -> setting.nanos() <= MAX_SETTING_NANOS && paths.add(setting.about()))
                 .sorted(Comparator.comparingLong(mentions).reversed())
                 .limit(Math.min(MAX_SETTINGS, Tuning.MAX_REPLAY_STEPS / Math.max(1, execution.cost())))
-                .filter(any -> !audience.isInterrupted()).filter(this::passesIfExtended).findFirst()
+                .filter(any -> !requester.isInterrupted()).filter(this::passesIfExtended).findFirst()
                 .map(setting -> "The setting " + setting.about() + " = " + Form.seconds(setting.nanos())
                         + " matters: with " + Form.seconds(setting.nanos() * StepNotes.PROLONGATION)
                         + ", this schedule passes.");

@@ -69,7 +69,7 @@ class NarratorTest {
             Outcome outcome = own.strict(schedule, StepListener.NONE).outcome();
             return Narrator.tell(replays(own), replays(right), schedule,
                     assertInstanceOf(Outcome.Violated.class, outcome, outcome.toString()).violation(), Map.of(),
-                    Narrator.Audience.PATIENT);
+                    Narrator.Requester.UNINTERRUPTED);
         }
     }
 
@@ -228,7 +228,7 @@ class NarratorTest {
         try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
             Explanation explanation = Narrator.tell(replays(replayer), null, schedule,
                     Violation.of("limit", List.of("n1"), "too much"), Map.of(),
-                    Narrator.Audience.PATIENT);
+                    Narrator.Requester.UNINTERRUPTED);
             assertTells(explanation, "No explanation was found");
             assertEquals(List.of(), explanation.told());
         }
@@ -247,7 +247,7 @@ class NarratorTest {
                 Outcome outcome = replayer.lenient(variant, listener).outcome();
                 return variant.events().contains(Faults.VOCABULARY.parse(culprit)) ? end : outcome;
             }, null, schedule, end.violation(), Map.of(),
-                    Narrator.Audience.PATIENT);
+                    Narrator.Requester.UNINTERRUPTED);
         }
     }
 
@@ -297,7 +297,7 @@ class NarratorTest {
                     listener.stepped(new NextRound(), replayer.coordinator().world());
                 }
                 return variant.equals(schedule) ? end : outcome;
-            }, null, schedule, end.violation(), Map.of(), Narrator.Audience.PATIENT);
+            }, null, schedule, end.violation(), Map.of(), Narrator.Requester.UNINTERRUPTED);
 
             assertTells(explanation, "It passes if c1 does not send add 1");
             assertEquals(List.of(true, false), recorded);

@@ -12,14 +12,15 @@ import dev.heddle.runner.Verification.Status;
 import dev.heddle.runner.Verifier;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Verifies schedules with newly loaded classes. */
 final class FreshLoaderVerifier implements Verifier {
     private final List<Path> classPath;
     private final Function<Path, String> replayCommand;
-    /** The factory with freshly loaded classes, or null until the first failure. */
-    private TargetFactory factory;
+    /** The classes for replays. They are loaded on demand. */
+    private Optional<ScenarioSource> source = Optional.empty();
 
     FreshLoaderVerifier(List<Path> classPath, Function<Path, String> replayCommand) {
         this.classPath = classPath;
@@ -28,11 +29,22 @@ final class FreshLoaderVerifier implements Verifier {
 
     @Override
     public Verification verify(Path file, Schedule schedule) {
+        Verification result = replay(schedule);
+        if (result.status() != Status.CONFIRMED) {
+            // The next replay decides the verdict, so it must not see the static state that this one has left.
+            source.ifPresent(ScenarioSource::close);
+            source = Optional.empty();
+        }
+        return result;
+    }
+
+    private Verification replay(Schedule schedule) {
         try {
-            if (factory == null) {
+            if (source.isEmpty()) {
                 String scenario = schedule.header().target();
-                factory = EmbeddedHost.guarded(() -> new ScenarioSource(scenario, classPath)).factory();
+                source = Optional.of(EmbeddedHost.guarded(() -> new ScenarioSource(scenario, classPath)));
             }
+            TargetFactory factory = source.get().factory();
             ResolvedTarget target = EmbeddedHost.open(() -> factory, schedule.header());
             Outcome outcome = new Replay(schedule, false, 1, false)
                     .run(target.target(), target.invariants()).outcome();

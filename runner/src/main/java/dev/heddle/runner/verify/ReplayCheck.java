@@ -52,7 +52,12 @@ public record ReplayCheck(RunContext context, Recordings recordings, RunFiles fi
         }
 
         private Verification verify() {
-            return context.control().stopRequested() ? Verification.NONE : context.verifier().verify(file, schedule);
+            if (context.control().stopRequested()) {
+                return Verification.NONE;
+            }
+            Verification result = context.verifier().verify(file, schedule);
+            // Ctrl-C reaches the replay too.
+            return result.failed() && context.control().stopRequested() ? Verification.NONE : result;
         }
 
         /** Completes the replay. Renames the file and its hashes if the replay does not reproduce the violation. */
@@ -62,9 +67,6 @@ public record ReplayCheck(RunContext context, Recordings recordings, RunFiles fi
             Verification result = await();
             if (!result.failed()) {
                 return new Verified(file, result);
-            }
-            if (context.control().stopRequested()) {
-                return new Verified(file, Verification.NONE);
             }
             if (annotated && result.status() == Verification.Status.DIVERGED) {
                 // Taking notes calls the application's code, such as toString, which may have changed the hashes.
@@ -87,7 +89,8 @@ public record ReplayCheck(RunContext context, Recordings recordings, RunFiles fi
                 Thread.currentThread().interrupt();
                 return Verification.NONE;
             } catch (ExecutionException e) {
-                throw new IllegalStateException("cannot verify " + file + ": " + e.getCause(), e.getCause());
+                context.listener().note("cannot verify " + file + ": " + e.getCause());
+                return Verification.NONE;
             }
         }
     }

@@ -123,4 +123,20 @@ class ReplayCheckTest {
         assertEquals(Status.DIVERGED, attempt.finish("unrepeatable.schedule").result().status());
         assertEquals(1, replays);
     }
+
+    @Test
+    void aLaterInterruptionDoesNotRevokeAFailedReplay() {
+        Thread caller = Thread.currentThread();
+        ReplayCheck.Verified verified = verified(() -> Thread.currentThread() == caller && replays > 0);
+        assertEquals(Status.DIVERGED, verified.result().status());
+    }
+
+    @Test
+    void aBrokenVerifierLeavesTheScheduleUnverified() {
+        ReplayCheck.Attempt attempt = attempt(() -> false, () -> {
+            throw new IllegalStateException("no more processes");
+        });
+        assertEquals(new ReplayCheck.Verified(directory.resolve("found.schedule"), Verification.NONE),
+                attempt.finish("unrepeatable.schedule"));
+    }
 }
