@@ -63,7 +63,8 @@ final class ProgressLine {
         long leastNanos = Math.max(0, budget.minNanos() - tally.nanos());
         long mostNanos = Math.max(0, budget.maxNanos() - tally.nanos());
         long executionsNanos =
-                tally.executions() == 0 ? Long.MAX_VALUE : extrapolate(tally.nanos(), tally.executions(), maxExecutions);
+                tally.executions() == 0 ? Long.MAX_VALUE
+                        : extrapolate(tally.nanos(), tally.executions(), maxExecutions);
         if (executionsNanos < leastNanos) {
             return Optional.of(about(executionsNanos));
         }

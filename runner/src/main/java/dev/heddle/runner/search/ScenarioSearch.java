@@ -61,7 +61,8 @@ public final class ScenarioSearch {
                 .owing(missing)
                 .profiledBy(new ExecutionProfiler(context.listener()::note));
         context.control().onStop(search::stop);
-        ProgressLine line = new ProgressLine(search.budget(), options.executions() / distribution.shard().of(), missing);
+        ProgressLine line =
+                new ProgressLine(search.budget(), options.executions() / distribution.shard().of(), missing);
         SearchResult own = runOrSaveAndThrow(search, line);
         List<CounterexampleFiles.Saved> failures = files.save(own.failures());
         // Line coverage analysis takes a second, and says little if the search stopped at its first failure.

@@ -35,10 +35,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Converts a scenario's settings into a header and search options, for all entry points. */
 public record SearchSettings(SettingValues values) {
+    /** Leaves time to explain a failure within the ten minutes of a default run. */
+    private static final long DEFAULT_MINIMIZE_NANOS = TimeUnit.MINUTES.toNanos(3);
+
     private static final String NO_BUG = "none";
     private static final long EXECUTIONS_IN_BUILD = 1_000;
 
@@ -166,7 +170,7 @@ public record SearchSettings(SettingValues values) {
         Minimization.Terms minimizing = new Minimization.Terms(
                 FreshExecutions.of(search.settings(), search.run().limits()),
                 new MinimizerOptions(1, Faults.moves(search.settings().faults(), search.settings().weights()), true,
-                        values.limit(Settings.MINIMIZE_TIME)));
+                        minimizeNanos()));
         return new FuzzRun.Plan(search, values.get(Settings.NO_MINIMIZE) ? null : minimizing,
                 values.find(Settings.SHARD).map(Distribution::of).orElse(distribution), values.accepted(),
                 ScenarioFacts.of(resolved.target(), search, waivers(resolved.target())));
@@ -189,9 +193,16 @@ public record SearchSettings(SettingValues values) {
                 values.get(Settings.KEEP_GOING));
     }
 
-    private TimeBudget time() {
-        boolean hasOwnBudget = limitsExecutions() || values.has(Settings.TIME);
-        return hasOwnBudget ? TimeBudget.of(values.limit(Settings.TIME)) : TimeBudget.DEFAULT;
+    TimeBudget time() {
+        return hasOwnBudget() ? TimeBudget.of(values.limit(Settings.TIME)) : TimeBudget.DEFAULT;
+    }
+
+    long minimizeNanos() {
+        return values.find(Settings.MINIMIZE_TIME).orElse(hasOwnBudget() ? Long.MAX_VALUE : DEFAULT_MINIMIZE_NANOS);
+    }
+
+    private boolean hasOwnBudget() {
+        return limitsExecutions() || values.has(Settings.TIME);
     }
 
     /** Returns true if the user has chosen a number of executions. */

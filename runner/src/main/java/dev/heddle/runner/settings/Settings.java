@@ -153,7 +153,7 @@ public final class Settings {
 
     public static final Setting<Long> MINIMIZE_TIME = add("minimizeTime", new Role(SCENARIOS, SEARCH),
             DURATION,
-            "The time limit for minimizing each failure. Default: no limit.");
+            "The time limit for minimizing each failure. Default: 3m, or no limit if you set the search's budget.");
 
     public static final Setting<Boolean> NO_MINIMIZE = add("noMinimize", new Role(SCENARIOS, PROCESS),
             FLAG,
