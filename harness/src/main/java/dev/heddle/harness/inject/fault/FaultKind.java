@@ -60,6 +60,7 @@ public final class FaultKind {
 
     /** Returns an {@linkplain #harsh opt-in} fault that consists of the given packet impairments. */
     static FaultKind of(String id, Impairment... impairments) {
+        // It has no moves. A search admits it at the first packet that it can impair.
         return new FaultKind(id, List.of(), List.of()).with(impairments).harsh().onlyIf(world -> false);
     }
 

@@ -43,9 +43,14 @@ public final class ScaleOut {
             List.of(new Verb("reserve n3", (form, rest) -> new Reserve(form.name(rest))),
                     new Verb("add n3", (form, rest) -> new AddNode(form.name(rest)))),
             List.of(MOVE))
-            .harsh().onlyIf(world -> !reservable(world.nodes()).isEmpty());
+            .harsh().onlyIf(ScaleOut::canAddNode);
 
     private ScaleOut() {}
+
+    private static boolean canAddNode(World world) {
+        List<Node> candidates = world.nodeSet().isBooting() ? reservable(world.nodes()) : reserved(world.nodes());
+        return !candidates.isEmpty();
+    }
 
     /**
      * Returns all nodes but the servers and the application's first node, because a cluster needs its first seed node.

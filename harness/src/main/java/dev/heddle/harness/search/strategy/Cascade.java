@@ -111,7 +111,9 @@ final class Cascade {
     private long planMoving(Supplier<List<FaultKind>> kinds, Agenda agenda) {
         long firstNanos = startNanos(noticeableGapNanos());
         long secondNanos = Agenda.later(firstNanos, noticeableGapNanos());
-        long repairNanos = Agenda.later(secondNanos, Profile.offsetNanos(Profile.MOMENT_NANOS, rng));
+        long noticedNanos = Agenda.later(firstNanos, Profile.DETECTION_REACTIONS * reactionNanos());
+        long repairNanos =
+                Math.max(noticedNanos, Agenda.later(secondNanos, Profile.offsetNanos(Profile.MOMENT_NANOS, rng)));
         times.addAll(List.of(secondNanos, repairNanos));
         add(agenda, firstNanos, () -> {
             List<FaultKind> possible = kinds.get();
@@ -121,7 +123,7 @@ final class Cascade {
             List<Move> forms = beginnings(rng.pick(possible));
             List<ExternalAction> first = begin(draw(rng.pick(forms)));
             for (ExternalAction fault : first) {
-                agenda.add(Math.max(firstNanos, repairNanos), () -> isRepairable(fault) ? repair(fault) : List.of());
+                agenda.add(repairNanos, () -> isRepairable(fault) ? repair(fault) : List.of());
             }
             agenda.add(secondNanos, () -> begin(drawSparing(victims(first), forms)));
             return first;
@@ -220,10 +222,15 @@ final class Cascade {
         return rng.chance(Profile.RARELY) ? Math.min(nanos, Profile.MOMENT_NANOS.next(rng)) : nanos;
     }
 
-    /** Draws a time in which the target notices a change, but does not finish reacting. Short rounds compress it. */
+    /** Draws a time in which the target notices a change, but does not finish reacting. */
     private double noticeableGapNanos() {
         double reactions = Profile.DETECTION_REACTIONS
                 + rng.nextDouble() * (Profile.CASCADE_GAP_REACTIONS - Profile.DETECTION_REACTIONS);
-        return reactions * Math.min(reaction.toNanos(), limits.nanos() / 2);
+        return reactions * reactionNanos();
+    }
+
+    /** Returns the reaction time, which short rounds compress. */
+    private long reactionNanos() {
+        return Math.min(reaction.toNanos(), limits.nanos() / 2);
     }
 }

@@ -39,7 +39,7 @@ class FaultSelectorTest {
     private static final int REACTION_SECONDS = 30;
     private static final int EXECUTIONS = 90;
     private static final String IMPOSSIBLE =
-            "shutdown slow-service upgrade too-many-connections hang half-open http-error new-address dns";
+            "shutdown slow-service upgrade too-many-connections hang half-open http-error new-address dns scale-out";
 
     private static final class Heartbeat extends Packet {
         Heartbeat(Endpoint from, Endpoint to) {

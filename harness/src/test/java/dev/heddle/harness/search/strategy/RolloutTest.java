@@ -32,7 +32,8 @@ class RolloutTest {
         bench.boot();
         Agenda agenda = new Agenda(bench.world, Long.MAX_VALUE);
         FuzzSettings settings =
-                new FuzzSettings(Workload.NONE, 0, 0, Set.of(Faults.named("upgrade")), Map.of(), minimum, SweepLimits.NO_SWEEP);
+                new FuzzSettings(Workload.NONE, 0, 0, Set.of(Faults.named("upgrade")), Map.of(), minimum,
+                        SweepLimits.NO_SWEEP);
         Rollout rollout = new Rollout(settings, new FaultSelector(settings, Profile.PLAIN),
                 new CommandMove(Workload.NONE, 0), new Rng(seed));
         List<Long> times = new ArrayList<>();
