@@ -157,6 +157,7 @@ final class Forwarder implements Target, TargetSystem {
             int missingBefore = missing - weight;
             after(TIMEOUT_NANOS, node, () -> {
                 if (missing > missingBefore) {
+                    world.port().enters();
                     after(retryNanos, node, () -> retry(node));
                 }
             });

@@ -9,6 +9,7 @@ import dev.heddle.harness.search.sweep.Matrix.Row;
 import dev.heddle.harness.search.sweep.Matrix.Stage;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.call.Call;
+import dev.heddle.harness.world.call.CallPurpose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -110,10 +111,6 @@ record FaultTrial(RequestSequence sequence, int requests, List<PlannedFault> fau
         return !faults.stream().allMatch(one -> one.injection.hitsOnlyItsCall());
     }
 
-    boolean isSurvey() {
-        return faults.isEmpty() && !isConcurrent();
-    }
-
     boolean isConcurrent() {
         return sequence.burst() > 1;
     }
@@ -128,6 +125,12 @@ record FaultTrial(RequestSequence sequence, int requests, List<PlannedFault> fau
         // A second restart takes long, and erases the state that the first fault has left.
         int penalty = row.stage().isRecovery() && last().fault.restartsNode() ? 2 : 0;
         return last().fault.rank() + 2 * (row.site().consequence().ordinal() + penalty);
+    }
+
+    /** Returns true if the caller cannot know that its change has taken effect. Retries often get that wrong. */
+    boolean hidesVisibleEffect() {
+        return last().fault == CallFault.LOST_AFTER
+                && last().row.site().consequence() == CallPurpose.Consequence.VISIBLE;
     }
 
     /** Returns false if the call precedes the scenario's readiness condition. */

@@ -40,7 +40,8 @@ final class SweepPlan {
     /** Returns the trials at a call, likeliest failure first. */
     List<FaultTrial> trialsAt(Matrix.Row row) {
         return baseline.trials.stream().filter(trial -> trial.last().row().equals(row))
-                .sorted(Comparator.comparingInt(FaultTrial::rank)).toList();
+                .sorted(Comparator.comparingInt(FaultTrial::rank).thenComparing(trial -> !trial.hidesVisibleEffect()))
+                .toList();
     }
 
     Tier tierOf(FaultTrial trial) {

@@ -377,8 +377,8 @@ final class TrialExecution implements Strategy {
 
     /** Returns true if the coming recovery phase is the long one that ends the execution. */
     private boolean looksFarAhead() {
-        if (last().trial.isSurvey()) {
-            // Its trials repeat its requests.
+        if (last().trial.faults().isEmpty()) {
+            // Trials and random executions repeat such requests, and have the long phase.
             return false;
         }
         return !needsCheck() && (wasCutShort() || peek(any -> true).isEmpty());
