@@ -128,7 +128,8 @@ class MinimizerLimitsTest {
     @Test
     @Tag("long")
     void resultIsOneMinimalIfTheTimeLimitEndsTheMutations() {
-        List<Integer> needed = IntStream.range(0, 20).mapToObj(i -> 7 * i).toList();
+        // Only a schedule that is too long to be readable spends most of its time on mutations.
+        List<Integer> needed = IntStream.rangeClosed(0, Tuning.READABLE_SIZE).mapToObj(i -> 7 * i).toList();
         AtomicLong clock = new AtomicLong();
         Function<List<Event>, Violation> slow = events -> {
             clock.incrementAndGet();
@@ -137,7 +138,7 @@ class MinimizerLimitsTest {
         Function<Long, Minimized> within = time -> new Minimizer(
                 () -> new Fake(slow), new MinimizerOptions(1, Set.of(), false, time),
                 MinimizerListener.NONE, clock::get)
-                .run(first(140));
+                .run(first(147));
         assertEquals(Ending.DONE, within.apply(NO_TIME_LIMIT).ending());
 
         Minimized cut = within.apply(clock.getAndSet(0) / 2);

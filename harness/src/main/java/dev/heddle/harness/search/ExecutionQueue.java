@@ -21,8 +21,8 @@ public interface ExecutionQueue {
     }
 
     /**
-     * Returns true if {@link #next} only counts, and marks nothing as finished. Workers may then take numbers in advance,
-     * and share the work for one number.
+     * Returns true if {@link #next} only counts, and marks nothing as finished. Workers may then take numbers in
+     * advance, and share the work for one number.
      */
     default boolean isLocal() {
         return false;

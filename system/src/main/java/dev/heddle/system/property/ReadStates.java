@@ -348,11 +348,12 @@ public final class ReadStates implements States {
      * most cluster steps are internal to Akka, so actors are omitted after such a step, unless it is the last.
      */
     Map<ReadValue, String> readings(boolean lastStep) {
+        Map<ReadValue, Object> values = lastValues();
         if (!lastStep && !cluster.ranApplication()) {
-            read.removeIf(reading -> reading.value instanceof ActorView view && view.starts() != SERVICE);
+            values.values().removeIf(value -> value instanceof ActorView view && view.starts() != SERVICE);
         }
         Map<ReadValue, String> texts = new LinkedHashMap<>();
-        lastValues().forEach((name, value) -> {
+        values.forEach((name, value) -> {
             if (value instanceof ActorView view && view.state() instanceof Map<?, ?> parts) {
                 parts.forEach((key, part) -> texts.put(name.part(key), cluster.text(part)));
             } else if (value instanceof NodeView view) {
