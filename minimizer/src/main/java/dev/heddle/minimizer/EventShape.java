@@ -7,21 +7,12 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.schedule.event.Handover;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Utilities for schedule events. */
 public final class EventShape {
     private static final String BEFORE_CONTENTS = " {([<";
-
-    private static final String NAME_CHARACTER = "[A-Za-z0-9_-]";
 
     private EventShape() {}
 
@@ -66,25 +57,6 @@ public final class EventShape {
     /** Returns the client of a command, or null if the event is not a command. */
     static String client(Event event) {
         return At.plain(event) instanceof Command e ? e.client() : null;
-    }
-
-    /** Returns a function that replaces names in events, including in message text. */
-    static UnaryOperator<Event> renaming(Map<String, String> names) {
-        Pattern pattern = names(names.keySet());
-        return event -> {
-            Matcher matcher = pattern.matcher(event.line());
-            String renamed = matcher.replaceAll(m -> Matcher.quoteReplacement(names.get(m.group())));
-            return renamed.equals(event.line()) ? event : Faults.VOCABULARY.parse(renamed);
-        };
-    }
-
-    /** Returns a pattern for the names, longest first, since one may be a prefix of another. */
-    private static Pattern names(Collection<String> names) {
-        String any = names.stream()
-                .sorted(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()))
-                .map(Pattern::quote)
-                .collect(Collectors.joining("|"));
-        return Pattern.compile("(?<!" + NAME_CHARACTER + ")(?:" + any + ")(?!" + NAME_CHARACTER + ")");
     }
 
     /** Returns the kind of a message: its text up to the first space or bracket. */

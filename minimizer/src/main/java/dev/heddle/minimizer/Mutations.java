@@ -4,6 +4,7 @@ import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.fault.Reset;
 import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.inject.phase.NextRound;
+import dev.heddle.harness.run.replay.Renaming;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
@@ -72,7 +73,7 @@ record Mutations(List<String> cluster, Set<Move> faults, Rng rng) {
         }
         String other = any(others);
         String third = any(others);
-        UnaryOperator<Event> renaming = EventShape.renaming(takeOver ? Map.of(one, other)
+        UnaryOperator<Event> renaming = Renaming.of(takeOver ? Map.of(one, other)
                 : third.equals(other) ? Map.of(one, other, other, one) : Map.of(one, other, other, third, third, one));
         List<Event> events = new ArrayList<>(current.events());
         int to = coin() ? events.size() : rng.nextBetween(from + 1, events.size());

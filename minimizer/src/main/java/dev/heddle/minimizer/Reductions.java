@@ -5,6 +5,7 @@ import dev.heddle.harness.inject.fault.PartitionFault;
 import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.inject.phase.NextRound;
+import dev.heddle.harness.run.replay.Renaming;
 import dev.heddle.harness.run.replay.ScheduleReplay;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
@@ -108,7 +109,7 @@ final class Reductions {
         return IntStream.iterate(last, i -> i >= 0 && last > 0, i -> i - 1).mapToObj(names::get)
                 .map(node -> new Schedule(schedule.header().withNodes(last), schedule.events().stream()
                         .map(event -> event.withoutNode(node)).filter(Objects::nonNull)
-                        .map(EventShape.renaming(Map.of(names.get(last), node))).toList()));
+                        .map(Renaming.of(Map.of(names.get(last), node))).toList()));
     }
 
     /** Removes runs of adjacent events, except for the schedule's end: delta debugging (Zeller 2002). */

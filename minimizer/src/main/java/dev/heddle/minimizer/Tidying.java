@@ -1,6 +1,7 @@
 package dev.heddle.minimizer;
 
 import dev.heddle.harness.inject.phase.Boot;
+import dev.heddle.harness.run.replay.Renaming;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.At;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ final class Tidying {
         Stream<Map<String, String>> clients = events.stream().map(EventShape::client).filter(Objects::nonNull)
                 .distinct().map(client -> Map.of(client, "c1"));
         Stream<List<Event>> renamed = Stream.concat(Stream.of(nodes), clients)
-                .map(names -> events.stream().map(EventShape.renaming(names)).toList());
+                .map(names -> events.stream().map(Renaming.of(names)).toList());
         return Stream.concat(renamed, Stream.of(events))
                 .flatMap(changed -> Stream.of(bootsFirst(changed, changed.size()),
                         bootsFirst(changed, (int) changed.stream().takeWhile(Boot.class::isInstance).count())))

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import dev.heddle.harness.inject.fault.Crash;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.inject.fault.Reset;
+import dev.heddle.harness.run.replay.Renaming;
 import dev.heddle.harness.schedule.Event;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +29,9 @@ class EventShapeTest {
     void onlyWholeNamesAreReplacedInTexts() {
         assertEquals(
                 event("deliver n2 -> n1/w Vote{for=n2, of=n10 n1x an1} #3"),
-                EventShape.renaming(Map.of("n1", "n2", "n2", "n1"))
+                Renaming.of(Map.of("n1", "n2", "n2", "n1"))
                         .apply(event("deliver n1 -> n2/w Vote{for=n1, of=n10 n1x an1} #3")));
-        assertEquals(event("partition n2 n1 | n3"), EventShape.renaming(Map.of("n1", "n2", "n2", "n1"))
+        assertEquals(event("partition n2 n1 | n3"), Renaming.of(Map.of("n1", "n2", "n2", "n1"))
                 .apply(event("partition n1 n2 | n3")));
     }
 

@@ -111,7 +111,8 @@ public final class EditedServices {
     private static Scenario serving(Setup setup, Handler handler) {
         String edit = setup.option("edit", "NAME", "the version of the service", "none");
         var book = HttpService.stateful("http://book:80", Book::new);
-        return Scenario.processes(1, () -> new EditedServices(edit).serve(handler)).uses(book)
+        int replicas = edit.equals("replicated") ? 2 : 1;
+        return Scenario.processes(replicas, () -> new EditedServices(edit).serve(handler)).uses(book)
                 .clientsSend(rng -> "POST /transfers/" + rng.number()).tolerates(Fault.SERVICE)
                 .eventually("balanced", Duration.ofSeconds(30), s -> s.of(book).isBalanced());
     }

@@ -1,8 +1,10 @@
 package dev.heddle.harness.run.replay;
 
+import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.fault.FaultPlacement;
 import dev.heddle.harness.inject.fault.HitCalls;
 import dev.heddle.harness.inject.phase.End;
+import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Event;
@@ -12,11 +14,14 @@ import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.schedule.event.CallPoint;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -92,7 +97,11 @@ public final class Retiming {
             causes.addAll(independentEvents(later));
         }
         long endNanos = later.stream().map(line -> line.event).filter(At::last).findFirst().orElse(fault.event).nanos();
-        Optional<At> placed = place(fault.event, causes, endNanos + OVERTIME_NANOS);
+        run(causes, endNanos + OVERTIME_NANOS);
+        if (place(fault.event).isEmpty()) {
+            moveToReplica(fault);
+        }
+        Optional<At> placed = place(fault.event);
         lines.remove(fault);
         if (placed.isEmpty()) {
             missing.add(fault.number);
@@ -116,11 +125,40 @@ public final class Retiming {
                 .toList();
     }
 
-    /** Runs the given events, and returns the fault at its call in their last round. */
-    private Optional<At> place(At fault, List<Line> causes, long endNanos) {
+    /**
+     * Moves a fault and its repairs to a replica that now makes its call, as after another leader election. With
+     * several faults, that could change what they mean together, so the schedule is left to become stale.
+     */
+    private void moveToReplica(Line fault) {
+        List<Line> own = lines.stream().filter(line -> line == fault || line.event.ends(fault.event)).toList();
+        if (!lines.stream().allMatch(line -> own.contains(line) || isCommandOrPhase(line.event))) {
+            return;
+        }
+        String caller = fault.event.point().orElseThrow().call().route().caller();
+        for (Node node : coordinator.world().nodes()) {
+            if (!CallId.areReplicas(caller, node.name())) {
+                continue;
+            }
+            UnaryOperator<Event> swap = Renaming.of(Map.of(caller, node.name(), node.name(), caller));
+            if (place((At) swap.apply(fault.event)).isPresent()) {
+                own.forEach(line -> line.event = (At) swap.apply(line.event));
+                return;
+            }
+        }
+    }
+
+    private static boolean isCommandOrPhase(At at) {
+        return at.last() || at.event() instanceof Command || at.event() instanceof NextRound;
+    }
+
+    private void run(List<Line> causes, long endNanos) {
         List<Event> events = new ArrayList<>(causes.stream().map(line -> line.event).toList());
         events.add(new At(endNanos, new End()));
         coordinator.run(header.seed(), ScheduleReplay.lenient(events), StepListener.NONE);
+    }
+
+    /** Returns the fault at its call in the last round of the last execution. */
+    private Optional<At> place(At fault) {
         World world = coordinator.world();
         long roundStartNanos = world.nowNanos() - World.EPOCH_NANOS - world.phases().roundElapsedNanos();
         return coordinator.observe(() -> new FaultPlacement(fault, world.port().calls().all()).find(roundStartNanos));

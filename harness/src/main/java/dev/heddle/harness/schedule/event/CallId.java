@@ -73,6 +73,11 @@ public record CallId(Route route, int occurrence, String request, List<String> m
         return new CallId(new Route(role(route.caller), role(route.peer), route.purpose), occurrence, request, methods);
     }
 
+    /** Returns true if two different nodes have the same role. */
+    public static boolean areReplicas(String node, String other) {
+        return !node.equals(other) && role(node).equals(role(other));
+    }
+
     private static String role(String node) {
         return node.replaceFirst("\\d+$", "*");
     }

@@ -98,4 +98,13 @@ class EditedServicesTest {
 
         assertEquals(ExitCode.VIOLATION, run.exit(), run::toString);
     }
+
+    @ParameterizedTest
+    @CsvSource({"service", "crash"})
+    void aFaultFollowsItsCallToAnotherReplica(String faults) throws IOException {
+        String schedule = find("halfTransfer", "--faults " + faults).replace("nodes: 2", "nodes: 3")
+                .replace("c1 -> n1", "c1 -> n2");
+        CliRun run = replay(schedule, "replicated", "--no-explanation");
+        assertEquals(ExitCode.VIOLATION, run.exit(), () -> schedule + run);
+    }
 }
