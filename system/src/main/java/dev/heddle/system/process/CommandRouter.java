@@ -113,11 +113,17 @@ final class CommandRouter {
     private void reply(Message command, Object reply) {
         Endpoint from = SimulatedThread.currentOwner();
         if (from != null) {
-            boolean error = reply instanceof Throwable
-                    || reply instanceof HttpReply http && http.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR;
+            boolean error = reply instanceof Throwable || reply instanceof HttpReply http && isError(http.status());
             port.respond(new Response(from, command.from(), command.operation(),
                     scenario.clientCommands().reply(reply, error, null)));
         }
+    }
+
+    private boolean isError(int status) {
+        if (status == HttpURLConnection.HTTP_NOT_FOUND) {
+            return host.health.lacksRoutes();
+        }
+        return status >= HttpURLConnection.HTTP_INTERNAL_ERROR;
     }
 
     /** Retries the command after a second, because the application may still be starting. */

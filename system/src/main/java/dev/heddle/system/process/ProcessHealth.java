@@ -3,12 +3,14 @@ package dev.heddle.system.process;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.FutureCalls;
 import dev.heddle.jvm.machine.ExpectedPeers;
 import dev.heddle.system.definition.Definition;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +40,7 @@ final class ProcessHealth {
     private boolean tookCommand;
     private boolean turnedAwayCommand;
     private boolean fatal;
+    private boolean lostMainThread;
     /** The time at which the process ended without a crash or a signal, or null. */
     private Long endedNanos;
 
@@ -56,6 +59,10 @@ final class ProcessHealth {
 
     void launched() {
         launchedNanos = world.nowNanos();
+    }
+
+    void lostMainThread() {
+        lostMainThread = true;
     }
 
     void tookCommand() {
@@ -151,9 +158,18 @@ final class ProcessHealth {
     }
 
     boolean hasServed() {
+        return replies().anyMatch(reply -> !reply.error());
+    }
+
+    /** Returns true if the main method seems to have died between opening its port and adding its routes. */
+    boolean lacksRoutes() {
+        return lostMainThread && replies().allMatch(reply -> reply.status() == HttpURLConnection.HTTP_NOT_FOUND);
+    }
+
+    private Stream<Reply> replies() {
         List<ClientEvent> events = world.clients();
-        return events.subList(firstClientEvent, events.size()).stream().anyMatch(
-                event -> event instanceof ClientEvent.Replied reply && reply.node() == index() && !reply.error());
+        return events.subList(firstClientEvent, events.size()).stream().filter(event -> event.node() == index())
+                .filter(ClientEvent.Replied.class::isInstance).map(event -> ((ClientEvent.Replied) event).reply());
     }
 
     /** Describes the symptom of a failed start and its remedy, as a clause that begins with "it". */

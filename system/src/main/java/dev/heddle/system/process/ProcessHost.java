@@ -126,6 +126,7 @@ public final class ProcessHost implements NodeProcess {
         }
         StepNotes.note(Note.Kind.SETBACK,
                 () -> Clause.of("loses its main thread; the JVM lives on, and no liveness probe restarts it"));
+        health.lostMainThread();
         hasStarted(null);
         restartIfEnded();
     }

@@ -11,6 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.heddle.api.Fault;
 import dev.heddle.api.HttpReply;
 import dev.heddle.api.ProcessScenario;
+import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.akka.Actors;
 import dev.heddle.api.http.HttpService;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
@@ -138,6 +140,16 @@ final class AfterFaults {
             steps.client().add(0).toCompletableFuture().join();
             steps.client().add(1);
         }).uses(steps).eventually("migrated", MINUTE, s -> s.of(steps).value() > 0).tolerates(Fault.SERVICE);
+    }
+
+    static Scenario losesItsRoutes() {
+        var database = Scenario.fake(Counter.class, MemoryCounter::new);
+        return Scenario.processes(1, () -> {
+            AtomicBoolean hasRoutes = new AtomicBoolean();
+            serve(exchange -> exchange.sendResponseHeaders(hasRoutes.get() ? 200 : 404, -1));
+            database.client().add(0).toCompletableFuture().join();
+            hasRoutes.set(true);
+        }).uses(database).clientsSend(rng -> "GET /").check(Property.staysAvailable(MINUTE)).tolerates(Fault.SERVICE);
     }
 
     static Scenario losesMainThreadWithProbe() {

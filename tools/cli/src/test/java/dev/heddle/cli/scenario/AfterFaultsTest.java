@@ -33,6 +33,7 @@ class AfterFaultsTest {
             syncsTooLate,        synced,      --executions 10
             losesAPage,    client-assertions, --executions 10
             losesMainThread,     migrated,    --executions 5
+            losesItsRoutes,      available,   --executions 1
             outlivesCluster,     restarted,   --executions 1
             refundsBehindTicker, no-refund,   --executions 1
             """)
