@@ -163,7 +163,7 @@ public record Minimization(RunContext context, Recordings recordings, RunFiles f
                 return;
             }
             this.best = best;
-            context.listener().progress(String.format(Locale.ROOT, "minimizing: %s, %s",
+            context.listener().progress(String.format(Locale.ROOT, "minimizing: %s, %s; Ctrl-C explains it as it is",
                     best.schedule().length(), Quantity.of(replays, "replay")));
             if (WallClock.nanos() - savedNanos > SAVE_EVERY_NANOS) {
                 saveBest();

@@ -68,6 +68,6 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
                 failures.stream().map(ScenarioFailure::summary).toList(),
                 new SearchSummary.Coverage(secondsBefore + search.nanosToFailure() / 1e9, search.code().summary(),
                         search.code().remarks(), Optional.empty()));
-        return new SearchPage(summary, search.code()).saveIn(files);
+        return new SearchPage(summary, search.code(), context.control().stopRequested()).saveIn(files);
     }
 }

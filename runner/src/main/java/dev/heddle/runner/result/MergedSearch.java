@@ -101,7 +101,7 @@ public final class MergedSearch {
         SearchSetup.Subject subject = first.setup().subject();
         Header header = Header.of(subject.target(), subject.nodes(), subject.seed()).withBugs(subject.bugs());
         RunFiles files = RunFiles.below(out.toString(), header, notes);
-        SearchSummary saved = new SearchPage(sum, ReachedCode.NONE).saveIn(files);
+        SearchSummary saved = new SearchPage(sum, ReachedCode.NONE, false).saveIn(files);
         String reason = sum.objections().stream().findFirst().orElse("");
         return new RunResult(
                 new Verdict(sum.exit(), reason), Shard.WHOLE, List.of(), Optional.of(saved), Optional.empty());

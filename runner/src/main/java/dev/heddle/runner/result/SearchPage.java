@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The summary page of a scenario's search: its failures, and what it covered. */
-public record SearchPage(SearchSummary result, ReachedCode code) {
+public record SearchPage(SearchSummary result, ReachedCode code, boolean interrupted) {
     /** Saves the page, and the file for JaCoCo's tools. Returns the result with its page. */
     public SearchSummary saveIn(RunFiles files) {
         if (!code.sources().isEmpty()) {
@@ -44,10 +44,17 @@ public record SearchPage(SearchSummary result, ReachedCode code) {
                 + " \u00b7 seed " + header.seed()
                 + " \u00b7 " + Quantity.of(tally.executions(), "execution")
                 + String.format(Locale.ROOT, " in %.1f s", tally.nanos() / 1e9);
-        boolean passed = result.exit() == ExitCode.OK;
-        String headline = !result.failures().isEmpty() ? Quantity.of(result.failures().size(), "kind") + " of failure"
-                : passed ? "No violation" : "Inconclusive";
-        return new SummaryPage.Heading(subject, headline, passed);
+        return new SummaryPage.Heading(subject, headline(), result.exit() == ExitCode.OK && !interrupted);
+    }
+
+    private String headline() {
+        if (!result.failures().isEmpty()) {
+            return Quantity.of(result.failures().size(), "kind") + " of failure";
+        }
+        if (interrupted) {
+            return "Interrupted";
+        }
+        return result.exit() == ExitCode.OK ? "No violation" : "Inconclusive";
     }
 
     private List<Section> sections(RunSummary page) {
@@ -89,7 +96,7 @@ public record SearchPage(SearchSummary result, ReachedCode code) {
         if (result.exit() == ExitCode.INCONCLUSIVE) {
             return new Section.Notes("Missing evidence", result.whyInconclusive());
         }
-        return new Section.Notes("Why it passes", result.proof());
+        return new Section.Notes(interrupted ? "Evidence so far" : "Why it passes", result.proof());
     }
 
     private List<List<String>> counts(Remark.Topic topic, Collection<String> names) {

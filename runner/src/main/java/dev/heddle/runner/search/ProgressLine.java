@@ -62,9 +62,10 @@ final class ProgressLine {
         }
         long leastNanos = Math.max(0, budget.minNanos() - tally.nanos());
         long mostNanos = Math.max(0, budget.maxNanos() - tally.nanos());
+        // The trials of the last execution may outlast it.
+        boolean isPredictable = tally.executions() > 0 && tally.executions() < maxExecutions;
         long executionsNanos =
-                tally.executions() == 0 ? Long.MAX_VALUE
-                        : extrapolate(tally.nanos(), tally.executions(), maxExecutions);
+                isPredictable ? extrapolate(tally.nanos(), tally.executions(), maxExecutions) : Long.MAX_VALUE;
         if (executionsNanos < leastNanos) {
             return Optional.of(about(executionsNanos));
         }

@@ -45,6 +45,7 @@ class InterruptTest {
         assertEquals(ExitCode.INTERRUPTED, process.exitValue());
         assertEquals("interrupted", json.get("outcome"));
         assertTrue(Files.notExists(out.resolve("toy-slow-9/found.schedule")), "nothing was found");
+        assertTrue(Files.readString(out.resolve("toy-slow-9/index.html")).contains("<h1>Interrupted</h1>"));
     }
 
     @Test
