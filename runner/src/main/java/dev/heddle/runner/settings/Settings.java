@@ -115,8 +115,8 @@ public final class Settings {
 
     public static final Setting<Integer> TRIALS = add("trials", new Role(SCENARIOS, EXECUTION),
             number(0, Integer.MAX_VALUE),
-            "The number of sweep trials before each random execution; 0 disables the sweep. Default: 32 per round,"
-                    + " of which at most 4 need a start or a recovery phase of their own.");
+            "The number of sweep trials before each random execution; 0 disables the sweep. Default: 32,"
+                    + " of which at most 4 per round need a start or a recovery phase of their own.");
 
     public static final Setting<Long> ROLLOUT_GAP = add("rolloutGap", new Role(SCENARIOS, EXECUTION), DURATION,
             "How long all nodes must be available before a rolling update replaces the next node. Default: 20s.");

@@ -13,22 +13,19 @@ public record SweepLimits(int trials, int costlyTrials, int commands) {
 
     public static final SweepLimits NO_SWEEP = new SweepLimits(0, 0, 0);
 
-    /** The default numbers for each round of a random execution. Either takes a few times as long as the round. */
-    private static final long TRIALS_PER_ROUND = 32;
+    /** The default size of a batch. More would starve the random executions of a cluster, whose idle time is costly. */
+    private static final int DEFAULT_TRIALS = 32;
+    /** The default number of costly trials for each round of a random execution. */
     private static final long COSTLY_TRIALS_PER_ROUND = 4;
 
     /** Returns the default for random executions with the given limits. */
     public static SweepLimits defaultFor(Limits limits, int commands) {
-        return new SweepLimits(capped(TRIALS_PER_ROUND * limits.rounds()),
-                capped(COSTLY_TRIALS_PER_ROUND * limits.rounds()), commands);
+        int costly = (int) Math.min(Integer.MAX_VALUE, COSTLY_TRIALS_PER_ROUND * limits.rounds());
+        return new SweepLimits(Math.max(DEFAULT_TRIALS, costly), costly, commands);
     }
 
     /** Returns the limits for batches of the given size, whatever their trials cost. */
     public static SweepLimits ofTrials(int trials, int commands) {
         return new SweepLimits(trials, trials, commands);
-    }
-
-    private static int capped(long count) {
-        return (int) Math.min(Integer.MAX_VALUE, count);
     }
 }
