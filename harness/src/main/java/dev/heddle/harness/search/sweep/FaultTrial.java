@@ -3,6 +3,7 @@ package dev.heddle.harness.search.sweep;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.inject.fault.CallFault.Injection;
 import dev.heddle.harness.inject.fault.CallFault.Moment;
+import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.search.sweep.Matrix.Cell;
 import dev.heddle.harness.search.sweep.Matrix.CellStatus;
 import dev.heddle.harness.search.sweep.Matrix.Row;
@@ -34,7 +35,12 @@ record FaultTrial(RequestSequence sequence, int requests, List<PlannedFault> fau
             Row row, CallFault fault, Injection injection, boolean answered, long step, Call.Parties parties) {
         /** Returns true if further requests are sent while this fault holds up its call. */
         boolean isOvertaken() {
-            return fault == CallFault.SLOW && row.stage() == Stage.REQUEST;
+            return row.stage() == Stage.REQUEST && (fault == CallFault.SLOW || crashesDependency());
+        }
+
+        /** Returns true if the fault kills another service, and not just one of the caller's replicas. */
+        boolean crashesDependency() {
+            return fault == CallFault.PEER_CRASH && !CallId.areReplicas(parties.caller(), parties.peer());
         }
 
         private String words() {

@@ -94,6 +94,11 @@ public record SweepContext(Coordinator coordinator, FuzzSettings settings, long 
         return Math.min(settings.commands() < 0 ? CHECK_REQUESTS : 1, maxCommands());
     }
 
+    /** Returns the number of requests while a dependency is down. If each leaks something, they exhaust a pool. */
+    int outageRequests() {
+        return settings.commands() < 0 ? (int) (Span.OUTAGE.seconds / Span.GAP.seconds) : checkRequests();
+    }
+
     /** Returns false if a recovery phase between two rounds could restart something that the scenario leaves down. */
     boolean allowsRounds() {
         return settings.restarts() && !limits().singleRound()

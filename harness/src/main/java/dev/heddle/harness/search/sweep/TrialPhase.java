@@ -217,8 +217,9 @@ final class TrialPhase {
         if (fault == null) {
             return null;
         }
-        if (trial.faults().get(injected).isOvertaken()) {
-            plannedRequests += context.checkRequests();
+        FaultTrial.PlannedFault plan = trial.faults().get(injected);
+        if (plan.isOvertaken()) {
+            plannedRequests += plan.crashesDependency() ? context.outageRequests() : context.checkRequests();
             nextRequest = context.after(Span.GAP, nanos);
         }
         injectors.subList(0, injected).forEach(earlier -> earlier.repairSoon(nanos));

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -140,6 +141,30 @@ final class AfterFaults {
             steps.client().add(0).toCompletableFuture().join();
             steps.client().add(1);
         }).uses(steps).eventually("migrated", MINUTE, s -> s.of(steps).value() > 0).tolerates(Fault.SERVICE);
+    }
+
+    /** Each call that finds the back end down keeps its permit. */
+    static Scenario leaksDuringOutage() {
+        var back = Scenario.process("back", arguments -> serve(exchange -> exchange.sendResponseHeaders(200, -1)));
+        var front = Scenario.process("front", arguments -> {
+            Semaphore permits = new Semaphore(20);
+            serve(exchange -> exchange.sendResponseHeaders(statusOfBackEnd(permits), -1));
+        });
+        return Scenario.processes(front, back).clientsSend(front, rng -> "GET /")
+                .check(Property.staysAvailable(MINUTE)).tolerates(Fault.CRASH);
+    }
+
+    private static int statusOfBackEnd(Semaphore permits) {
+        if (!permits.tryAcquire()) {
+            return 503;
+        }
+        try {
+            URI.create("http://back:8080/").toURL().openStream().close();
+            permits.release();
+            return 200;
+        } catch (IOException down) {
+            return 502;
+        }
     }
 
     static Scenario losesItsRoutes() {

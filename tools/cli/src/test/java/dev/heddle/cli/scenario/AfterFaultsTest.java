@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,9 +72,10 @@ class AfterFaultsTest {
         assertEquals(exit, run.exit(), run::toString);
     }
 
-    @Test
-    void theSweepCrashesACalledProcess() {
-        CliRun run = fuzz("forgetsCrashedPeer", "--executions 3");
+    @ParameterizedTest
+    @CsvSource({"forgetsCrashedPeer", "leaksDuringOutage"})
+    void theSweepCrashesACalledProcess(String scenario) {
+        CliRun run = fuzz(scenario, "--executions 3");
         assertEquals(ExitCode.VIOLATION, run.exit(), run::toString);
         assertTrue(run.out().contains("sweep, 'peer crash'"), run::toString);
     }
