@@ -57,8 +57,8 @@ class ClusterTest {
     }
 
     @Test
-    void singletonJobRunsOnAtMostOneNode() {
-        passes(ClusterTest::job);
+    void singletonJobRunsOnAtMostOneNodeDespiteCrashes() {
+        Heddle.settings().executions(5).faults(CRASH).fuzz(ClusterTest::job);
     }
 
     @Test
@@ -141,6 +141,13 @@ class ClusterTest {
     @Tag("nightly")
     void findsASeatThatForgetsItsCustomer() {
         ExplanationFile.check(finds("sold-once violated", () -> seats(Seat::inMemory)));
+    }
+
+    /** This is a defect of Pekko itself; see docs/upstream/pekko-stale-reachability.md. */
+    @Test
+    void findsTwoJobsIfAPartitionFollowsABrokenLink() {
+        String explanation = finds("one-singleton violated", ClusterTest::job).getMessage();
+        assertTrue(explanation.contains("DownIndirectlyConnected"), explanation);
     }
 
     private static void passes(ScenarioSupplier scenario) {
