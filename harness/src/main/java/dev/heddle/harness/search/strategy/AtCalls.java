@@ -94,9 +94,17 @@ final class AtCalls implements PerturbationSource {
             double ofCommands = Math.min(1, (double) commands / callsByText.merge(next.text(), 1, Integer::sum));
             return rng.chance(disturbed.contains(next) ? Profile.MOSTLY : rate * ofCommands * ofCommands);
         }
+        boolean fromServer =
+                next instanceof Message message && message.from().isOnServer() && !message.from().node().isService();
+        if (!fromServer) {
+            return false;
+        }
+        messagesLeft--;
+        if (messagesLeft < 0) {
+            return false;
+        }
         // These faults all hit the application, so under load they would eat into the servers' share.
-        return next instanceof Message message && message.from().isOnServer() && !message.from().node().isService()
-                && messagesLeft-- > 0 && rng.chance(rate * (1 - serverShare));
+        return rng.chance(rate * (1 - serverShare));
     }
 
     /** Draws one of the selected faults that can hit a call. Returns null if there is none. */
