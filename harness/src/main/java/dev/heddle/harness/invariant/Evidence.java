@@ -12,18 +12,26 @@ import java.util.List;
  * @param subjects the values that were lost, duplicated or otherwise mishandled
  * @param operation the number of the client's operation that has no reply, or -1
  * @param identifiers further names that distinguish one bug from another, but select no steps
+ * @param differences a sentence for each reference, which says how the outcome differs from it
  */
-public record Evidence(List<String> values, List<String> subjects, int operation, List<String> identifiers) {
+public record Evidence(List<String> values, List<String> subjects, int operation, List<String> identifiers,
+        List<String> differences) {
     public static final Evidence NONE = new Evidence(List.of(), List.of(), -1);
 
     public Evidence {
         values = values.stream().map(StableText::of).map(Secrets::mask).toList();
         subjects = subjects.stream().map(Secrets::mask).toList();
         identifiers = identifiers.stream().map(StableText::of).map(Secrets::mask).toList();
+        differences = differences.stream().map(Secrets::mask).toList();
     }
 
     public Evidence(List<String> values, List<String> subjects, int operation) {
-        this(values, subjects, operation, List.of());
+        this(values, subjects, operation, List.of(), List.of());
+    }
+
+    /** Returns the evidence of an outcome that differs from its references. */
+    public static Evidence ofDifferences(List<String> sentences) {
+        return new Evidence(List.of(), List.of(), -1, List.of(), sentences);
     }
 
     /** Returns the values and subjects of a description. */

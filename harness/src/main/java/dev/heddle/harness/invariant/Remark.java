@@ -43,6 +43,22 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         OWED_BATCH,
         /** The number of an {@link #OWED_BATCH} in which those trials have run. */
         SWEPT_BATCH,
+        /** The listed requests have been surveyed. The text names the reset between their trials. */
+        LIST_SURVEYED,
+        /** A pair of listed requests, or the restart, whose outcome a pass needs to have compared. */
+        OWED_COMPARISON,
+        /** An {@link #OWED_COMPARISON} that has been made, or another comparison. */
+        COMPARED,
+        /** The reason why the serial runs are no specification for the subject, or for anything if that is empty. */
+        NOT_COMPARABLE,
+        /** The effect of a listed request that no comparison could see. */
+        NOT_COMPARED,
+        /** A field that differs between equal serial runs, and so is not compared. */
+        MASK,
+        /** The number of a batch of the listed requests' trials that a default search waits for. */
+        AWAITED_LIST_BATCH,
+        /** The number of an {@link #AWAITED_LIST_BATCH} that has run. */
+        DONE_LIST_BATCH,
         /** The kind of a replayed command that the scenario no longer sends, and that the system did not accept. */
         OBSOLETE_COMMAND,
         /** The name of a fault that took effect. */

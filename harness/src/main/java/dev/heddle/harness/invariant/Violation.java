@@ -77,7 +77,8 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
 
     /** Returns a copy with the given {@linkplain Evidence#identifiers identifiers}. */
     public Violation identifiedBy(List<String> identifiers) {
-        return with(new Evidence(evidence().values(), evidence().subjects(), evidence().operation(), identifiers));
+        Evidence old = evidence();
+        return with(new Evidence(old.values(), old.subjects(), old.operation(), identifiers, old.differences()));
     }
 
     /** Returns a copy with different wording for the same facts. */

@@ -2,12 +2,16 @@ package dev.heddle.harness.run;
 
 import dev.heddle.harness.inject.command.WorkloadSample;
 import dev.heddle.harness.inject.fault.HitCalls;
+import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitors;
+import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.health.RecurrenceWatch;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.Census;
+import dev.heddle.harness.world.LoggedExceptions;
 import dev.heddle.harness.world.SearchPosition;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -17,6 +21,7 @@ import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -36,16 +41,44 @@ public final class Coordinator implements AutoCloseable {
     private final World world;
     private final Monitors monitors;
     private final PhaseDriver driver;
-    private final AtomicLong heartbeat = new AtomicLong();
+    private final List<Invariant> invariants;
+    private final SelfCheckRunner selfChecks;
+    private final Pulse pulse;
+
+    /** The coordinator that runs references, once one has been needed. */
+    private volatile Optional<Coordinator> second = Optional.empty();
+
+    private Optional<Script> script = Optional.empty();
+    private Optional<RecurrenceWatch> watch = Optional.empty();
     private BooleanSupplier cancellation = () -> false;
     private TargetSystem system;
-    private long totalSteps;
+
     private long steps;
     private boolean used;
     private ExecutionEnd end;
 
+    /** The number of the running step. A coordinator shares it with the one that runs its references. */
+    private static final class Pulse {
+        private final AtomicLong step = new AtomicLong();
+        private long total;
+
+        void beat() {
+            step.setOpaque(++total);
+        }
+
+        void rest() {
+            step.setOpaque(0L);
+        }
+    }
+
     /** @param invariants the target's invariants to check */
     public Coordinator(Target target, List<Invariant> invariants, RunOptions options) {
+        this(target, invariants, options, new Pulse());
+    }
+
+    private Coordinator(Target target, List<Invariant> invariants, RunOptions options, Pulse pulse) {
+        this.invariants = List.copyOf(invariants);
+        this.pulse = pulse;
         this.target = target;
         this.options = options;
         world = new World(new WorldOptions(target.nodes(), options.network(), options.timing(),
@@ -53,7 +86,9 @@ public final class Coordinator implements AutoCloseable {
         world.operator().secrets().sampleBy(() -> WorkloadSample.of(target.workload()));
         world.port().calls().classifyBy(command -> target.workload().catalog().kindOf(command));
         world.census().enable(invariants.stream().map(Invariant::id).anyMatch(Census.INVARIANT::equals));
-        monitors = new Monitors(invariants, new MonitoredWorld(world));
+        monitors = new Monitors(invariants.stream().filter(one -> !(one instanceof SelfCheck)).toList(),
+                new MonitoredWorld(world));
+        selfChecks = new SelfCheckRunner(this, invariants);
         driver = new PhaseDriver(target, options, world, monitors);
         open();
     }
@@ -75,7 +110,7 @@ public final class Coordinator implements AutoCloseable {
     /** Runs one execution at the given position in a search. */
     public Outcome run(long seed, Strategy strategy, StepListener listener, SearchPosition position) {
         // Stopping the nodes of the previous execution can hang as well, so it counts as a step.
-        heartbeat.setOpaque(++totalSteps);
+        pulse.beat();
         end = ExecutionEnd.FAILURE;
         try {
             UncontrolledBehavior beforeStopping = world.uncontrolled();
@@ -84,13 +119,14 @@ public final class Coordinator implements AutoCloseable {
                 return new Outcome.Unsupported(world.uncontrolled());
             }
             prepare(seed, position);
+            script = strategy instanceof ScriptStrategy scripted ? scripted.script() : Optional.empty();
             world.log().record(listener.recordsLog());
             listener.begins(world);
             driver.begin(system, strategy);
             return new Execution(listener).run();
         } finally {
             world.log().notes().begin(false, "");
-            heartbeat.setOpaque(0L);
+            pulse.rest();
         }
     }
 
@@ -148,11 +184,17 @@ public final class Coordinator implements AutoCloseable {
 
         /** Returns the next action, or null if there is none. At the end of a round, runs the final checks first. */
         private Action choose() {
+            if (watch.isPresent()) {
+                return watch.get().next();
+            }
             Action action = driver.choose();
             while (action == null) {
                 conclude(driver.checkRound());
-                if (!isPassing() || !driver.continuesAfterRound()) {
+                if (!isPassing()) {
                     return null;
+                }
+                if (!driver.continuesAfterRound()) {
+                    return beginWatch();
                 }
                 driver.passRound();
                 action = driver.choose();
@@ -160,9 +202,18 @@ public final class Coordinator implements AutoCloseable {
             return action;
         }
 
+        /** Returns the first step that shows whether an exception keeps recurring, or null if the execution is over. */
+        private Action beginWatch() {
+            if (!selfChecks.isEnabled(SelfCheck.NO_RECURRING_EXCEPTION.id()) || !driver.hasRecovered()) {
+                return null;
+            }
+            watch = Optional.of(new RecurrenceWatch(world));
+            return watch.get().next();
+        }
+
         private void apply(Action action) {
             steps++;
-            heartbeat.setOpaque(++totalSteps);
+            pulse.beat();
             world.apply(action);
         }
 
@@ -209,6 +260,30 @@ public final class Coordinator implements AutoCloseable {
         }
     }
 
+    /** Returns the runner for scripts, replays, and the checks that follow an execution. */
+    public SelfCheckRunner selfChecks() {
+        return selfChecks;
+    }
+
+    /** Returns a coordinator of the same target with a world of its own. */
+    Coordinator forReferences() {
+        if (second.isEmpty()) {
+            second = Optional.of(new Coordinator(target, invariants, options.withMaxDeliveries(Long.MAX_VALUE), pulse));
+            second.get().cancelIf(() -> cancellation.getAsBoolean());
+        }
+        return second.get();
+    }
+
+    /** Returns the script that the last execution has played, if any. */
+    public Optional<Script> script() {
+        return script;
+    }
+
+    /** Returns the exceptions that were still recurring when the last execution ended. */
+    List<LoggedExceptions.Logged> recurringExceptions() {
+        return watch.map(RecurrenceWatch::recurring).orElse(List.of());
+    }
+
     /** Returns the reason why the last execution ended. */
     public ExecutionEnd end() {
         return end;
@@ -235,13 +310,13 @@ public final class Coordinator implements AutoCloseable {
 
     /** Runs code that formats the messages of the current execution; see {@link #events}. */
     public <T> T observe(Supplier<T> code) {
-        heartbeat.setOpaque(++totalSteps);
+        pulse.beat();
         try {
             List<T> result = new ArrayList<>();
             system.observe(() -> result.add(code.get()));
             return result.get(0);
         } finally {
-            heartbeat.setOpaque(0L);
+            pulse.rest();
         }
     }
 
@@ -253,6 +328,9 @@ public final class Coordinator implements AutoCloseable {
     }
 
     private List<Event> recordedEvents() {
+        if (script.isPresent()) {
+            return script.get().events();
+        }
         if (!world.simulated()) {
             return world.history().events();
         }
@@ -294,9 +372,10 @@ public final class Coordinator implements AutoCloseable {
      * changing if a handler hangs.
      */
     public long heartbeat() {
-        long step = heartbeat.getOpaque();
+        long step = pulse.step.getOpaque();
+        long visits = world.threads().visits() + second.map(other -> other.world.threads().visits()).orElse(0L);
         // Stopping a node with thousands of threads takes seconds, so each thread counts as a step.
-        return step == 0 ? 0 : step + world.threads().visits();
+        return step == 0 ? 0 : step + visits;
     }
 
     private void stopNodes() {
@@ -312,6 +391,7 @@ public final class Coordinator implements AutoCloseable {
         }
         used = true;
         steps = 0;
+        watch = Optional.empty();
         world.reset(seed, position);
         monitors.begin();
     }
@@ -323,12 +403,13 @@ public final class Coordinator implements AutoCloseable {
 
     @Override
     public void close() {
-        heartbeat.setOpaque(++totalSteps);
+        second.ifPresent(Coordinator::close);
+        pulse.beat();
         try {
             stopNodes();
             system.close();
         } finally {
-            heartbeat.setOpaque(0L);
+            pulse.rest();
         }
     }
 }

@@ -21,7 +21,7 @@ public sealed interface Outcome {
         }
 
         /** Returns the outcome for a violation that a recovery phase revealed. */
-        static Violated ofLiveness(Violation violation) {
+        public static Violated ofLiveness(Violation violation) {
             return new Violated(violation, true);
         }
     }

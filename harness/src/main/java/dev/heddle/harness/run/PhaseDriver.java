@@ -79,6 +79,9 @@ final class PhaseDriver {
     }
 
     private boolean isRoundUsedUp() {
+        if (strategy instanceof ScriptStrategy) {
+            return false;
+        }
         return options.limits().deliveriesUsedUp(phases) || phases.stepsInRound() >= options.maxSteps();
     }
 
@@ -130,6 +133,12 @@ final class PhaseDriver {
     /** Returns true if the execution goes on after a round that has passed its final checks. */
     boolean continuesAfterRound() {
         return phases.current() == Phase.RECOVERY && recovery.completed() && phases.continuesAfterRecovery() && !stuck;
+    }
+
+    /** Returns true if the last thing that the execution has done is a whole recovery phase, with all links working. */
+    boolean hasRecovered() {
+        boolean completed = phases.isBetweenRounds() || phases.current() == Phase.RECOVERY && recovery.completed();
+        return completed && world.simulated() && world.network().severed() == 0;
     }
 
     /** Returns control to the strategy, which may begin another round. */

@@ -105,7 +105,7 @@ public final class ScheduleFormat {
             }
             Event before = events.isEmpty() ? null : events.get(events.size() - 1);
             try {
-                Event event = vocabulary.parse(line);
+                Event event = ScriptLine.parse(line).orElseGet(() -> vocabulary.parse(line));
                 if (before != null && before.last() && !(timed && event.ends(before))) {
                     throw new IllegalArgumentException("nothing can follow '" + before.line()
                             + "', which ends the execution; remove one of the two"

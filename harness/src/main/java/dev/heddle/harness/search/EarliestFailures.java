@@ -33,6 +33,9 @@ final class EarliestFailures {
     }
 
     boolean endsSearch(FailingExecution failing) {
+        if (failing.standing() != FailingExecution.Standing.FATAL) {
+            return false;
+        }
         return !options.keepGoing() || !(failing.outcome() instanceof Outcome.Violated);
     }
 
@@ -41,9 +44,13 @@ final class EarliestFailures {
         return job.compareTo(last) >= 0;
     }
 
-    /** Returns the failures up to the one that ends the search. Later ones depend on the number of workers. */
+    /**
+     * Returns the failures up to the one that ends the search, followed by the findings and the warnings. Later ones
+     * depend on the number of workers.
+     */
     synchronized List<FailingExecution> list() {
         return byKind.values().stream().filter(one -> one.job.compareTo(last) <= 0)
-                .sorted(Comparator.comparing(InJob::job)).map(InJob::failing).toList();
+                .sorted(Comparator.comparing((InJob one) -> one.failing.standing()).thenComparing(InJob::job))
+                .map(InJob::failing).toList();
     }
 }

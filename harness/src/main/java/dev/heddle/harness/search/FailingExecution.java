@@ -14,8 +14,23 @@ import dev.heddle.harness.schedule.Schedule;
  * @param cost the {@link ReplayCost}; 0 unless the outcome is a violation
  * @param trial a description of the sweep trial that failed, or an empty string for a random execution
  */
-public record FailingExecution(
-        long execution, Outcome outcome, Schedule schedule, String signature, long cost, String trial) {
+public record FailingExecution(long execution, Outcome outcome, Schedule schedule, String signature, long cost,
+        String trial, Standing standing) {
+
+    /** The effect of a failure on its search, in the order in which failures are reported. */
+    public enum Standing {
+        /** The execution was cut short. Unless the search keeps going, it ends too. */
+        FATAL,
+        /** A self-check has failed. The search goes on, so that it reports all such findings. */
+        FINDING,
+        WARNING
+    }
+
+    /** Creates a failure that has cut its execution short. */
+    public FailingExecution(
+            long execution, Outcome outcome, Schedule schedule, String signature, long cost, String trial) {
+        this(execution, outcome, schedule, signature, cost, trial, Standing.FATAL);
+    }
     /** Creates a failure without a failure signature. */
     public FailingExecution(long execution, Outcome outcome, Schedule schedule) {
         this(execution, outcome, schedule, "", 0, "");

@@ -11,8 +11,10 @@ record Job(long number, JobKind kind) implements Comparable<Job> {
     static final Job AFTER_ALL = new Job(Long.MAX_VALUE, JobKind.OWED_EXECUTIONS);
 
     enum JobKind {
+        LIST_SURVEY,
         SURVEY,
         CONCURRENT_REQUESTS,
+        LIST_TRIALS,
         TRIALS,
         RANDOM_EXECUTION,
         OWED_EXECUTIONS

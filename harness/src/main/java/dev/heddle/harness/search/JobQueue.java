@@ -1,6 +1,7 @@
 package dev.heddle.harness.search;
 
 import dev.heddle.harness.search.Job.JobKind;
+import dev.heddle.harness.search.serial.SharedListPlan;
 import dev.heddle.harness.search.sweep.SharedSweep;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,6 +21,7 @@ final class JobQueue {
 
     private final LongSupplier numbers;
     private final SharedSweep sweep;
+    private final SharedListPlan list;
     private final boolean owedTrialsFirst;
     /** The jobs that have not begun. Those of one kind become ready in order. */
     private final Map<JobKind, Deque<Job>> waiting = new EnumMap<>(JobKind.class);
@@ -31,7 +33,8 @@ final class JobQueue {
      * @param numbers returns the next execution number, or a negative one at the end
      * @param owedTrialsFirst true if random executions wait for all trials that a pass needs
      */
-    JobQueue(LongSupplier numbers, SharedSweep sweep, boolean owedTrialsFirst) {
+    JobQueue(LongSupplier numbers, SharedSweep sweep, SharedListPlan list, boolean owedTrialsFirst) {
+        this.list = list;
         this.numbers = numbers;
         this.sweep = sweep;
         this.owedTrialsFirst = owedTrialsFirst;
@@ -40,7 +43,7 @@ final class JobQueue {
     /** Returns the next job, or empty if none is left. Blocks while all remaining jobs depend on running ones. */
     synchronized Optional<Job> take() throws InterruptedException {
         while (true) {
-            while (!exhausted && isUrgent(new Job(lastNumber + 1, JobKind.TRIALS))) {
+            while (!exhausted && hasUrgentJob(lastNumber + 1)) {
                 addNextNumber();
             }
             Optional<Job> next = firstReady();
@@ -77,9 +80,9 @@ final class JobQueue {
         }
         for (JobKind kind : JobKind.values()) {
             boolean belongs = switch (kind) {
-                case SURVEY -> number == 0 || lastNumber < 0;
+                case LIST_SURVEY, SURVEY -> number == 0 || lastNumber < 0;
                 case CONCURRENT_REQUESTS, OWED_EXECUTIONS -> number == 0;
-                case TRIALS, RANDOM_EXECUTION -> true;
+                case LIST_TRIALS, TRIALS, RANDOM_EXECUTION -> true;
             };
             if (belongs) {
                 waiting.computeIfAbsent(kind, absent -> new ArrayDeque<>()).add(new Job(number, kind));
@@ -99,13 +102,28 @@ final class JobQueue {
     }
 
     private boolean isUrgent(Job job) {
-        return owedTrialsFirst && job.number() < sweep.owedBatches() && job.kind().compareTo(JobKind.TRIALS) <= 0;
+        long urgentBatches = switch (job.kind()) {
+            case LIST_TRIALS -> list.awaitedBatches();
+            case LIST_SURVEY, SURVEY, CONCURRENT_REQUESTS, TRIALS -> sweep.owedBatches();
+            case RANDOM_EXECUTION, OWED_EXECUTIONS -> 0;
+        };
+        return owedTrialsFirst && job.number() < urgentBatches;
+    }
+
+    private boolean hasUrgentJob(long number) {
+        return isUrgent(new Job(number, JobKind.TRIALS)) || isUrgent(new Job(number, JobKind.LIST_TRIALS));
+    }
+
+    /** Returns true if the survey of the given kind has ended. It is one of the first two jobs. */
+    private boolean hasEnded(JobKind survey) {
+        return unfinished.stream().limit(2).noneMatch(job -> job.kind() == survey);
     }
 
     private boolean isReady(Job job) {
         return switch (job.kind()) {
-            case SURVEY, CONCURRENT_REQUESTS, RANDOM_EXECUTION -> true;
-            case TRIALS -> unfinished.first().kind() != JobKind.SURVEY && !awaitsFirstFaults(job);
+            case LIST_SURVEY, SURVEY, CONCURRENT_REQUESTS, RANDOM_EXECUTION -> true;
+            case LIST_TRIALS -> hasEnded(JobKind.LIST_SURVEY);
+            case TRIALS -> hasEnded(JobKind.SURVEY) && !awaitsFirstFaults(job);
             case OWED_EXECUTIONS -> unfinished.first().equals(job);
         };
     }

@@ -4,6 +4,7 @@ import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.search.SearchClock.BudgetStage;
 import dev.heddle.harness.search.SearchProgress.SearchPhase;
+import dev.heddle.harness.search.serial.SharedListPlan;
 import dev.heddle.harness.search.sweep.Matrix;
 import dev.heddle.harness.search.sweep.SharedSweep;
 import dev.heddle.harness.search.sweep.Sweep;
@@ -45,6 +46,7 @@ public final class Search {
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final Function<Thread, ThreadSample> sampler;
     private final SharedSweep sweep = new SharedSweep();
+    private final SharedListPlan list = new SharedListPlan();
     private Predicate<String> accepted = signature -> false;
     private Function<Tally, MissingEvidence> missing = tally -> MissingEvidence.NONE;
     private ExecutionProfiler profiler = ExecutionProfiler.silent();
@@ -111,9 +113,10 @@ public final class Search {
     /** Runs the search and blocks until it finishes. Rethrows unexpected exceptions from workers. */
     public SearchResult run(Runnable tick) {
         startNanos = realNanos.getAsLong();
-        JobQueue common = new JobQueue(this::take, sweep, options.time().isLimited());
+        JobQueue common = new JobQueue(this::take, sweep, list, options.time().isLimited());
         try {
-            pool.run(options.jobs(), () -> work(queue.isLocal() ? common : new JobQueue(this::take, sweep, false)),
+            pool.run(options.jobs(),
+                    () -> work(queue.isLocal() ? common : new JobQueue(this::take, sweep, list, false)),
                     () -> {
                         profiler.sample();
                         keepTime();
@@ -156,7 +159,7 @@ public final class Search {
 
     /** Runs jobs. Returns true if one had to be abandoned, so that a new worker must take over. */
     private boolean runWorker(JobQueue jobs) {
-        Worker worker = new Worker(options, profiler, sweep, new SearchSupervisor());
+        Worker worker = new Worker(options, profiler, new Worker.Plans(sweep, list), new SearchSupervisor());
         workers.add(worker);
         String name = Thread.currentThread().getName();
         Callable<Worker> executions = () -> {
@@ -224,6 +227,9 @@ public final class Search {
         SearchPhase phase = workers.stream().flatMap(worker -> worker.runningJob().stream()).map(this::phaseOf)
                 .min(Comparator.naturalOrder())
                 .orElse(upcoming.get() == 0 ? SearchPhase.STARTING : SearchPhase.EXPLORING);
+        if (phase == SearchPhase.COMPARING && !isTimeUp()) {
+            return new SearchProgress(phase, list.awaitedBatchesDone(), list.awaitedBatches());
+        }
         if (phase == SearchPhase.OWED_TRIALS && !isTimeUp()) {
             return new SearchProgress(phase, sweep.owedTrialsDone(), sweep.owedTrials());
         }
@@ -234,7 +240,8 @@ public final class Search {
 
     private SearchPhase phaseOf(Job job) {
         return switch (job.kind()) {
-            case SURVEY, CONCURRENT_REQUESTS -> SearchPhase.WITHOUT_FAULTS;
+            case LIST_SURVEY, SURVEY, CONCURRENT_REQUESTS -> SearchPhase.WITHOUT_FAULTS;
+            case LIST_TRIALS -> job.number() < list.awaitedBatches() ? SearchPhase.COMPARING : SearchPhase.EXPLORING;
             case TRIALS -> job.number() < sweep.owedBatches() && sweep.owedTrialsDone() < sweep.owedTrials()
                     ? SearchPhase.OWED_TRIALS : SearchPhase.EXPLORING;
             case RANDOM_EXECUTION, OWED_EXECUTIONS -> SearchPhase.EXPLORING;

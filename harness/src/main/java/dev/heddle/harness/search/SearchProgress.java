@@ -11,6 +11,8 @@ public record SearchProgress(SearchPhase phase, long done, long planned) {
     public enum SearchPhase {
         STARTING,
         WITHOUT_FAULTS,
+        /** The overlaps, faults and restarts of the listed requests. They are counted in batches. */
+        COMPARING,
         /** One fault at each call that a request causes. */
         OWED_TRIALS,
         /** Random executions, and the other trials. */

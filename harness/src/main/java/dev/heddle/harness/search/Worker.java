@@ -2,6 +2,7 @@ package dev.heddle.harness.search;
 
 import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
@@ -15,6 +16,8 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.search.serial.ListSweep;
+import dev.heddle.harness.search.serial.SharedListPlan;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.harness.search.sweep.Matrix;
@@ -42,7 +45,7 @@ final class Worker {
 
     private final SearchOptions options;
     private final ExecutionProfiler profiler;
-    private final SharedSweep shared;
+    private final Plans plans;
     private final Supervisor supervisor;
     private final Heartbeat heartbeat = new Heartbeat();
     /** The failures of trials that are being repeated, latest first. */
@@ -77,10 +80,13 @@ final class Worker {
         boolean found(Job job, FailingExecution failing);
     }
 
-    Worker(SearchOptions options, ExecutionProfiler profiler, SharedSweep shared, Supervisor supervisor) {
+    /** The plans that the workers of a process share. */
+    record Plans(SharedSweep sweep, SharedListPlan list) {}
+
+    Worker(SearchOptions options, ExecutionProfiler profiler, Plans plans, Supervisor supervisor) {
         this.options = options;
         this.profiler = profiler;
-        this.shared = shared;
+        this.plans = plans;
         this.supervisor = supervisor;
     }
 
@@ -93,12 +99,13 @@ final class Worker {
             heartbeat.of(own);
             own.cancelIf(() -> supervisor.cancels(current.orElseThrow()));
             SweepContext context = new SweepContext(own, settings, options.header().seed());
-            Sweep sweep = new Sweep(context, shared, new SweepListener());
+            Sweep sweep = new Sweep(context, plans.sweep, new SweepListener());
+            ListSweep list = new ListSweep(context, plans.list, new SweepListener());
             for (Optional<Job> next = jobs.take(); next.isPresent(); next = jobs.take()) {
                 current = next;
                 busy = true;
                 try {
-                    run(next.get(), sweep);
+                    run(next.get(), sweep, list);
                 } catch (ExecutionCancelled cancelled) {
                     // Its properties were not decided, so its remarks are no evidence.
                     own.world().port().takeRemarks();
@@ -109,12 +116,14 @@ final class Worker {
         }
     }
 
-    private void run(Job job, Sweep sweep) {
+    private void run(Job job, Sweep sweep, ListSweep list) {
         // Even without time, a survey can tell that the sweep does not apply.
         if (job.kind() != Job.JobKind.SURVEY && !supervisor.needs(job)) {
             return;
         }
         switch (job.kind()) {
+            case LIST_SURVEY -> list.survey();
+            case LIST_TRIALS -> list.run(job.number());
             case SURVEY -> survey(job, sweep);
             case CONCURRENT_REQUESTS -> sweep.sendConcurrentRequests();
             case TRIALS -> sweep.run(job.number());
@@ -134,7 +143,7 @@ final class Worker {
         }
         if (sweep.isSurveyed()) {
             Set<Remark> remarks = new TreeSet<>(Set.of(new Remark(Remark.Topic.SURVEYED, "")));
-            for (int batch = 0; batch < shared.owedBatches(); batch++) {
+            for (int batch = 0; batch < plans.sweep.owedBatches(); batch++) {
                 remarks.add(Remark.ofBatch(Remark.Topic.OWED_BATCH, batch));
             }
             addUncounted(Matrix.EMPTY, Map.of(), new SearchCoverage(remarks, RequestResults.NONE));
@@ -146,7 +155,26 @@ final class Worker {
                 new Tally(0, 0, 0, 0, SearchStatistics.uncounted(cells, signatures, coverage), 0));
     }
 
-    private final class SweepListener implements Sweep.Listener {
+    private final class SweepListener implements ListSweep.Observer {
+        @Override
+        public void passed(long batch, String trial) {
+            reportFindings(new Job(batch, current.orElseThrow().kind()), "sweep, " + trial);
+        }
+
+        @Override
+        public void found(long batch, Finding finding, String trial) {
+            report(new Job(batch, current.orElseThrow().kind()), finding, "sweep, " + trial);
+        }
+
+        @Override
+        public boolean accepts(Finding finding) {
+            return supervisor.accepts(finding.signature());
+        }
+
+        @Override
+        public void served(RequestResults results) {
+            addUncounted(Matrix.EMPTY, Map.of(), new SearchCoverage(Set.of(), results));
+        }
 
         @Override
         public boolean wantsMore() {
@@ -164,6 +192,31 @@ final class Worker {
         public void executed(Matrix cells) {
             addUncounted(cells, Map.of(), SearchCoverage.ofLast(coordinator));
         }
+    }
+
+    /** Reports the findings of the last execution, which has passed. */
+    private void reportFindings(Job job, String trial) {
+        try {
+            coordinator.selfChecks().findings().forEach(finding -> report(job, finding, trial));
+        } catch (HookError inReference) {
+            supervisor.found(job, asFailure(job.number(), new Outcome.Faulty(inReference), trial, this::asListed));
+        }
+    }
+
+    private void report(Job job, Finding finding, String trial) {
+        Outcome outcome = Outcome.Violated.ofLiveness(finding.violation());
+        FailingExecution failing = asFailure(job.number(), outcome, trial, (any, schedule) -> finding.signature());
+        if (current.orElseThrow().equals(job)) {
+            addUncounted(Matrix.EMPTY, Map.of(finding.signature(), 1L), SearchCoverage.NONE);
+        }
+        if (failing.outcome() != outcome) {
+            supervisor.found(job, failing);
+            return;
+        }
+        FailingExecution.Standing standing =
+                finding.isWarning() ? FailingExecution.Standing.WARNING : FailingExecution.Standing.FINDING;
+        supervisor.found(job, new FailingExecution(failing.execution(), outcome, failing.schedule(),
+                failing.signature(), failing.cost(), trial, standing));
     }
 
     /** A failure of the sweep's last execution. */
@@ -217,6 +270,7 @@ final class Worker {
     private void execute(Job job, OwedExecutions.Owed owed) {
         Outcome outcome = run(owed.execution(), owed.settings());
         if (outcome instanceof Outcome.Passed) {
+            reportFindings(job, owed.purpose());
             addUncounted(Matrix.EMPTY, Map.of(), SearchCoverage.ofLast(coordinator));
             return;
         }
@@ -230,7 +284,7 @@ final class Worker {
         Outcome outcome = run(new NumberedExecution(options.header().seed(), job.number()), settings);
         Optional<FailingExecution> failure = outcome instanceof Outcome.Passed ? Optional.empty()
                 : Optional.of(asFailure(job.number(), outcome, "", this::asListed));
-        failure.ifPresent(failing -> supervisor.found(job, failing));
+        failure.ifPresentOrElse(failing -> supervisor.found(job, failing), () -> reportFindings(job, ""));
         count(job, tallyOfLast(failure.map(FailingExecution::signature).orElse("")));
     }
 

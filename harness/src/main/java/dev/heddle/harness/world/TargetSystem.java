@@ -70,6 +70,11 @@ public interface TargetSystem extends AutoCloseable {
         return null;
     }
 
+    /** Returns this execution's client for the scenario's list of requests, if it has one. */
+    default Optional<ListSession> listSession() {
+        return Optional.empty();
+    }
+
     /** Returns the state of a node that is up, or null if the scenario defines no view. */
     NodeView view(Node node);
 

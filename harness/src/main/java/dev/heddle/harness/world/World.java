@@ -32,6 +32,7 @@ import dev.heddle.harness.world.delivery.TimeModel;
 import dev.heddle.harness.world.delivery.Timer;
 import dev.heddle.harness.world.delivery.Timers;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.world.host.NodeProcess;
 import dev.heddle.harness.world.log.ApplicationLog;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.phase.PhaseView;
@@ -39,6 +40,7 @@ import dev.heddle.harness.world.phase.Phases;
 import dev.heddle.harness.world.thread.ExecutionThreads;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -72,6 +74,7 @@ public final class World {
     private final Port port;
     private final WorldView cluster = new WorldView(this);
     private final Operator operator = new Operator(this);
+    private final LoggedExceptions exceptions = new LoggedExceptions(this);
     TargetSystem system;
     private long seed;
     private SearchPosition position;
@@ -135,6 +138,7 @@ public final class World {
         contacts.clear();
         preemptions.clear();
         census.clear();
+        exceptions.clear();
         port.servers.clear();
         port.calls().reset(nodes.all());
         operator.startedFirst = 0;
@@ -323,6 +327,12 @@ public final class World {
         return position == SearchPosition.FIRST;
     }
 
+    /** Returns true if each of the application's running processes would pass a readiness probe. */
+    public boolean isServing() {
+        return nodes().stream().allMatch(
+                node -> node.isServer() || !(node.handle() instanceof NodeProcess process) || process.isServing());
+    }
+
     /** Returns true if a node is up but its top-level actor has stopped. */
     public boolean terminated(Node node) {
         return node.up() && system.terminated(node);
@@ -364,6 +374,15 @@ public final class World {
     /** Returns the lines that the application logged in the current step. */
     public ApplicationLog log() {
         return log;
+    }
+
+    public LoggedExceptions loggedExceptions() {
+        return exceptions;
+    }
+
+    /** See {@link TargetSystem#listSession}. */
+    public Optional<ListSession> listSession() {
+        return system.listSession();
     }
 
     /** Returns true if a message, timer or task is still pending. */

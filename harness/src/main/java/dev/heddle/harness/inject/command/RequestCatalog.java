@@ -59,11 +59,14 @@ public record RequestCatalog(List<CommandKind> entries, Map<String, Integer> sta
         if (statuses.containsKey(kind)) {
             return statuses.get(kind) == reply.status();
         }
-        if (!reply.error() && !reply.rejection()) {
-            return true;
-        }
-        return statuses.keySet().stream().filter(declared -> statuses.get(declared) == reply.status())
-                .anyMatch(declared -> RequestKinds.covers(RequestKinds.withWordsAsIds(declared), kind));
+        return !reply.error() && !reply.rejection() || declares(kind, reply.status());
+    }
+
+    /** Returns true if the scenario has declared a status for a kind, or for a pattern that fits the kind. */
+    public boolean declares(String kind, int status) {
+        return statuses.keySet().stream().filter(declared -> statuses.get(declared) == status)
+                .anyMatch(declared -> declared.equals(kind)
+                        || RequestKinds.covers(RequestKinds.withWordsAsIds(declared), kind));
     }
 
     /** Draws commands until one has the kind with the given name. Gives up at some point, and returns the last draw. */

@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.support.text.RequestKinds;
 import dev.heddle.harness.world.World;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,6 +24,8 @@ public record RequestResults(SortedMap<String, Best> commands, SortedMap<String,
 
     /** The results of a request. A later one says more about its kind, and replaces an earlier one. */
     public enum RequestOutcome {
+        /** A listed request lacked a value from an earlier reply. */
+        NOT_SENT,
         SENT,
         /** The reply was an error that a fault may have caused. */
         FAILED_AFTER_FAULT,
@@ -50,6 +53,11 @@ public record RequestResults(SortedMap<String, Best> commands, SortedMap<String,
     public static RequestResults of(World world, RequestCatalog catalog) {
         SentRequests sent = new SentRequests(world, catalog);
         return new RequestResults(sent.commands(), generalized(sent.calls()));
+    }
+
+    /** Returns the result of one request that is not in the catalog. */
+    public static RequestResults ofCall(String kind, Best result) {
+        return new RequestResults(new TreeMap<>(), new TreeMap<>(Map.of(kind, result)));
     }
 
     /** Returns the results of both. The order of the operands does not matter. */

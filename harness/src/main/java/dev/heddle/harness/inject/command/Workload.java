@@ -57,6 +57,16 @@ public interface Workload {
         return false;
     }
 
+    /** Returns the requests whose serial runs are the specification of the system. */
+    default RequestList requestList() {
+        return RequestList.EMPTY;
+    }
+
+    /** Returns true if {@link #next} only draws from the {@link #requestList}. */
+    default boolean isOnlyList() {
+        return false;
+    }
+
     /** Returns the kinds of command, each of which must succeed for a search to pass. */
     default RequestCatalog catalog() {
         return RequestCatalog.EMPTY;

@@ -164,6 +164,16 @@ public enum CallFault {
 
     /** Returns the injection for a completed call, or empty if the call cannot fail this way. */
     public Optional<Injection> injection(Call call, World world, Predicate<String> enabledMoves) {
+        return injections(call, world).filter(one -> enabledMoves.test(one.move)).findFirst();
+    }
+
+    /** Returns the injection with the given move that needs no earlier execution to find its moment. */
+    public Optional<Injection> injectionNamed(String move) {
+        return injections.stream().filter(one -> one.move.equals(move) && one.moment != Moment.STEP).findFirst();
+    }
+
+    /** Returns all injections that fit a completed call, the preferred one first. */
+    public Stream<Injection> injections(Call call, World world) {
         Node victim = world.node(new Aim(world, call.parties(), null, 0).victim());
         boolean applies = switch (this) {
             case POWER_LOSS_AFTER -> victim.disk().hasFiles()
@@ -173,8 +183,7 @@ public enum CallFault {
             case UPGRADE_AFTER -> victim.deployed() != AppVersion.ONLY;
             default -> true;
         };
-        return injections.stream().filter(one -> applies && enabledMoves.test(one.move) && one.moment.occursIn(call)
-                && one.fits.test(call)).findFirst();
+        return injections.stream().filter(one -> applies && one.moment.occursIn(call) && one.fits.test(call));
     }
 
     private static Injection failCall(Moment moment) {

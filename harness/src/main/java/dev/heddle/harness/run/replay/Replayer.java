@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.replay;
 
+import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Divergence;
@@ -73,12 +74,19 @@ public final class Replayer implements AutoCloseable {
 
     /** Replays a schedule and skips events that are not possible. Stops at the first violation. */
     public Result lenient(Schedule schedule, StepListener listener) {
-        return run(schedule, ScheduleReplay.lenient(schedule.events()), listener);
+        Result result = run(schedule, ScheduleReplay.lenient(schedule.events()), listener);
+        // Only a script diverges here, because none of its lines can be skipped.
+        return result.outcome instanceof Outcome.Diverged diverged
+                ? new Result(new Outcome.Passed(), List.of(diverged.divergence().event()))
+                : result;
     }
 
     /** Returns true if a replay's result may be due to changed timing, so that {@link #followingCalls} must decide. */
-    public static boolean mayHaveMissedCalls(Schedule schedule, Outcome outcome) {
+    public boolean mayHaveMissedCalls(Schedule schedule, Outcome outcome) {
         boolean silent = outcome instanceof Outcome.Passed || outcome instanceof Outcome.Diverged;
+        if (Script.isScript(schedule.events())) {
+            return silent && ScriptVariants.wasMissed(coordinator.selfChecks());
+        }
         return silent && !Retiming.namedFaults(schedule).isEmpty();
     }
 
@@ -87,6 +95,10 @@ public final class Replayer implements AutoCloseable {
      * call never comes counts as an event that is not possible.
      */
     public Result followingCalls(Schedule schedule, boolean lenient, StepListener listener) {
+        if (Script.isScript(schedule.events())) {
+            Schedule moved = new ScriptVariants(coordinator.selfChecks(), schedule).mostTelling();
+            return lenient ? lenient(moved, listener) : strict(moved, listener);
+        }
         CallLog calls = coordinator.world().port().calls();
         calls.alwaysKeep(Retiming.namedFaults(schedule).stream()
                 .map(fault -> fault.point().orElseThrow().call().route()).toList());
@@ -127,7 +139,7 @@ public final class Replayer implements AutoCloseable {
 
     private Result run(Schedule schedule, ScheduleReplay replay, StepListener listener) {
         checkNames(schedule, coordinator.target().nodes());
-        Outcome outcome = coordinator.run(schedule.header().seed(), replay, listener);
+        Outcome outcome = coordinator.selfChecks().replay(schedule, replay, listener);
         return new Result(replay.finish(outcome, coordinator.world().preemptions()), replay.skipped());
     }
 

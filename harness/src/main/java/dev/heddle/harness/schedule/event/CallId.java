@@ -42,7 +42,7 @@ public record CallId(Route route, int occurrence, String request, List<String> m
     }
 
     /** Parses a {@link #line}. Returns empty if the text has another form. */
-    static Optional<CallId> parse(String text) {
+    public static Optional<CallId> parse(String text) {
         Matcher parts = LINE.matcher(text);
         if (!parts.matches()) {
             return Optional.empty();

@@ -13,7 +13,6 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.call.Call;
 import dev.heddle.harness.world.call.CallSite;
 import dev.heddle.harness.world.delivery.Node;
-import dev.heddle.harness.world.delivery.Packet;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.SimulatedTime;
 import dev.heddle.harness.world.disk.DiskError;
@@ -61,19 +60,12 @@ final class Injector {
             if (call.isReplyToClient()) {
                 return inject(call.parties(), null, nanos);
             } else if (leg != null && (moment == Moment.EFFECT && !plan.answered()
-                    ? !world.isPending(leg.step()) : arrivesNext(leg.step()))) {
+                    ? !world.isPending(leg.step()) : world.time().arrivesNext(leg.step()))) {
                 calls.retainAll(List.of(call));
                 return inject(call.parties(), leg.step(), nanos);
             }
         }
         return null;
-    }
-
-    /** Returns true for the next step, and for a packet that arrives together with it, as part of one long write. */
-    private boolean arrivesNext(Pending leg) {
-        return leg == world.time().next() || leg instanceof Packet packet && packet.channel() != null
-                && world.time().next() instanceof Packet next && next.channel() == packet.channel()
-                && SimulatedTime.dueNanos(packet) <= world.time().nextNanos();
     }
 
     private Action inject(Call.Parties parties, Pending leg, long nanos) {

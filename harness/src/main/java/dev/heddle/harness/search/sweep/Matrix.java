@@ -54,6 +54,7 @@ public record Matrix(List<Cell> cells) {
         /** A limit ended the trial before its properties were decided, or before an expected redelivery. */
         UNDECIDED("undecided", "undecided"),
         PASSED("passed", "passed"),
+        WARNED("warned", "with a warning"),
         FAILED("failed", "failed");
 
         private final String id;
@@ -62,6 +63,11 @@ public record Matrix(List<Cell> cells) {
         CellStatus(String id, String words) {
             this.id = id;
             this.words = words;
+        }
+
+        /** Returns true if the trial has had its fault, and a result. */
+        public boolean isDecided() {
+            return compareTo(PASSED) >= 0;
         }
 
         /** Returns the key in JSON results. */

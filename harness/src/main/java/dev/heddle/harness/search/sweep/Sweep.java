@@ -37,6 +37,9 @@ public final class Sweep {
         /** Captures the execution that has just failed in the described trial. */
         Capture capture(long batch, Outcome outcome, String trial);
 
+        /** Reports the findings of the execution that has just passed, which was the described trial. */
+        void passed(long batch, String trial);
+
         /** Receives the cells that have been decided or discovered, and takes the remarks of the last execution. */
         void executed(Matrix cells);
     }
@@ -147,7 +150,9 @@ public final class Sweep {
     private Optional<Observations> runAlone(FaultTrial requests, Baseline known) {
         TrialExecution execution = new TrialExecution(context, known, Pace.THOROUGH, TrialSource.NONE);
         Outcome outcome = execution.run(requests);
-        if (!(outcome instanceof Outcome.Passed)) {
+        if (outcome instanceof Outcome.Passed) {
+            listener.passed(0, execution.words());
+        } else {
             listener.capture(0, outcome, execution.words()).report();
         }
         return execution.last().faults.map(phase -> phase.seen);

@@ -86,7 +86,9 @@ public record SweepContext(Coordinator coordinator, FuzzSettings settings, long 
 
     /** Returns the most commands in one execution. */
     int maxCommands() {
-        return settings.sendsCommands() ? settings.sweep().commands() : 0;
+        // Listed requests have trials of their own.
+        boolean hasCommands = settings.sendsCommands() && !settings.workload().isOnlyList();
+        return hasCommands ? settings.sweep().commands() : 0;
     }
 
     /** Returns the number of requests that follow a trial, or overtake its slow call. */

@@ -133,6 +133,7 @@ final class TrialBatch {
             throw cancelled;
         }
         if (outcome instanceof Outcome.Passed) {
+            listener.passed(number, execution.words());
             concludeJudged(execution);
             decideSuspects(execution);
         } else {

@@ -10,7 +10,6 @@ import dev.heddle.harness.search.sweep.SweepContext.Span;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.call.Call;
 import dev.heddle.harness.world.delivery.SimulatedTime;
-import dev.heddle.harness.world.host.NodeProcess;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -242,7 +241,7 @@ final class TrialPhase {
     private long requestNanos() {
         long calmNanos = seen.lastNewsNanos + context.nanos(Span.CALM);
         return fresh && seen.requests == 0 && calmNanos < world.time().nextNanos()
-                && allServe() && seen.open.isEmpty()
+                && world.isServing() && seen.open.isEmpty()
                         ? Math.min(calmNanos, nextRequest.dueNanos(world))
                         : nextRequest.dueNanos(world);
     }
@@ -252,12 +251,7 @@ final class TrialPhase {
         if (earliestEnd == PhaseEnd.LIMIT || seen.requests < plannedRequests) {
             return false;
         }
-        return (!fresh || injected == injectors.size()) && !seen.awaitsMore() && allServe();
-    }
-
-    private boolean allServe() {
-        return world.nodes().stream().allMatch(
-                node -> node.isServer() || !(node.handle() instanceof NodeProcess process) || process.isServing());
+        return (!fresh || injected == injectors.size()) && !seen.awaitsMore() && world.isServing();
     }
 
     /** Returns a round time shortly after the given one. */

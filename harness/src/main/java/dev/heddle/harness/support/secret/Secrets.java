@@ -3,6 +3,7 @@ package dev.heddle.harness.support.secret;
 import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.secret.SecretScanner.Range;
 import java.util.HexFormat;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -25,11 +26,27 @@ public final class Secrets {
     private static final String HASHED = MASKED + "#";
     private static final Pattern WITH_HASH = Pattern.compile(HASHED + "[0-9a-f]*");
 
+    /** Matches a value that is unlikely to occur in a text by chance. A word such as "password" would. */
+    private static final Pattern DISTINCTIVE = Pattern.compile("(?=.*[^a-z])(?!.*" + MASKED + ").{8,}");
+
+    /** The secrets that are masked even without a key, as among the values of a statement. */
+    private static final CopyOnWriteArrayList<String> KNOWN = new CopyOnWriteArrayList<>();
+
     private Secrets() {}
+
+    /** Masks a value in all texts from now on, unless it is short or an ordinary word. */
+    public static void alwaysMask(String value) {
+        if (DISTINCTIVE.matcher(value).matches()) {
+            KNOWN.addIfAbsent(value);
+        }
+    }
 
     /** Returns a string with its secrets masked, or null if the string is null. */
     public static String mask(String text) {
         String masked = text != null && text.contains(HASHED) ? WITH_HASH.matcher(text).replaceAll(MASKED) : text;
+        for (int i = 0; masked != null && i < KNOWN.size(); i++) {
+            masked = masked.replace(KNOWN.get(i), MASKED);
+        }
         // A secret with quotes or brackets can hide another one, which appears once the first is masked.
         for (String before = null; masked != null && !masked.equals(before);) {
             before = masked;

@@ -169,6 +169,11 @@ public final class Call {
         return circumstances.awaited && cause().hasReply();
     }
 
+    /** Returns the SQL of this call, or an empty string. */
+    public String statement() {
+        return purpose.statement();
+    }
+
     public boolean isMigration() {
         return stack().tool() == CallingTool.MIGRATION;
     }

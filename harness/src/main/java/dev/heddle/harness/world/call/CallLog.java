@@ -214,6 +214,11 @@ public final class CallLog {
         return context.request();
     }
 
+    /** Returns the last request that any client has sent. */
+    public ClientRequest latestRequest() {
+        return latest;
+    }
+
     /** Reports that the running code works for a request from now on. */
     public void workFor(ClientRequest request) {
         context.workFor(request);

@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
  *
  * @param text a short name, such as {@code insert into orders} or {@code POST /charges/*}
  * @param fingerprint a hash that tells calls with the same text apart, or 0
+ * @param statement the SQL of the call, or an empty string
  */
-public record CallPurpose(String text, Consequence consequence, int fingerprint) {
+public record CallPurpose(String text, Consequence consequence, int fingerprint, String statement) {
     private static final Pattern ARGUMENTS = Pattern.compile("(?s)\\s*[(\\[{\"?=].*");
     private static final Pattern ID = Pattern.compile("(?<![\\w-])(?!v\\d/)[\\w-]*\\d[\\w-]*");
     private static final Pattern READ =
@@ -32,6 +33,10 @@ public record CallPurpose(String text, Consequence consequence, int fingerprint)
 
     public CallPurpose {
         text = Secrets.mask(text);
+    }
+
+    public CallPurpose(String text, Consequence consequence, int fingerprint) {
+        this(text, consequence, fingerprint, "");
     }
 
     public CallPurpose(String text, Consequence consequence) {

@@ -111,6 +111,11 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         };
     }
 
+    /** Returns the client's request that caused this event, which may be {@link ClientRequest#NONE}. */
+    public final ClientRequest request() {
+        return request;
+    }
+
     /** Returns the position among all messages, timers and tasks created in the execution. */
     public final long serial() {
         return serial;

@@ -173,6 +173,22 @@ public final class SimulatedTime extends TimeModel {
         latencies.delayNext(from, to, nanos);
     }
 
+    /** Returns true for the next step, and for a packet that arrives together with it, as part of one long write. */
+    public boolean arrivesNext(Pending leg) {
+        if (leg == next()) {
+            return true;
+        }
+        return leg instanceof Packet packet && packet.channel() != null && next() instanceof Packet first
+                && first.channel() == packet.channel() && dueNanos(packet) <= nextNanos();
+    }
+
+    /** Changes the time at which a message or a task is due. Those behind it in its channel or mailbox wait for it. */
+    public void reschedule(Pending step, long dueNanos) {
+        assert !(step instanceof Timer timer && timer.armed()) : "an armed timer is due at its deadline";
+        step.dueNanos = dueNanos;
+        known = false;
+    }
+
     /** Deschedules an actor until the given time. */
     public void hold(Endpoint actor, long untilNanos) {
         actor.heldUntilNanos = untilNanos;

@@ -30,6 +30,7 @@ public final class ApplicationLog {
     private final StepNotes notes = new StepNotes();
     private Supplier<?> source = () -> null;
     private Consumer<String> onError = line -> {};
+    private Consumer<String> onException = text -> {};
     private boolean recording;
 
     /** Sets the function that implements {@link #current}. */
@@ -50,6 +51,11 @@ public final class ApplicationLog {
     /** Sets the listener for errors that the application logs or prints, even if no lines are recorded. */
     public void onError(Consumer<String> listener) {
         onError = listener;
+    }
+
+    /** Sets the listener for logged or printed text that names an exception, even if no lines are recorded. */
+    public void onException(Consumer<String> listener) {
+        onException = listener;
     }
 
     /** Starts or stops recording lines. */
@@ -83,7 +89,17 @@ public final class ApplicationLog {
             remember(line + "\n");
             onError.accept(line);
         }
+        if (level.equals("ERROR") || level.equals("WARN")) {
+            reportException(line);
+        }
         addFrom(source.get(), level, line);
+    }
+
+    private void reportException(String text) {
+        boolean mayNameOne = text.contains("Exception") || text.contains("Error");
+        if (mayNameOne && !text.startsWith("\tat ")) {
+            onException.accept(text);
+        }
     }
 
     /** @param actor the source of the line, whose string form is its name, or null for the system */
@@ -119,6 +135,7 @@ public final class ApplicationLog {
         if (isError(level, text)) {
             onError.accept(text);
         }
+        reportException(text);
         print(level, text);
     }
 

@@ -1,0 +1,38 @@
+package dev.heddle.harness.inject.command;
+
+import java.util.List;
+import java.util.Optional;
+
+/** A scenario's requests in their natural order, from a request file or a list of commands. */
+public record RequestList(List<ListedRequest> requests) {
+    public static final RequestList EMPTY = new RequestList(List.of());
+
+    /** The text between the name of a request and the body that replaces its own. */
+    public static final String WITH_BODY = " with the body ";
+
+    public RequestList {
+        requests = List.copyOf(requests);
+    }
+
+    public boolean isEmpty() {
+        return requests.isEmpty();
+    }
+
+    /** Returns the request that a command stands for, even if the command has another body. */
+    public Optional<ListedRequest> find(String command) {
+        String name = nameIn(command);
+        return requests.stream().filter(request -> request.name().equals(name)).findFirst();
+    }
+
+    /** Returns the body that a command names in place of its request's own. */
+    public static Optional<String> bodyIn(String command) {
+        int body = command.indexOf(WITH_BODY);
+        return body < 0 ? Optional.empty() : Optional.of(command.substring(body + WITH_BODY.length()));
+    }
+
+    /** Returns a command without its body. */
+    public static String nameIn(String command) {
+        int body = command.indexOf(WITH_BODY);
+        return body < 0 ? command : command.substring(0, body);
+    }
+}

@@ -1,0 +1,113 @@
+package dev.heddle.harness.inject.script;
+
+import dev.heddle.harness.inject.fault.CallFault;
+import dev.heddle.harness.schedule.event.CallId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The part of a {@link Script} whose outcome is compared with that of serial runs without faults. */
+public sealed interface Perturbation {
+    /** The perturbation of a plain serial run. */
+    Perturbation NONE = new InOrder(List.of());
+
+    /** Returns the requests in the order in which they are sent. */
+    List<ListedSend> sends();
+
+    /**
+     * A request among others that are sent with the same variables.
+     *
+     * @param copy 1 for the second of two equal requests, otherwise 0
+     * @param valueSet the number of its unique values. Equal requests with the same number are duplicates.
+     * @param captured false if later requests must not use its reply, as if that had been lost
+     */
+    record Slot(ListedSend send, int copy, int valueSet, boolean captured) {
+        public static Slot of(ListedSend send) {
+            return new Slot(send, 0, 0, true);
+        }
+
+        /** Returns the slots of two requests. */
+        public static List<Slot> ofPair(ListedSend first, ListedSend second, boolean sameValues) {
+            int copy = first.command().equals(second.command()) ? 1 : 0;
+            return List.of(of(first), new Slot(second, copy, sameValues ? 0 : copy, true));
+        }
+
+        public Slot withCapture(boolean isCaptured) {
+            return new Slot(send, copy, valueSet, isCaptured);
+        }
+    }
+
+    /** Requests one after another. Schedules can express only the forms of {@link Slot#ofPair}. */
+    record InOrder(List<Slot> slots) implements Perturbation {
+        @Override
+        public List<ListedSend> sends() {
+            return slots.stream().map(Slot::send).toList();
+        }
+    }
+
+    /**
+     * Two requests that overlap.
+     *
+     * @param hold the point at which the first waits for the second; empty if both are sent at once
+     * @param sameValues true if the second is an exact duplicate of the first, even in its unique values
+     */
+    record Overlap(ListedSend first, Optional<HoldPoint> hold, ListedSend second, boolean sameValues)
+            implements
+            Perturbation {
+        @Override
+        public List<ListedSend> sends() {
+            return List.of(first, second);
+        }
+
+        public List<Slot> slots() {
+            return Slot.ofPair(first, second, sameValues);
+        }
+
+        public Overlap holding(Optional<HoldPoint> other) {
+            return new Overlap(first, other, second, sameValues);
+        }
+    }
+
+    /**
+     * A request with a fault at one of its calls.
+     *
+     * @param move the name of the injection that causes the fault
+     */
+    record FailedCall(ListedSend send, CallFault fault, String move, CallId call) implements Perturbation {
+        @Override
+        public List<ListedSend> sends() {
+            return List.of(send);
+        }
+    }
+
+    /**
+     * A request that should change nothing: a GET, a PUT that has just been sent, or any request that is refused. If
+     * the setup has the same request, this one has the same unique values.
+     */
+    record Repetition(ListedSend send) implements Perturbation {
+        @Override
+        public List<ListedSend> sends() {
+            return List.of(send);
+        }
+    }
+
+    /**
+     * A crash of all the application's nodes just after a request's reply, and their restart.
+     *
+     * @param later the requests that follow the recovery
+     */
+    record Restart(ListedSend send, Stop stop, List<ListedSend> later) implements Perturbation {
+        /** The way in which the nodes stop. */
+        public enum Stop {
+            KILL,
+            POWER_LOSS,
+            /** The nodes keep running, and the same time passes. This is the reference. */
+            NONE
+        }
+
+        @Override
+        public List<ListedSend> sends() {
+            return Stream.concat(Stream.of(send), later.stream()).toList();
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package dev.heddle.harness.inject.script;
+
+import dev.heddle.harness.inject.command.ListedRequest;
+import dev.heddle.harness.inject.command.RequestList;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.ScriptLine;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A schedule that lists requests instead of times. Each request is sent once the one before it has settled, so a script
+ * stays valid if the service changes. It has no expected outcome: each replay runs the serial orders again.
+ *
+ * @param setup the requests that lead to the state in which the perturbation happens
+ */
+public record Script(List<ListedSend> setup, Perturbation perturbation, Waits waits) {
+    /**
+     * The times for which a script waits, in seconds.
+     *
+     * @param start the time before the first request, in addition to the startup
+     * @param pace the time after each reply
+     * @param shift the time after the setup. It changes the clock and the random numbers of a repeated reference.
+     * @param healing the time for which a difference may go away again
+     */
+    public record Waits(int start, int pace, int shift, int healing) {
+        public static final Waits SHORTEST = new Waits(0, 1, 0, 0);
+
+        public Waits withStart(int seconds) {
+            return new Waits(seconds, pace, shift, healing);
+        }
+
+        public Waits withPace(int seconds) {
+            return new Waits(start, seconds, shift, healing);
+        }
+
+        public Waits withShift(int seconds) {
+            return new Waits(start, pace, seconds, healing);
+        }
+
+        public Waits withHealing(int seconds) {
+            return new Waits(start, pace, shift, seconds);
+        }
+    }
+
+    public Script {
+        setup = List.copyOf(setup);
+    }
+
+    /** Returns true if a schedule is a script. */
+    public static boolean isScript(List<Event> events) {
+        return events.stream().anyMatch(ScriptLine.class::isInstance);
+    }
+
+    /**
+     * Reads the events of a schedule.
+     *
+     * @throws IllegalArgumentException if they are in an order that makes no sense
+     */
+    public static Script of(List<Event> events) {
+        return new ScriptFormat(events).read();
+    }
+
+    /** Returns the lines of this script in a schedule. */
+    public List<Event> events() {
+        return ScriptFormat.write(this);
+    }
+
+    public Script with(Perturbation other) {
+        return new Script(setup, other, waits);
+    }
+
+    public Script with(Waits other) {
+        return new Script(setup, perturbation, other);
+    }
+
+    public Script withSetup(List<ListedSend> other) {
+        return new Script(other, perturbation, waits);
+    }
+
+    /** Returns all requests in order. */
+    public List<ListedSend> sends() {
+        return Stream.concat(setup.stream(), perturbation.sends().stream()).toList();
+    }
+
+    /** Returns the first request that the list lacks, or that needs the reply to a request that is not sent earlier. */
+    public Optional<ListedSend> firstImpossible(RequestList list) {
+        Set<String> sent = new HashSet<>();
+        List<ListedSend> sends = sends();
+        for (int i = 0; i < sends.size(); i++) {
+            Optional<ListedRequest> request = list.find(sends.get(i).command());
+            if (request.isEmpty() || !sent.containsAll(request.get().links().needs())) {
+                return Optional.of(sends.get(i));
+            }
+            // The requests of a pair do not see each other's replies.
+            if (i < setup.size() || perturbation instanceof Perturbation.Restart) {
+                sent.add(sends.get(i).name());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the scripts that lack one request, or one run of equal requests. A plain serial run has none. */
+    public List<Script> reductions() {
+        if (perturbation.equals(Perturbation.NONE)) {
+            // Without its predecessors, a request may fail for another reason.
+            return List.of();
+        }
+        List<Script> smaller = new ArrayList<>();
+        if (perturbation instanceof Perturbation.Restart restart) {
+            withoutOne(restart.later()).forEach(
+                    later -> smaller.add(with(new Perturbation.Restart(restart.send(), restart.stop(), later))));
+        }
+        withoutOne(setup).forEach(fewer -> smaller.add(withSetup(fewer)));
+        return smaller;
+    }
+
+    private static List<List<ListedSend>> withoutOne(List<ListedSend> sends) {
+        List<List<ListedSend>> lists = new ArrayList<>();
+        for (int i = sends.size() - 1; i >= 0; i--) {
+            ListedSend removed = sends.get(i);
+            lists.add(sends.stream().filter(send -> !send.equals(removed)).toList());
+        }
+        return lists.stream().distinct().toList();
+    }
+}

@@ -1,0 +1,64 @@
+package dev.heddle.harness.invariant.outcome;
+
+import java.util.Comparator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The place where facts of one kind come from.
+ *
+ * @param name the table, the class of the event, the request or the actor
+ * @param part the path of a collection within a document, such as {@code articles[]}, or an empty string
+ */
+public record FactSource(SourceKind kind, String name, String part) implements Comparable<FactSource> {
+    private static final Comparator<FactSource> ORDER =
+            Comparator.comparing(FactSource::kind).thenComparing(FactSource::name).thenComparing(FactSource::part);
+
+    /** The parts of an outcome. */
+    public enum SourceKind {
+        ROW("the table %s"),
+        EVENT("the stored %s"),
+        CALL("the call %s"),
+        READ("the reply to %s"),
+        STATE("the state of %s");
+
+        private final String format;
+
+        SourceKind(String format) {
+            this.format = format;
+        }
+
+        /** Returns true for data that outlives a crash of the application. */
+        public boolean isStored() {
+            return this == ROW || this == EVENT;
+        }
+    }
+
+    public FactSource(SourceKind kind, String name) {
+        this(kind, name, "");
+    }
+
+    /** Returns the source of the whole document. */
+    public FactSource whole() {
+        return new FactSource(kind, name);
+    }
+
+    /** Returns a phrase such as {@code the table wallets}. */
+    public String words() {
+        return kind.format.formatted(name) + (part.isEmpty() ? "" : " at " + part);
+    }
+
+    /** Returns the name of one field, such as {@code wallets.cents} or {@code GET /tags: tags[].name}. */
+    public String nameOf(String field) {
+        String path = Stream.of(part, field).filter(text -> !text.isEmpty()).collect(Collectors.joining("."));
+        if (path.isEmpty()) {
+            return name;
+        }
+        return name + (kind.isStored() ? "." : ": ") + path;
+    }
+
+    @Override
+    public int compareTo(FactSource other) {
+        return ORDER.compare(this, other);
+    }
+}

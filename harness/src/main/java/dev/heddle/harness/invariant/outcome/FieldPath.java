@@ -1,0 +1,21 @@
+package dev.heddle.harness.invariant.outcome;
+
+import java.util.Locale;
+
+/** A column, or a path in a document. */
+public record FieldPath(FactSource source, String field) implements Comparable<FieldPath> {
+    /** Returns a name such as {@code wallets.cents}. */
+    public String words() {
+        return source.nameOf(field);
+    }
+
+    /** Returns the last name in the path, in lower case and without separators, so that columns match JSON members. */
+    public String plainName() {
+        return field.substring(field.lastIndexOf('.') + 1).replace("_", "").toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public int compareTo(FieldPath other) {
+        return source.equals(other.source) ? field.compareTo(other.field) : source.compareTo(other.source);
+    }
+}

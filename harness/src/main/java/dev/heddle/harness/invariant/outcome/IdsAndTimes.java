@@ -1,0 +1,49 @@
+package dev.heddle.harness.invariant.outcome;
+
+import java.util.regex.Pattern;
+
+/** The forms by which ids and times are recognized. */
+final class IdsAndTimes {
+    static final String ID = "<id>";
+    static final String TIME = "<time>";
+
+    static final Pattern TIMESTAMP = Pattern.compile(
+            "\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d(:\\d\\d)?(\\.\\d+)?(Z|[+-]\\d\\d(:?\\d\\d)?)?(\\[[\\w/]+])?"
+                    + "|\\w{3}, \\d\\d? \\w{3} \\d{4} \\d\\d:\\d\\d:\\d\\d GMT");
+
+    /** Matches a UUID, with or without hyphens, a ULID, and an object id of MongoDB. */
+    static final Pattern RANDOM_ID = Pattern.compile("(?<![0-9A-Za-z])("
+            + "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\p{XDigit}{32}|[0-7][0-9A-HJKMNP-TV-Z]{25}"
+            + "|[0-9a-f]{24})(?![0-9A-Za-z])");
+
+    static final Pattern DIGITS = Pattern.compile("\\d+");
+
+    /** Matches {@code id}, {@code user_id} and {@code userId}, but not {@code paid}. */
+    private static final Pattern ID_NAME = Pattern.compile("(.*[._-])?(?i:ids?)|.*[a-z\\d](Ids?|ID)");
+
+    private IdsAndTimes() {}
+
+    static boolean isIdOrTime(String text) {
+        return DIGITS.matcher(text).matches() || RANDOM_ID.matcher(text).find() || TIMESTAMP.matcher(text).find();
+    }
+
+    /** Returns true if a field holds the id of its own record or of another. */
+    static boolean holdsId(Fact fact, String field) {
+        String name = field.isEmpty() ? fact.source().part().replace("[]", "") : field;
+        return fact.generated().contains(field) || ID_NAME.matcher(name).matches();
+    }
+
+    /** Returns true if a field holds the id of its own record. */
+    static boolean isKey(Fact fact, String field) {
+        return fact.generated().contains(field) || field.equalsIgnoreCase("id");
+    }
+
+    /** Returns a value without the quotes of a string. */
+    static String unquoted(String value) {
+        return isString(value) ? value.substring(1, value.length() - 1) : value;
+    }
+
+    static boolean isString(String value) {
+        return value.startsWith("\"");
+    }
+}

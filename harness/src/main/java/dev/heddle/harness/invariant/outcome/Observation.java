@@ -1,0 +1,47 @@
+package dev.heddle.harness.invariant.outcome;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * The outcome of some requests at one moment, without masks.
+ *
+ * @param counts the number of times that each fact has been added to the {@link StartingState}; negative if removed
+ * @param oldIds the ids in the starting state
+ * @param newIds the keys of the records that have been stored since
+ */
+public record Observation(Map<Fact, Integer> counts, Set<String> oldIds, Set<String> newIds) {
+    /** Returns the part of this observation that comes from some sources. */
+    public Observation only(Predicate<FactSource> wanted) {
+        Map<Fact, Integer> kept = new LinkedHashMap<>(counts);
+        kept.keySet().removeIf(fact -> !wanted.test(fact.source()));
+        return new Observation(kept, oldIds, newIds);
+    }
+
+    /** Returns this observation with each fact replaced. */
+    public Observation map(UnaryOperator<Fact> change) {
+        Map<Fact, Integer> changed = new LinkedHashMap<>();
+        counts.forEach((fact, count) -> changed.merge(change.apply(fact), count, Integer::sum));
+        return new Observation(changed, oldIds, newIds);
+    }
+
+    /** Returns this observation with further facts. */
+    public Observation plus(List<Fact> facts) {
+        Map<Fact, Integer> all = new LinkedHashMap<>(counts);
+        facts.forEach(fact -> all.merge(fact, 1, Integer::sum));
+        return new Observation(all, oldIds, newIds);
+    }
+
+    /** Returns the tables, requests and other whole sources that have a fact. */
+    public SortedSet<FactSource> sources() {
+        return counts.keySet().stream().map(fact -> fact.source().whole())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,186 @@
+package dev.heddle.harness.invariant.outcome;
+
+import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.Escapes;
+import dev.heddle.harness.support.text.Excerpt;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The difference between an outcome and a reference. Both lists are sorted.
+ *
+ * @param extra the facts that only the outcome has
+ * @param missing the facts that only the reference has
+ */
+public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
+    private static final Comparator<Fact> ORDER =
+            Comparator.comparing(Fact::source).thenComparing(fact -> fact.fields().toString());
+
+    private static final int MAX_VALUE_LENGTH = 40;
+    private static final int MAX_FIELDS = 5;
+
+    /** @param surplus the count of each fact in the outcome, less its count in the reference */
+    static OutcomeDiff of(Map<Fact, Integer> surplus) {
+        List<Fact> extra = new ArrayList<>();
+        List<Fact> missing = new ArrayList<>();
+        surplus.forEach(
+                (fact, count) -> (count > 0 ? extra : missing).addAll(Collections.nCopies(Math.abs(count), fact)));
+        return new OutcomeDiff(extra.stream().sorted(ORDER).toList(), missing.stream().sorted(ORDER).toList());
+    }
+
+    public boolean isEmpty() {
+        return extra.isEmpty() && missing.isEmpty();
+    }
+
+    /** Returns the number of values that differ. */
+    public int size() {
+        return valuesOnlyIn(extra, missing).values().stream().mapToInt(List::size).sum()
+                + valuesOnlyIn(missing, extra).values().stream().mapToInt(List::size).sum();
+    }
+
+    public SortedSet<FactSource> sources() {
+        return Stream.concat(extra.stream(), missing.stream()).map(Fact::source)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the values that only the reference has. */
+    public SortedMap<FieldPath, List<String>> missingValues() {
+        return valuesOnlyIn(missing, extra);
+    }
+
+    /** Returns the fields in which each side has a value that the other lacks. */
+    public SortedSet<FieldPath> changedValues() {
+        SortedSet<FieldPath> changed = new TreeSet<>(valuesOnlyIn(extra, missing).keySet());
+        changed.retainAll(missingValues().keySet());
+        return changed;
+    }
+
+    /** Returns the fields whose values differ in any way. */
+    public SortedSet<FieldPath> fields() {
+        SortedSet<FieldPath> all = new TreeSet<>(valuesOnlyIn(extra, missing).keySet());
+        all.addAll(missingValues().keySet());
+        return all;
+    }
+
+    private static SortedMap<FieldPath, List<String>> valuesOnlyIn(List<Fact> facts, List<Fact> others) {
+        SortedMap<FieldPath, List<String>> values = new TreeMap<>();
+        for (Fact fact : facts) {
+            fact.fields().forEach((field, value) -> values
+                    .computeIfAbsent(new FieldPath(fact.source(), field), first -> new ArrayList<>()).add(value));
+        }
+        for (Fact other : others) {
+            other.fields().forEach((field, value) -> values
+                    .getOrDefault(new FieldPath(other.source(), field), new ArrayList<>()).remove(value));
+        }
+        values.values().removeIf(List::isEmpty);
+        return values;
+    }
+
+    /** Returns the difference without some fields. */
+    public OutcomeDiff ignoring(Predicate<FieldPath> ignored) {
+        Map<Fact, Integer> surplus = new LinkedHashMap<>();
+        extra.forEach(fact -> surplus.merge(without(fact, ignored), 1, Integer::sum));
+        missing.forEach(fact -> surplus.merge(without(fact, ignored), -1, Integer::sum));
+        surplus.keySet().removeIf(fact -> fact.fields().isEmpty());
+        return of(surplus);
+    }
+
+    private static Fact without(Fact fact, Predicate<FieldPath> ignored) {
+        SortedMap<String, String> kept = new TreeMap<>(fact.fields());
+        kept.keySet().removeIf(field -> ignored.test(new FieldPath(fact.source(), field)));
+        return new Fact(fact.source(), kept, fact.generated());
+    }
+
+    /** Returns a clause for each difference, such as {@code wallets.cents is 25, not 50}. Secrets are masked. */
+    public List<String> clauses() {
+        List<String> clauses = new ArrayList<>();
+        for (FactSource source : sources()) {
+            List<Fact> unmatched = new ArrayList<>(ofSource(missing, source));
+            for (Fact fact : ofSource(extra, source)) {
+                Optional<Fact> counterpart =
+                        unmatched.stream().min(Comparator.comparing(other -> differingFields(fact, other).size()));
+                counterpart.ifPresent(unmatched::remove);
+                clauses.add(counterpart.map(other -> changed(fact, other)).orElseGet(() -> added(fact)));
+            }
+            unmatched.forEach(fact -> clauses.add(lacking(fact)));
+        }
+        return clauses;
+    }
+
+    private static List<Fact> ofSource(List<Fact> facts, FactSource source) {
+        return facts.stream().filter(fact -> fact.source().equals(source)).toList();
+    }
+
+    private static List<String> differingFields(Fact one, Fact other) {
+        return Stream.concat(one.fields().keySet().stream(), other.fields().keySet().stream()).distinct()
+                .filter(field -> !Objects.equals(one.fields().get(field), other.fields().get(field))).toList();
+    }
+
+    private static String changed(Fact actual, Fact expected) {
+        List<String> fields = differingFields(actual, expected);
+        if (fields.contains(ReadFacts.STATUS)) {
+            return actual.source().name() + " gets " + actual.fields().get(ReadFacts.STATUS) + ", not "
+                    + expected.fields().get(ReadFacts.STATUS);
+        }
+        List<String> parts = new ArrayList<>();
+        for (String field : fields) {
+            parts.add((parts.isEmpty() ? actual.source().nameOf(field) : field) + " is " + shown(actual, field)
+                    + ", not " + shown(expected, field));
+        }
+        return String.join(", and ", parts.subList(0, Math.min(parts.size(), MAX_FIELDS)));
+    }
+
+    private static String added(Fact fact) {
+        return switch (fact.source().kind()) {
+            case CALL -> "there is an extra call " + fact.source().name() + " " + shown(fact);
+            case EVENT -> "there is an extra " + fact.source().name() + " " + shown(fact);
+            case ROW -> fact.source().nameOf("") + " has the extra row " + shown(fact);
+            case READ, STATE -> fact.source().words() + " also has " + shown(fact);
+        };
+    }
+
+    private static String lacking(Fact fact) {
+        return switch (fact.source().kind()) {
+            case CALL -> "the call " + fact.source().name() + " " + shown(fact) + " is missing";
+            case EVENT -> "the " + fact.source().name() + " " + shown(fact) + " is missing";
+            case ROW -> fact.source().nameOf("") + " lacks the row " + shown(fact);
+            case READ, STATE -> fact.source().words() + " lacks " + shown(fact);
+        };
+    }
+
+    private static String shown(Fact fact) {
+        if (fact.fields().containsKey("")) {
+            return shown(fact, "");
+        }
+        List<String> telling = fact.fields().keySet().stream()
+                .filter(field -> !fact.fields().get(field).matches("\"?<\\w+>\"?|" + Fact.NULL))
+                .map(field -> field + "=" + shown(fact, field)).toList();
+        return "{" + Excerpt.ofList(telling, MAX_FIELDS) + "}";
+    }
+
+    private static String shown(Fact fact, String field) {
+        if (!fact.fields().containsKey(field)) {
+            return "absent";
+        }
+        String value = fact.fields().get(field);
+        if (Secrets.isSecret(field, IdsAndTimes.unquoted(value))) {
+            return Secrets.MASKED;
+        }
+        // A new id differs from run to run, but a report must be the same for every run of the bug.
+        String stable = IdsAndTimes.RANDOM_ID.matcher(value).replaceAll(IdsAndTimes.ID);
+        return Escapes.escape(Excerpt.of(stable, MAX_VALUE_LENGTH));
+    }
+}

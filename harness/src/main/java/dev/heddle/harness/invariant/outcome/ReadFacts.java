@@ -1,0 +1,36 @@
+package dev.heddle.harness.invariant.outcome;
+
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The facts of replies. */
+public final class ReadFacts {
+    /** The field with the HTTP status. No JSON member has this name in practice. */
+    public static final String STATUS = "(status)";
+
+    private ReadFacts() {}
+
+    /** Returns the fact that a request has got no reply. */
+    public static List<Fact> ofMissingReply(String request) {
+        return List.of(status(request, "no reply"));
+    }
+
+    private static Fact status(String request, String status) {
+        return new Fact(new FactSource(FactSource.SourceKind.READ, request, STATUS),
+                new TreeMap<>(Map.of(STATUS, status)), Set.of());
+    }
+
+    /** Returns the facts of an HTTP reply. The body of an error says nothing about the data, and is left out. */
+    public static List<Fact> ofHttp(String request, int status, Object body) {
+        FactSource source = new FactSource(FactSource.SourceKind.READ, request);
+        List<Fact> facts = new ArrayList<>(List.of(status(request, Integer.toString(status))));
+        if (status < HttpURLConnection.HTTP_BAD_REQUEST) {
+            facts.addAll(Fact.ofDocument(source, body));
+        }
+        return facts;
+    }
+}

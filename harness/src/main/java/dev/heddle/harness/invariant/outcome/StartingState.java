@@ -1,0 +1,59 @@
+package dev.heddle.harness.invariant.outcome;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+
+/** The facts that exist before the compared requests. Large tables are left out of an {@link Observation} this way. */
+public final class StartingState {
+    private final Map<Fact, Integer> counts = new LinkedHashMap<>();
+    private final Set<String> ids = new HashSet<>();
+    private final Set<List<Object>> keys = new HashSet<>();
+
+    public StartingState(List<Fact> facts) {
+        for (Fact fact : facts) {
+            counts.merge(fact, 1, Integer::sum);
+            fact.fields().forEach((field, value) -> addIds(fact, field, IdsAndTimes.unquoted(value)));
+        }
+    }
+
+    private void addIds(Fact fact, String field, String value) {
+        IdsAndTimes.RANDOM_ID.matcher(value).results().map(MatchResult::group).forEach(ids::add);
+        if (IdsAndTimes.holdsId(fact, field)) {
+            ids.add(value);
+            keys.add(List.of(fact.source(), field, value));
+        }
+    }
+
+    /**
+     * Returns the changes since this state.
+     *
+     * @param kept the facts of the same sources as this state
+     * @param others the replies to reads and the states of actors
+     */
+    public Observation observe(List<Fact> kept, List<Fact> others) {
+        Map<Fact, Integer> changes = new LinkedHashMap<>();
+        kept.forEach(fact -> changes.merge(fact, 1, Integer::sum));
+        counts.forEach((fact, count) -> changes.merge(fact, -count, Integer::sum));
+        changes.values().removeIf(count -> count == 0);
+        Set<String> newIds = new HashSet<>();
+        changes.keySet().forEach(fact -> newIds.addAll(newKeysOf(fact)));
+        others.forEach(fact -> changes.merge(fact, 1, Integer::sum));
+        return new Observation(changes, ids, newIds);
+    }
+
+    private List<String> newKeysOf(Fact fact) {
+        List<String> added = new ArrayList<>();
+        fact.fields().forEach((field, written) -> {
+            String value = IdsAndTimes.unquoted(written);
+            if (IdsAndTimes.isKey(fact, field) && !keys.contains(List.of(fact.source(), field, value))) {
+                added.add(value);
+            }
+        });
+        return added;
+    }
+}

@@ -1,0 +1,305 @@
+package dev.heddle.harness.run;
+
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.phase.BeginRecovery;
+import dev.heddle.harness.inject.phase.Boot;
+import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.Finding;
+import dev.heddle.harness.invariant.Finding.Weight;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.invariant.outcome.Masks;
+import dev.heddle.harness.run.compare.Comparison;
+import dev.heddle.harness.run.health.ErrorReply;
+import dev.heddle.harness.run.health.RecurrenceWatch;
+import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.run.script.Routine;
+import dev.heddle.harness.run.script.ScriptClient;
+import dev.heddle.harness.run.script.ScriptPlayer;
+import dev.heddle.harness.run.script.Transcript;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.Intervention;
+import dev.heddle.harness.support.text.Escapes;
+import dev.heddle.harness.world.LoggedExceptions.Logged;
+import dev.heddle.harness.world.SearchPosition;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.error.HookError;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The runner of one coordinator's {@link SelfCheck}s. It plays scripts, and judges an execution that has passed by
+ * running its references in a second world, so that the execution itself can still be read.
+ */
+public final class SelfCheckRunner {
+    /** The delay after which a service that has failed its first requests is taken to be ready. */
+    public static final int READY_SECONDS = 60;
+
+    private static final int MAX_CACHED_REFERENCES = 64;
+
+    private final Coordinator coordinator;
+    private final Set<String> enabled;
+    private final Workload workload;
+
+    /** The references that have run. They depend only on the script and the seed. */
+    private final Map<Long, Map<Script, Transcript>> references = new HashMap<>();
+
+    private Optional<Transcript> transcript = Optional.empty();
+
+    SelfCheckRunner(Coordinator coordinator, List<Invariant> invariants) {
+        this.coordinator = coordinator;
+        enabled = invariants.stream().filter(SelfCheck.class::isInstance).map(Invariant::id)
+                .collect(Collectors.toSet());
+        workload = coordinator.target().workload();
+    }
+
+    /** Returns true if the self-check with this id is among the coordinator's invariants. */
+    public boolean isEnabled(String check) {
+        return enabled.contains(check);
+    }
+
+    /** Runs a script from a fresh start, followed by a recovery phase. The outcome leaves out the findings. */
+    public Outcome play(long seed, Script script, StepListener listener) {
+        return play(seed, script, listener, SearchPosition.OTHER);
+    }
+
+    /** Like {@link #play(long, Script, StepListener)}, at a position in a search. */
+    public Outcome play(long seed, Script script, StepListener listener, SearchPosition position) {
+        transcript = Optional.empty();
+        Function<ScriptPlayer, Routine> program = player -> player.afterStartup(script.waits(),
+                () -> Routine.of(player.play(script, played -> transcript = Optional.of(played)),
+                        player.beginRecovery(coordinator.target().recoveryMillis())));
+        return coordinator.run(seed, new ScriptStrategy(workload, Optional.of(script), program), listener, position);
+    }
+
+    /** Runs an execution that may play any number of scripts, and so has no schedule. */
+    public Outcome improvise(long seed, Function<ScriptPlayer, Routine> program) {
+        return coordinator.run(seed, new ScriptStrategy(workload, Optional.empty(), program), StepListener.NONE);
+    }
+
+    /** Returns the transcript of the last script that was played, unless its execution has ended before it. */
+    public Optional<Transcript> transcript() {
+        return transcript;
+    }
+
+    /**
+     * Replays a schedule. A finding is a violation if the schedule has recorded it, or if it is a failure.
+     *
+     * @param strategy follows the schedule, unless that is a script
+     */
+    public Outcome replay(Schedule schedule, Strategy strategy, StepListener listener) {
+        long seed = schedule.header().seed();
+        if (!Script.isScript(schedule.events())) {
+            return withFindings(coordinator.run(seed, strategy, listener), schedule.header());
+        }
+        transcript = Optional.empty();
+        Script script = scriptOf(schedule);
+        Optional<ListedSend> impossible = script.firstImpossible(workload.requestList());
+        if (impossible.isPresent()) {
+            return divergenceAt(schedule, impossible.get().command(),
+                    "the scenario's requests lack it, or a request that it needs");
+        }
+        Outcome outcome = withFindings(play(seed, script, listener), schedule.header());
+        if (!(outcome instanceof Outcome.Passed)) {
+            return outcome;
+        }
+        return whyVacuous(script).map(reason -> divergenceAt(schedule, lastCommandOf(script), reason)).orElse(outcome);
+    }
+
+    /**
+     * Reads the script of a schedule.
+     *
+     * @throws HookError if its lines are in an order that makes no sense
+     */
+    public static Script scriptOf(Schedule schedule) {
+        try {
+            return Script.of(schedule.events());
+        } catch (IllegalArgumentException invalid) {
+            throw HookError.wrong("the schedule", "is invalid: " + invalid.getMessage());
+        }
+    }
+
+    /** Returns the reason why the script that has just passed has tested nothing, if there is one. */
+    private Optional<String> whyVacuous(Script script) {
+        if (transcript.isEmpty() || transcript.get().progress() == Transcript.Progress.CUT_SHORT) {
+            return Optional.of("the system did not start, or was too busy to finish the script");
+        }
+        if (!transcript.get().isComplete()) {
+            return Optional.of("its call or message never comes");
+        }
+        boolean mustSucceed = script.perturbation() instanceof Perturbation.Overlap
+                || script.perturbation() instanceof Perturbation.Restart;
+        if (mustSucceed && transcript.get().compared().stream().noneMatch(Exchange::succeeded)) {
+            return Optional.of("it " + transcript.get().compared().get(0).result());
+        }
+        return Optional.empty();
+    }
+
+    private static String lastCommandOf(Script script) {
+        return script.perturbation().sends().stream().findFirst().map(ListedSend::command).orElse("");
+    }
+
+    private static Outcome divergenceAt(Schedule schedule, String command, String reason) {
+        List<Event> events = schedule.events();
+        int index = IntStream.range(0, events.size())
+                .filter(i -> events.get(i).line().endsWith(Escapes.escape(command))).max().orElse(0);
+        return new Outcome.Diverged(new Divergence(index + 1, events.get(index).line(), reason, List.of()));
+    }
+
+    private Outcome withFindings(Outcome outcome, Header header) {
+        List<Finding> all = outcome instanceof Outcome.Passed ? findings() : List.of();
+        return all.stream().filter(finding -> finding.violation().sameSignature(header.violation())).findFirst()
+                .or(() -> all.stream().filter(finding -> !finding.isWarning()).findFirst())
+                .<Outcome>map(finding -> Outcome.Violated.ofLiveness(finding.violation())).orElse(outcome);
+    }
+
+    /** Returns the findings of the last execution, which must have passed. This may run references. */
+    public List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>();
+        comparison().flatMap(Comparison::finding).ifPresent(findings::add);
+        if (isEnabled(SelfCheck.NO_SERVER_ERROR.id())) {
+            ErrorReply.in(coordinator.world(), workload.catalog())
+                    .forEach(error -> judge(error).ifPresent(findings::add));
+        }
+        findings.addAll(recurrences());
+        return findings.stream().filter(finding -> enabled.contains(finding.violation().invariant())).toList();
+    }
+
+    /** Returns the findings for the exceptions that were still recurring when the last execution ended. */
+    public List<Finding> recurrences() {
+        return coordinator.recurringExceptions().stream().map(this::judge).toList();
+    }
+
+    /** Returns true if the last execution has ended with an exception that has recurred only since its first fault. */
+    public boolean hasNewRecurrence() {
+        return !coordinator.world().faultFree() && !coordinator.recurringExceptions().isEmpty();
+    }
+
+    /** Returns the decided comparison of the last execution, if that has played a whole script. */
+    public Optional<Comparison> comparison() {
+        if (coordinator.script().isEmpty() || transcript.filter(Transcript::isComplete).isEmpty()) {
+            return Optional.empty();
+        }
+        Map<Script, Transcript> runs = referencesOfLastSeed();
+        Comparison comparison = new Comparison(coordinator.script().get(), transcript.get(),
+                new Comparison.Known(workload.requestList(), Masks.BUILT_IN), runs);
+        for (Optional<Script> next = comparison.nextReference(); next.isPresent(); next = comparison.nextReference()) {
+            runs.put(next.get(), runReference(next.get()));
+        }
+        return Optional.of(comparison);
+    }
+
+    private Map<Script, Transcript> referencesOfLastSeed() {
+        if (references.values().stream().mapToInt(Map::size).sum() > MAX_CACHED_REFERENCES) {
+            references.clear();
+        }
+        return references.computeIfAbsent(coordinator.world().seed(), first -> new HashMap<>());
+    }
+
+    private Transcript runReference(Script script) {
+        SelfCheckRunner second = coordinator.forReferences().selfChecks();
+        second.play(coordinator.world().seed(), script, StepListener.NONE);
+        return second.transcript.orElse(Transcript.UNFINISHED);
+    }
+
+    private Optional<Finding> judge(ErrorReply error) {
+        if (coordinator.script().isPresent()) {
+            return judgeInScript(error, coordinator.script().get());
+        }
+        // Random executions send listed requests in orders that nobody has promised to work.
+        if (workload.requestList().find(error.request()).isPresent()) {
+            return Optional.empty();
+        }
+        if (!error.occasion().servedBefore() && !recursOnceReady(error)) {
+            return Optional.empty();
+        }
+        return Optional.of(error.occasion().serial()
+                ? error.finding(Weight.FAILURE, "in a serial run without faults")
+                : error.finding(Weight.WARNING, "when requests overlap, without any fault"));
+    }
+
+    private static Optional<Finding> judgeInScript(ErrorReply error, Script script) {
+        String client = error.occasion().client();
+        if (script.perturbation().equals(Perturbation.NONE) && !client.equals(Workload.PROBER)) {
+            return Optional.of(error.finding(Weight.FAILURE, "in a serial run without faults"));
+        }
+        if (!ScriptClient.OF_PAIR.contains(client)) {
+            return Optional.empty();
+        }
+        boolean overlaps = script.perturbation() instanceof Perturbation.Overlap;
+        return Optional.of(error.finding(
+                Weight.WARNING, overlaps ? "when requests overlap, without any fault" : "when it is sent again"));
+    }
+
+    /** Returns true if the error also occurs if the whole execution happens later. */
+    private boolean recursOnceReady(ErrorReply error) {
+        long delayNanos = TimeUnit.SECONDS.toNanos(READY_SECONDS);
+        List<Event> later =
+                coordinator.events().stream().<Event>map(event -> ((At) event).delayed(delayNanos)).toList();
+        return ErrorReply.in(runCommands(later).world(), workload.catalog()).stream()
+                .anyMatch(again -> again.kind().equals(error.kind()));
+    }
+
+    private Finding judge(Logged logged) {
+        boolean needsFault = !coordinator.world().faultFree() && runWithoutFaults().recurringExceptions().stream()
+                .noneMatch(again -> again.kind().equals(logged.kind()));
+        return RecurrenceWatch.findingOf(logged, needsFault ? Weight.FAILURE : Weight.WARNING);
+    }
+
+    /** Runs the requests of the last execution for just as long, and returns the coordinator of that run. */
+    private Coordinator runWithoutFaults() {
+        if (coordinator.script().isEmpty()) {
+            return runCommands(coordinator.events());
+        }
+        Script script = coordinator.script().get();
+        Coordinator second = coordinator.forReferences();
+        second.selfChecks().play(coordinator.world().seed(),
+                new Script(script.sends(), Perturbation.NONE, script.waits()), StepListener.NONE);
+        return second;
+    }
+
+    /** Runs the commands among some events, and a recovery phase at the time of the last event. */
+    private Coordinator runCommands(List<Event> events) {
+        Deque<At> left = new ArrayDeque<>();
+        events.stream().filter(event -> At.plain(event) instanceof Command).forEach(event -> left.add((At) event));
+        int recoveryMillis = Math.max(1, coordinator.target().recoveryMillis());
+        left.add(new At(events.get(events.size() - 1).atNanos(), new BeginRecovery(recoveryMillis)));
+        Coordinator second = coordinator.forReferences();
+        second.run(coordinator.world().seed(), world -> nextOf(left, world), StepListener.NONE);
+        return second;
+    }
+
+    private static Action nextOf(Deque<At> events, World world) {
+        Optional<Node> unstarted = world.nodes().stream().filter(node -> node.incarnation() == 0).findFirst();
+        if (unstarted.isPresent()) {
+            return new Boot(unstarted.get().name());
+        }
+        if (events.isEmpty()) {
+            return null;
+        }
+        Action due = world.model().dueBefore(events.element());
+        if (due != null) {
+            return due;
+        }
+        At next = events.remove();
+        return new Intervention(next.nanos(), (Action) next.event());
+    }
+}

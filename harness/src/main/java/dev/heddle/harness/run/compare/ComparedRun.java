@@ -1,0 +1,64 @@
+package dev.heddle.harness.run.compare;
+
+import dev.heddle.harness.inject.command.ListedRequest;
+import dev.heddle.harness.inject.command.RequestList;
+import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.Evidence;
+import dev.heddle.harness.invariant.Finding;
+import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.OutcomeDiff;
+import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.run.script.Transcript;
+import dev.heddle.harness.support.text.Quantity;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A run of a script that is to be judged. */
+record ComparedRun(Script script, Transcript transcript, RequestList list) {
+    private static final int MAX_CLAUSES = 4;
+
+    ListedRequest.Semantics semanticsOf(ListedSend send) {
+        return list.find(send.command()).orElseThrow().semantics();
+    }
+
+    /** Returns the requests that took part in the perturbation. */
+    List<Exchange> compared() {
+        return transcript.compared();
+    }
+
+    /** Returns the words of a difference, on one line. */
+    static String words(OutcomeDiff difference) {
+        List<String> clauses = difference.clauses();
+        String shown = String.join("; ", clauses.subList(0, Math.min(clauses.size(), MAX_CLAUSES)));
+        int omitted = clauses.size() - MAX_CLAUSES;
+        return omitted > 0 ? shown + "; and " + Quantity.of(omitted, "more difference") : shown;
+    }
+
+    /** Returns the part of a difference that is closest to its cause. A read mostly repeats what is stored. */
+    static OutcomeDiff core(OutcomeDiff difference) {
+        OutcomeDiff withoutReads = difference.ignoring(path -> path.source().kind() == FactSource.SourceKind.READ);
+        return withoutReads.isEmpty() ? difference : withoutReads;
+    }
+
+    /**
+     * Returns a finding.
+     *
+     * @param kind the requests and the effect, which tell this bug from others
+     * @param sentences a sentence for each reference
+     */
+    Finding finding(Verdict verdict, String kind, OutcomeDiff difference, List<String> sentences) {
+        OutcomeDiff core = core(difference);
+        String places = core.sources().stream().map(FactSource::name).distinct().collect(Collectors.joining(", "));
+        String firstClause = core.clauses().stream().findFirst().map(": "::concat).orElse("");
+        Violation violation = new Violation(verdict.check.id(), List.of(),
+                places.isEmpty() ? kind : kind + " in " + places, verdict.claim + firstClause);
+        return new Finding(violation.with(Evidence.ofDifferences(sentences)), verdict.weight,
+                String.join("; ", core.clauses()));
+    }
+
+    /** @param claim the beginning of the violation's description, which the first difference completes */
+    record Verdict(SelfCheck check, Finding.Weight weight, String claim) {}
+}

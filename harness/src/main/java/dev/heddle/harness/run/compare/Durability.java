@@ -1,0 +1,170 @@
+package dev.heddle.harness.run.compare;
+
+import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Perturbation.Restart;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.Finding;
+import dev.heddle.harness.invariant.Finding.Weight;
+import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.invariant.outcome.Fact;
+import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.FieldPath;
+import dev.heddle.harness.invariant.outcome.Observation;
+import dev.heddle.harness.invariant.outcome.OutcomeDiff;
+import dev.heddle.harness.invariant.outcome.ReadFacts;
+import dev.heddle.harness.run.compare.ComparedRun.Verdict;
+import dev.heddle.harness.run.script.CallRecord;
+import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.run.script.Transcript;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The rule for a restart: what acknowledged requests have changed in a read is there again, and later requests go on as
+ * they would have. The reference is the run without the crash, at the same simulated time. State that the service never
+ * stores is lost by design, so that only gets a warning.
+ */
+final class Durability implements Expectation {
+    /** The length from which a value in a read is taken to come from a column with the same value. */
+    private static final int TELLING_LENGTH = 2;
+
+    private final ComparedRun run;
+    private final Restart restart;
+    private final Script withoutCrash;
+    private final Script withoutRequests;
+
+    Durability(ComparedRun run, Restart restart) {
+        this.run = run;
+        this.restart = restart;
+        withoutCrash = run.script().with(new Restart(restart.send(), Restart.Stop.NONE, restart.later()));
+        withoutRequests = new Script(List.of(), Perturbation.NONE, run.script().waits().withHealing(0));
+    }
+
+    /** A way in which the run after the restart differs from the reference. */
+    private record Loss(OutcomeDiff difference, String claim, boolean isFailure) {}
+
+    @Override
+    public List<Script> references() {
+        return List.of(withoutCrash, withoutRequests);
+    }
+
+    @Override
+    public Observation outcomeOf(Transcript transcript) {
+        // Masks are needed for the reads at both moments.
+        return readsAt(0, transcript).plus(List.copyOf(lastReads(transcript).counts().keySet()));
+    }
+
+    private static Observation readsAt(int moment, Transcript transcript) {
+        return transcript.observations().get(moment).outcome()
+                .only(source -> source.kind() == FactSource.SourceKind.READ);
+    }
+
+    /** Returns the last reads, and the replies of actors to the later commands. */
+    private Observation lastReads(Transcript transcript) {
+        List<Fact> replies = transcript.compared().stream().skip(1)
+                .filter(exchange -> !run.semanticsOf(exchange.send()).isHttp())
+                .flatMap(exchange -> exchange.details().replyFacts().stream()).toList();
+        return readsAt(transcript.observations().size() - 1, transcript).plus(replies);
+    }
+
+    @Override
+    public boolean isMetBy(References references) {
+        return references.runs().containsKey(withoutCrash) && loss(references).isEmpty();
+    }
+
+    private Optional<Loss> loss(References references) {
+        Transcript reference = references.runs().get(withoutCrash);
+        OutcomeDiff afterRestart = ofWrites(readsAt(0, run.transcript()), readsAt(0, reference), references);
+        if (!afterRestart.isEmpty()) {
+            return Optional.of(lossOf(afterRestart, 0, references));
+        }
+        for (int i = 1; i < run.compared().size(); i++) {
+            Exchange actual = run.compared().get(i);
+            if (reference.compared().get(i).succeeded() && !actual.succeeded()) {
+                String claim = "after a crash and a restart, " + actual.send().name() + " " + actual.result()
+                        + ", but it succeeds without them";
+                boolean isBroken = actual.fate() != Exchange.Fate.REFUSED && isAnythingStored(reference);
+                return Optional.of(new Loss(new OutcomeDiff(List.of(), List.of()), claim, isBroken));
+            }
+        }
+        OutcomeDiff atEnd = ofWrites(lastReads(run.transcript()), lastReads(reference), references);
+        return atEnd.isEmpty() ? Optional.empty() : Optional.of(lossOf(atEnd, 1, references));
+    }
+
+    /** Returns the difference, without the values that no request has changed, such as the time of the last start. */
+    private OutcomeDiff ofWrites(Observation actual, Observation expected, References references) {
+        OutcomeDiff difference = references.masks().difference(actual, expected);
+        if (!references.runs().containsKey(withoutRequests)) {
+            return difference;
+        }
+        Observation initial = readsAt(0, references.runs().get(withoutRequests));
+        Set<FieldPath> incidental = new TreeSet<>(difference.changedValues());
+        incidental.removeAll(references.masks().difference(expected, initial).fields());
+        incidental.removeIf(path -> path.field().equals(ReadFacts.STATUS));
+        return difference.ignoring(incidental::contains);
+    }
+
+    private Loss lossOf(OutcomeDiff difference, int moment, References references) {
+        if (wasStored(difference, moment, references)) {
+            return new Loss(difference, "a crash and a restart undo an acknowledged request", true);
+        }
+        return new Loss(difference, "a crash loses state that is never stored", false);
+    }
+
+    /** Returns true if the run without the crash has stored what the reads now lack. */
+    private boolean wasStored(OutcomeDiff difference, int moment, References references) {
+        Transcript reference = references.runs().get(withoutCrash);
+        Observation stored = storedAt(moment, reference);
+        // Events and files cannot be searched for a value, because the service computes its state from them.
+        boolean hasEvents = stored.sources().stream().anyMatch(source -> source.kind() == FactSource.SourceKind.EVENT);
+        if (hasEvents || writesFiles(reference)) {
+            return true;
+        }
+        if (!references.masks().difference(storedAt(moment, run.transcript()), stored).missing().isEmpty()) {
+            return true;
+        }
+        return difference.missingValues().entrySet().stream().anyMatch(
+                lost -> lost.getValue().stream().anyMatch(value -> isAmong(stored, lost.getKey(), value)));
+    }
+
+    private static Observation storedAt(int moment, Transcript transcript) {
+        return transcript.observations().get(moment).outcome().only(source -> source.kind().isStored());
+    }
+
+    private static boolean isAmong(Observation stored, FieldPath read, String value) {
+        boolean isTelling = value.length() >= TELLING_LENGTH && !value.matches("null|true|false|200");
+        for (Fact row : stored.counts().keySet()) {
+            for (Map.Entry<String, String> column : row.fields().entrySet()) {
+                boolean sameName = new FieldPath(row.source(), column.getKey()).plainName().equals(read.plainName());
+                if (column.getValue().equals(value) && (isTelling || sameName)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean isAnythingStored(Transcript reference) {
+        return writesFiles(reference) || !storedAt(0, reference).counts().isEmpty();
+    }
+
+    private static boolean writesFiles(Transcript transcript) {
+        return Stream.concat(transcript.setup().stream(), transcript.compared().stream())
+                .flatMap(exchange -> exchange.details().calls().stream()).anyMatch(CallRecord::writesFile);
+    }
+
+    @Override
+    public Finding findingGiven(References references) {
+        Loss loss = loss(references).orElseThrow();
+        List<String> sentences = loss.difference.isEmpty() ? List.of()
+                : List.of("Compared with a run without the crash: " + ComparedRun.words(loss.difference) + ".");
+        Verdict verdict =
+                new Verdict(SelfCheck.SURVIVES_RESTART, loss.isFailure ? Weight.FAILURE : Weight.WARNING, loss.claim);
+        String kind = loss.difference.isEmpty() ? "later request" : "state";
+        return run.finding(verdict, loss.isFailure ? kind : kind + " kept in memory", loss.difference, sentences);
+    }
+}

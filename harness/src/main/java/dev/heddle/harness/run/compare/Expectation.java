@@ -1,0 +1,36 @@
+package dev.heddle.harness.run.compare;
+
+import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.Finding;
+import dev.heddle.harness.invariant.outcome.Observation;
+import dev.heddle.harness.run.script.Transcript;
+import java.util.List;
+
+/** The rule for the outcome of one kind of perturbation. */
+interface Expectation {
+    /** Returns the rule for a run. */
+    static Expectation of(ComparedRun run) {
+        Perturbation perturbation = run.script().perturbation();
+        if (perturbation instanceof Perturbation.Overlap overlap) {
+            return new Isolation(run, overlap);
+        } else if (perturbation instanceof Perturbation.FailedCall failed) {
+            return new Atomicity(run, failed);
+        } else if (perturbation instanceof Perturbation.Restart restart) {
+            return new Durability(run, restart);
+        }
+        return new NoEffect(run);
+    }
+
+    /** Returns the serial runs that the outcome may be compared with, the likeliest first. */
+    List<Script> references();
+
+    /** Returns the last outcome of a run, as far as this rule compares it. */
+    Observation outcomeOf(Transcript run);
+
+    /** Returns true if the references so far explain the outcome. */
+    boolean isMetBy(References references);
+
+    /** Describes the outcome, which none of all the references explains. */
+    Finding findingGiven(References references);
+}

@@ -1,0 +1,77 @@
+package dev.heddle.harness.run.compare;
+
+import dev.heddle.harness.inject.command.ListedRequest;
+import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.Finding;
+import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.OutcomeDiff;
+import dev.heddle.harness.run.compare.ComparedRun.Verdict;
+import dev.heddle.harness.run.script.Exchange;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The rule for a request that should change nothing. A refused request leaves no trace. A GET, and the second of two
+ * equal PUTs, change nothing that is read (RFC 9110, section 9.2).
+ */
+final class NoEffect extends SerialOrders {
+    /** The fields that count writes by design. */
+    private static final Set<String> COUNTERS = Set.of("version", "revision", "rev", "etag");
+
+    NoEffect(ComparedRun run) {
+        super(run);
+    }
+
+    @Override
+    public List<Script> references() {
+        if (!(run.script().perturbation() instanceof Perturbation.Repetition repetition)) {
+            return List.of();
+        }
+        boolean promises = switch (run.semanticsOf(repetition.send())) {
+            case READ, REPLACEMENT -> true;
+            default -> isRefused();
+        };
+        return promises ? List.of(inOrder(List.of())) : List.of();
+    }
+
+    private Exchange exchange() {
+        return run.compared().get(0);
+    }
+
+    private boolean isRefused() {
+        return exchange().fate() == Exchange.Fate.REFUSED || exchange().fate() == Exchange.Fate.FAILED;
+    }
+
+    @Override
+    protected boolean compares(FactSource source) {
+        return isRefused() || source.kind() == FactSource.SourceKind.READ;
+    }
+
+    @Override
+    public boolean isMetBy(References references) {
+        return !references.runs().isEmpty() && difference(references).isEmpty();
+    }
+
+    private OutcomeDiff difference(References references) {
+        return lastDifference(references.runs().values().iterator().next(), references)
+                .ignoring(path -> !isRefused() && COUNTERS.contains(path.plainName()));
+    }
+
+    @Override
+    public Finding findingGiven(References references) {
+        String name = exchange().send().name();
+        OutcomeDiff difference = difference(references);
+        List<String> sentences = List.of("Compared with a run without it: " + ComparedRun.words(difference) + ".");
+        if (isRefused()) {
+            String claim = name + " " + exchange().result() + ", but is left half done";
+            return run.finding(
+                    new Verdict(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), name, difference, sentences);
+        }
+        boolean isRead = run.semanticsOf(exchange().send()) == ListedRequest.Semantics.READ;
+        String claim = (isRead ? name : "repeating " + name) + " changes what is read";
+        return run.finding(
+                new Verdict(SelfCheck.IDEMPOTENCE, Finding.Weight.WARNING, claim), name, difference, sentences);
+    }
+}

@@ -1,0 +1,9 @@
+package dev.heddle.harness.run.compare;
+
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.outcome.Masks;
+import dev.heddle.harness.run.script.Transcript;
+import java.util.Map;
+
+/** The references that have run completely, and the masks under which outcomes are compared with them. */
+record References(Map<Script, Transcript> runs, Masks masks) {}

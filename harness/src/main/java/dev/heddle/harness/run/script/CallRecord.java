@@ -1,0 +1,57 @@
+package dev.heddle.harness.run.script;
+
+import dev.heddle.harness.inject.fault.CallFault;
+import dev.heddle.harness.schedule.event.CallId;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.call.Call;
+import dev.heddle.harness.world.call.CallPurpose;
+import dev.heddle.harness.world.call.CallSite;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * A call that has followed a request, as plain data.
+ *
+ * @param statement its SQL, or an empty string
+ * @param moves the injections that can make it fail in each way, the preferred one first
+ */
+public record CallRecord(CallId id, CallSite site, String statement, boolean writesFile,
+        Map<CallFault, List<String>> moves) {
+
+    private static final Pattern HOUSEKEEPING = Pattern.compile("login|show|set|begin|start|select|empty statement");
+
+    /** Returns the record of a call that has completed. */
+    static CallRecord of(Call call, World world) {
+        Map<CallFault, List<String>> moves = new EnumMap<>(CallFault.class);
+        for (CallFault fault : CallFault.values()) {
+            moves.put(fault, fault.injections(call, world).filter(injection -> canAim(injection, call))
+                    .map(CallFault.Injection::move).toList());
+        }
+        return new CallRecord(call.id(), call.site(), call.statement(), call.parties().write() != null, moves);
+    }
+
+    private static boolean canAim(CallFault.Injection injection, Call call) {
+        return switch (injection.moment()) {
+            case STEP -> false;
+            case REQUEST, REPLY -> true;
+            case EFFECT -> call.reply() != null;
+        };
+    }
+
+    /** Returns true if the call may change something at its peer. */
+    public boolean changesPeer() {
+        return site.consequence() != CallPurpose.Consequence.NONE;
+    }
+
+    /** Returns true for a call with which a driver opens, configures or tests its connection. */
+    public boolean isHousekeeping() {
+        return !changesPeer() && HOUSEKEEPING.matcher(id.route().purpose()).matches();
+    }
+
+    /** Returns true if the call is known to belong to the request, and not just to have followed it. */
+    public boolean isOfRequest() {
+        return !id.request().isEmpty();
+    }
+}

@@ -1,0 +1,61 @@
+package dev.heddle.harness.run.script;
+
+import dev.heddle.harness.inject.script.HoldPoint;
+import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.invariant.outcome.Fact;
+import dev.heddle.harness.support.text.Excerpt;
+import java.util.List;
+
+/**
+ * A request of a script, and what became of it.
+ *
+ * @param status the HTTP status, or {@link Reply#NO_STATUS}
+ * @param reply the text of the reply, or an empty string
+ */
+public record Exchange(ListedSend send, Fate fate, int status, String reply, Details details) {
+    private static final int MAX_REPLY_LENGTH = 80;
+
+    /** The ways in which a request ends. */
+    public enum Fate {
+        /** The reply is a success or a redirect. */
+        ACKNOWLEDGED,
+        /** The reply has a status from 400 to 499, or turns a command away. */
+        REFUSED,
+        /** The reply is a server error. */
+        FAILED,
+        UNANSWERED,
+        /** The request is a message that need not be answered, and was not. */
+        ONE_WAY,
+        /** The request needs a value that no reply has supplied. */
+        NOT_SENT
+    }
+
+    /**
+     * The contents of a reply, and the work that led to it.
+     *
+     * @param edits the bodies that change one field each of what the request has edited
+     */
+    public record Details(List<Fact> replyFacts, List<CallRecord> calls, List<HoldPoint> points, List<String> edits) {
+        static final Details NONE = new Details(List.of(), List.of(), List.of(), List.of());
+    }
+
+    /** Returns true unless the client has a reason to believe that the request had no effect. */
+    public boolean succeeded() {
+        return fate == Fate.ACKNOWLEDGED || fate == Fate.ONE_WAY;
+    }
+
+    /** Returns true if both requests have ended in the same way, whatever the bodies of their replies. */
+    public boolean endsLike(Exchange other) {
+        return fate == other.fate && status == other.status;
+    }
+
+    /** Returns a phrase such as {@code gets 409}. */
+    public String result() {
+        return switch (fate) {
+            case UNANSWERED, ONE_WAY -> "gets no reply";
+            case NOT_SENT -> "is not sent, because an earlier reply lacks a value that it needs";
+            default -> "gets " + (status > 0 ? Integer.toString(status) : Excerpt.of(reply, MAX_REPLY_LENGTH));
+        };
+    }
+}

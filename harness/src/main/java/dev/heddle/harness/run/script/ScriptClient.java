@@ -1,0 +1,272 @@
+package dev.heddle.harness.run.script;
+
+import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.command.ListedRequest;
+import dev.heddle.harness.inject.command.RequestCatalog;
+import dev.heddle.harness.inject.command.RequestList;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.inject.script.Perturbation.Slot;
+import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.invariant.outcome.Fact;
+import dev.heddle.harness.invariant.outcome.Observation;
+import dev.heddle.harness.invariant.outcome.ReadFacts;
+import dev.heddle.harness.invariant.outcome.StartingState;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.support.random.Mix64;
+import dev.heddle.harness.world.ListSession;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Pending;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** The client of a script. It sends one request at a time, or two, and reads the outcome. */
+public final class ScriptClient {
+    /** The clients that send the first and the second request of a pair. The others are sent by {@link #OTHER}. */
+    public static final List<String> OF_PAIR = List.of("c1", "c2");
+    static final String OTHER = "c3";
+
+    /** The time after which a request counts as unanswered. It is longer than a slow call. */
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(60);
+
+    /** The time in which a message without a reply address is answered, if at all. */
+    private static final Duration ONE_WAY_TIME = Duration.ofSeconds(1);
+
+    /** The age from which a login is repeated before a perturbation, in which it must not expire. */
+    private static final Duration MAX_LOGIN_AGE = Duration.ofSeconds(20);
+
+    private final World world;
+    private final RequestList list;
+    private final RequestCatalog catalog;
+    private final ScriptClock clock;
+    private final ListSession session;
+
+    /** The requests whose calls and points are being recorded. */
+    private final List<SentRequest> followed = new ArrayList<>();
+
+    /** The requests that have led to the current state. */
+    private List<ListedSend> history = new ArrayList<>();
+
+    /** The time of the oldest login that is still in use, or {@link Long#MAX_VALUE} if there is none. */
+    private long loginNanos = Long.MAX_VALUE;
+
+    private boolean observesReads = true;
+
+    ScriptClient(World world, Workload workload, ScriptClock clock) {
+        this.world = world;
+        this.clock = clock;
+        list = workload.requestList();
+        catalog = workload.catalog();
+        session = world.listSession().orElseThrow();
+        world.port().calls().listen(call -> followed.forEach(request -> request.see(call)), false);
+    }
+
+    /** One request on its way. It is not sent if it needs a value that no reply has supplied. */
+    final class Attempt {
+        private final Slot slot;
+        private final String client;
+        private final long valueSeed;
+        private Optional<SentRequest> sent = Optional.empty();
+
+        private Attempt(Slot slot, String client, long earlier) {
+            this.slot = slot;
+            this.client = client;
+            valueSeed = Mix64.mix(Mix64.mix(slot.send().name().hashCode(), earlier), slot.valueSet());
+        }
+
+        Optional<SentRequest> sent() {
+            return sent;
+        }
+
+        /** Returns a routine that sends the request, and does not wait. */
+        Routine send() {
+            return Routine.later(() -> session.canSend(slot.send().command())
+                    ? Routine.of(clock.perform(this::command), Routine.run(this::follow))
+                    : Routine.NOTHING);
+        }
+
+        private Command command() {
+            session.prepare(valueSeed);
+            return new Command(client, slot.send().node(), slot.send().command());
+        }
+
+        private void follow() {
+            sent.ifPresent(followed::remove);
+            sent = Optional.of(new SentRequest(world, slot.send(), request(slot.send())));
+            followed.add(sent.get());
+        }
+
+        Routine awaitReply() {
+            return Routine.later(() -> sent
+                    .map(request -> clock.await(request::hasReply,
+                            request.expectsReply() ? REPLY_TIMEOUT : ONE_WAY_TIME))
+                    .orElse(Routine.NOTHING));
+        }
+
+        /** Returns a routine that sends the request and waits for its reply. If its login has expired, it logs in. */
+        Routine complete() {
+            return Routine.of(send(), awaitReply(), Routine.later(() -> lacksLogin()
+                    ? Routine.of(logIn(request(slot.send()).links().logins()), send(), awaitReply())
+                    : Routine.NOTHING));
+        }
+
+        private boolean lacksLogin() {
+            ListedRequest request = request(slot.send());
+            int status = sent.flatMap(SentRequest::reply).map(Reply::status).orElse(Reply.NO_STATUS);
+            boolean denied =
+                    status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;
+            return denied && !request.links().logins().isEmpty()
+                    && !catalog.declares(request.kind(), status);
+        }
+
+        /** Lets later requests use the reply. */
+        void capture() {
+            sent.filter(request -> slot.captured() && request.hasReply())
+                    .ifPresent(request -> session.capture(request.operation()));
+        }
+
+        /** Stops following the request, and returns its record. */
+        Exchange finish() {
+            sent.ifPresent(followed::remove);
+            return sent.map(request -> request.exchange(session)).orElse(
+                    new Exchange(slot.send(), Exchange.Fate.NOT_SENT, Reply.NO_STATUS, "", Exchange.Details.NONE));
+        }
+    }
+
+    /** Returns an attempt with new unique values, which depend only on how often the request has been sent. */
+    Attempt attempt(Slot slot, String client) {
+        return new Attempt(slot, client, timesSent(slot.send().name()));
+    }
+
+    /** Returns an attempt with the unique values that the request had when it was last sent. */
+    Attempt repetition(ListedSend send, String client) {
+        return new Attempt(Slot.of(send), client, Math.max(0, timesSent(send.name()) - 1));
+    }
+
+    private long timesSent(String name) {
+        return history.stream().filter(earlier -> earlier.name().equals(name)).count();
+    }
+
+    /** Returns a routine that sends a request of the setup, and then waits for the given time. */
+    public Routine send(ListedSend send, Duration pace, Consumer<Exchange> result) {
+        return Routine.later(() -> {
+            Attempt attempt = attempt(Slot.of(send), OTHER);
+            return Routine.of(attempt.complete(), clock.pause(pace), Routine.run(() -> {
+                attempt.capture();
+                remember(send);
+                result.accept(attempt.finish());
+            }));
+        });
+    }
+
+    void remember(ListedSend send) {
+        history.add(send);
+        if (logins().contains(send.name())) {
+            loginNanos = Math.min(loginNanos, clock.nowNanos());
+        }
+    }
+
+    private List<String> logins() {
+        return list.requests().stream().flatMap(request -> request.links().logins().stream()).toList();
+    }
+
+    /** Returns a routine that repeats all logins so far. */
+    Routine logInAgain() {
+        return Routine.of(Routine.run(() -> loginNanos = clock.nowNanos()), logIn(logins()));
+    }
+
+    /** Returns true if a login may be about to expire. */
+    public boolean hasOldLogin() {
+        return clock.nowNanos() - MAX_LOGIN_AGE.toNanos() > loginNanos;
+    }
+
+    /** Returns a routine that repeats the logins if one is old. */
+    public Routine renewLogins() {
+        return Routine.later(() -> hasOldLogin() ? logInAgain() : Routine.NOTHING);
+    }
+
+    private Routine logIn(List<String> logins) {
+        return Routine.later(() -> Routine.forEach(
+                history.stream().filter(send -> logins.contains(send.name())).distinct().toList(), login -> {
+                    Attempt attempt = repetition(login, Workload.PROBER);
+                    return Routine.of(attempt.send(), attempt.awaitReply(), Routine.run(() -> {
+                        attempt.capture();
+                        attempt.finish();
+                    }));
+                }));
+    }
+
+    /** Sets whether observations send the reads, as they do by default. */
+    public void observeReads(boolean wanted) {
+        observesReads = wanted;
+    }
+
+    /** Returns the state that later observations are compared with. */
+    public StartingState startingState() {
+        return new StartingState(session.keptFacts());
+    }
+
+    /**
+     * Returns a routine that observes the outcome: first the stored data, which a read could change, and then the reply
+     * to each read that can be sent.
+     */
+    public Routine observe(StartingState start, long seconds, Consumer<Transcript.Sample> result) {
+        return Routine.later(() -> {
+            List<Fact> kept = session.keptFacts();
+            List<Fact> others = new ArrayList<>(session.actorFacts());
+            List<Exchange> replies = new ArrayList<>();
+            List<ListedRequest> reads = list.requests().stream()
+                    .filter(request -> observesReads && request.isRead() && session.canSend(request.name())).toList();
+            return Routine.of(Routine.forEach(reads, read -> read(read, replies::add)), Routine.run(() -> {
+                replies.forEach(reply -> others.addAll(factsOfRead(reply)));
+                Observation outcome = session.withoutUniqueValues(start.observe(kept, others));
+                result.accept(new Transcript.Sample(seconds, outcome, replies));
+            }));
+        });
+    }
+
+    private Routine read(ListedRequest read, Consumer<Exchange> result) {
+        Attempt attempt = repetition(new ListedSend(read.receivers().get(0), read.name()), Workload.PROBER);
+        return Routine.of(attempt.complete(), Routine.run(() -> result.accept(attempt.finish())));
+    }
+
+    private static List<Fact> factsOfRead(Exchange read) {
+        return read.fate() == Exchange.Fate.UNANSWERED
+                ? ReadFacts.ofMissingReply(read.send().name())
+                : read.details().replyFacts();
+    }
+
+    /** Saves the data and the variables. See {@link ListSession#checkpoint}. */
+    public Optional<BooleanSupplier> checkpoint() {
+        List<ListedSend> saved = List.copyOf(history);
+        long savedLoginNanos = loginNanos;
+        return session.checkpoint().map(restore -> () -> {
+            loginNanos = savedLoginNanos;
+            history = new ArrayList<>(saved);
+            return restore.getAsBoolean();
+        });
+    }
+
+    /** See {@link ListSession#startOver}. */
+    public void startOver() {
+        history = new ArrayList<>();
+        loginNanos = Long.MAX_VALUE;
+        session.startOver();
+    }
+
+    /** Lets each followed request record the point that the next step passes. */
+    void beforeStep(Action next) {
+        if (next instanceof Pending step) {
+            followed.forEach(request -> request.pointBefore(step));
+        }
+    }
+
+    ListedRequest request(ListedSend send) {
+        return list.find(send.command()).orElseThrow();
+    }
+}

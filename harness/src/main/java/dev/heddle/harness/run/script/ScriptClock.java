@@ -1,0 +1,69 @@
+package dev.heddle.harness.run.script;
+
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.Intervention;
+import dev.heddle.harness.world.World;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** The time of a script. It can be ahead of the world's, which advances only with a step. */
+final class ScriptClock {
+    /** The deliveries after which a wait is given up, because the system is too busy for time to pass. */
+    private static final long MAX_DELIVERIES_PER_WAIT = 300_000;
+
+    private final World world;
+    private long waitedUntilNanos;
+    private boolean gaveUp;
+
+    ScriptClock(World world) {
+        this.world = world;
+    }
+
+    long nowNanos() {
+        return Math.max(waitedUntilNanos, world.nowNanos());
+    }
+
+    /** Returns true if some wait was cut short. */
+    boolean hasGivenUp() {
+        return gaveUp;
+    }
+
+    /** Returns a routine that takes an action at the script's time. */
+    Routine perform(Supplier<Action> action) {
+        return Routine.once(() -> at(action.get()));
+    }
+
+    Action at(Action action) {
+        return new Intervention(nowNanos() - World.EPOCH_NANOS, action);
+    }
+
+    /** Returns a routine that lets the system run for some time. */
+    Routine pause(Duration time) {
+        return await(() -> false, time);
+    }
+
+    /** Returns a routine that lets the system run until a condition holds, but not for longer than the limit. */
+    Routine await(BooleanSupplier condition, Duration limit) {
+        return Routine.later(() -> awaitUntil(condition, nowNanos() + limit.toNanos()));
+    }
+
+    Routine pauseUntil(long nanos) {
+        return Routine.later(() -> awaitUntil(() -> false, nanos));
+    }
+
+    private Routine awaitUntil(BooleanSupplier condition, long limitNanos) {
+        long lastDelivery = world.deliveries() + MAX_DELIVERIES_PER_WAIT;
+        return () -> {
+            gaveUp |= world.deliveries() > lastDelivery;
+            if (gaveUp || condition.getAsBoolean()) {
+                return null;
+            }
+            if (world.time().nextNanos() <= limitNanos) {
+                return world.time().next();
+            }
+            waitedUntilNanos = Math.max(waitedUntilNanos, limitNanos);
+            return null;
+        };
+    }
+}

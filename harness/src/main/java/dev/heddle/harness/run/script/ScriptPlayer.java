@@ -1,0 +1,275 @@
+package dev.heddle.harness.run.script;
+
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.fault.Crash;
+import dev.heddle.harness.inject.fault.Recover;
+import dev.heddle.harness.inject.phase.BeginRecovery;
+import dev.heddle.harness.inject.phase.Boot;
+import dev.heddle.harness.inject.script.HoldPoint;
+import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Perturbation.FailedCall;
+import dev.heddle.harness.inject.script.Perturbation.InOrder;
+import dev.heddle.harness.inject.script.Perturbation.Overlap;
+import dev.heddle.harness.inject.script.Perturbation.Repetition;
+import dev.heddle.harness.inject.script.Perturbation.Restart;
+import dev.heddle.harness.inject.script.Perturbation.Slot;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.outcome.StartingState;
+import dev.heddle.harness.run.script.ScriptClient.Attempt;
+import dev.heddle.harness.run.script.Transcript.Progress;
+import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** The routines that play scripts in one execution: the startup, a setup, and a perturbation with its outcome. */
+public final class ScriptPlayer {
+    private static final Duration MAX_STARTUP = Duration.ofMinutes(10);
+
+    /** The time for the work that a service begins once it has started, such as loading its sample data. */
+    private static final Duration AFTER_STARTUP = Duration.ofSeconds(5);
+
+    private static final Duration DOWNTIME = Duration.ofSeconds(5);
+
+    /** The time for retries after a fault. A busy system gets only the shorter time, as its seconds are expensive. */
+    private static final Duration RETRY_TIME = Duration.ofSeconds(65);
+    private static final Duration SHORT_RETRY_TIME = Duration.ofSeconds(10);
+    private static final long RETRY_DELIVERIES = 2_000;
+
+    /** The deliveries after which the wait for a difference to heal is not doubled again. */
+    private static final long HEALING_DELIVERIES = 20_000;
+
+    private final World world;
+    private final ScriptClock clock;
+    private final ScriptClient client;
+
+    public ScriptPlayer(World world, Workload workload) {
+        this.world = world;
+        clock = new ScriptClock(world);
+        client = new ScriptClient(world, workload, clock);
+    }
+
+    public ScriptClient client() {
+        return client;
+    }
+
+    /** Returns the next action of a routine that was built from this player's. */
+    public Action choose(Routine routine) {
+        Action action = routine.next();
+        client.beforeStep(action);
+        return action;
+    }
+
+    /** Returns a routine that starts the system, and then runs another one. It ends early if the system never starts. */
+    public Routine afterStartup(Script.Waits waits, Supplier<Routine> requests) {
+        Routine boots = Routine.forEach(world.nodes(), node -> Routine.once(() -> new Boot(node.name())));
+        Routine calm = clock.pause(AFTER_STARTUP.plusSeconds(waits.start()));
+        return Routine.of(boots, clock.await(this::isServing, MAX_STARTUP),
+                Routine.later(() -> isServing() ? Routine.of(calm, Routine.later(requests)) : Routine.NOTHING));
+    }
+
+    private boolean isServing() {
+        return world.phases().isReady() && world.isServing();
+    }
+
+    /** Returns true if the system has been too busy for time to pass, so that no further script can run. */
+    public boolean hasGivenUp() {
+        return clock.hasGivenUp();
+    }
+
+    public Routine pause(Duration time) {
+        return clock.pause(time);
+    }
+
+    /** Returns a routine that begins the recovery phase, in which the scenario's own properties are decided. */
+    public Routine beginRecovery(int millis) {
+        return Routine.later(() -> world.phases().isReady() && !clock.hasGivenUp()
+                ? clock.perform(() -> new BeginRecovery(Math.max(1, millis)))
+                : Routine.NOTHING);
+    }
+
+    /** Returns a routine that plays a whole script in a system that has just started. */
+    public Routine play(Script script, Consumer<Transcript> result) {
+        List<Exchange> setup = new ArrayList<>();
+        StartingState initial = client.startingState();
+        // A restart can lose the effect of any earlier request.
+        Supplier<StartingState> start =
+                script.perturbation() instanceof Restart ? () -> initial : client::startingState;
+        return Routine.of(setUp(script.setup(), script.waits(), setup::add), perturb(script, setup, start, result));
+    }
+
+    public Routine setUp(List<ListedSend> sends, Script.Waits waits, Consumer<Exchange> results) {
+        return Routine.forEach(sends, send -> client.send(send, Duration.ofSeconds(waits.pace()), results));
+    }
+
+    /**
+     * Returns a routine that plays the rest of a script, whose setup has led to the current state.
+     *
+     * @param start is asked just before the perturbation for the state that outcomes are compared with
+     */
+    public Routine perturb(
+            Script script, List<Exchange> setup, Supplier<StartingState> start, Consumer<Transcript> result) {
+        Routine performed = Routine.later(() -> {
+            Performance performance = new Performance(script.waits(), start.get());
+            return Routine.of(performance.of(script.perturbation()),
+                    Routine.run(() -> result.accept(performance.transcript(setup))));
+        });
+        return Routine.of(clock.pause(Duration.ofSeconds(script.waits().shift())), client.renewLogins(), performed);
+    }
+
+    /** One run of a perturbation. */
+    private final class Performance {
+        private final Script.Waits waits;
+        private final Duration pace;
+        private final StartingState start;
+        private final List<Exchange> compared = new ArrayList<>();
+        private final List<Transcript.Sample> samples = new ArrayList<>();
+        private Supplier<Progress> progress = () -> Progress.COMPLETE;
+
+        Performance(Script.Waits waits, StartingState start) {
+            this.waits = waits;
+            this.start = start;
+            pace = Duration.ofSeconds(waits.pace());
+        }
+
+        Transcript transcript(List<Exchange> setup) {
+            return new Transcript(List.copyOf(setup), List.copyOf(compared), List.copyOf(samples),
+                    clock.hasGivenUp() ? Progress.CUT_SHORT : progress.get());
+        }
+
+        Routine of(Perturbation perturbation) {
+            if (perturbation instanceof InOrder order) {
+                return inOrder(order.slots());
+            } else if (perturbation instanceof Overlap overlap) {
+                return overlap(overlap);
+            } else if (perturbation instanceof FailedCall failed) {
+                return withFault(failed);
+            } else if (perturbation instanceof Repetition repetition) {
+                Attempt attempt = client.repetition(repetition.send(), ScriptClient.OF_PAIR.get(0));
+                return Routine.of(attempt.send(), attempt.awaitReply(),
+                        conclude(List.of(Slot.of(repetition.send())), List.of(attempt)));
+            }
+            return restart((Restart) perturbation);
+        }
+
+        private List<Attempt> attempts(List<Slot> slots) {
+            return IntStream.range(0, slots.size())
+                    .mapToObj(i -> client.attempt(slots.get(i), ScriptClient.OF_PAIR.get(i))).toList();
+        }
+
+        private Routine inOrder(List<Slot> slots) {
+            List<Attempt> attempts = attempts(slots);
+            Routine requests = Routine.forEach(attempts, attempt -> Routine.of(
+                    attempt == attempts.get(0) ? Routine.NOTHING : clock.pause(pace),
+                    attempt.send(), Routine.run(() -> watchLines(attempt, never -> false)), attempt.awaitReply()));
+            return Routine.of(requests, conclude(slots, attempts));
+        }
+
+        /** Lets a request record its synchronizing lines, and returns the hold that waits for one of its points. */
+        private Optional<RequestHold> watchLines(Attempt attempt, Predicate<HoldPoint> isPoint) {
+            Optional<RequestHold> hold = attempt.sent().map(sent -> new RequestHold(world, clock, sent, isPoint));
+            hold.ifPresent(world.preemptions()::search);
+            return hold;
+        }
+
+        private Routine overlap(Overlap overlap) {
+            List<Attempt> attempts = attempts(overlap.slots());
+            Attempt first = attempts.get(0);
+            Attempt second = attempts.get(1);
+            Routine meeting = Routine.later(() -> overlap.hold().flatMap(point -> watchLines(first, point::matches))
+                    .map(hold -> whileHeld(hold, second)).orElseGet(second::send));
+            return Routine.of(first.send(), meeting, first.awaitReply(), second.awaitReply(),
+                    conclude(overlap.slots(), attempts));
+        }
+
+        private Routine whileHeld(RequestHold hold, Attempt other) {
+            progress = () -> hold.wasReached() ? Progress.COMPLETE : Progress.MISSED;
+            return Routine.of(hold.approach(), other.send(),
+                    Routine.later(() -> other.sent().map(hold::during).orElse(Routine.NOTHING)));
+        }
+
+        private Routine withFault(FailedCall failed) {
+            List<Slot> slots = List.of(Slot.of(failed.send()));
+            Attempt attempt = attempts(slots).get(0);
+            FaultAtCall fault = new FaultAtCall(world, clock, failed);
+            progress = fault::progress;
+            return Routine.of(attempt.send(),
+                    Routine.later(() -> attempt.sent().map(sent -> fault.inject(sent, pace)).orElse(Routine.NOTHING)),
+                    fault.repair(), attempt.awaitReply(), clock.await(ScriptPlayer.this::isServing, MAX_STARTUP),
+                    awaitRetries(), conclude(slots, List.of(attempt)));
+        }
+
+        private Routine awaitRetries() {
+            return Routine.later(() -> {
+                long lastDelivery = world.deliveries() + RETRY_DELIVERIES;
+                return Routine.of(clock.pause(SHORT_RETRY_TIME),
+                        clock.await(() -> world.deliveries() > lastDelivery, RETRY_TIME.minus(SHORT_RETRY_TIME)));
+            });
+        }
+
+        /** Returns a routine that lets the requests settle, and observes their outcome until it has had time to heal. */
+        private Routine conclude(List<Slot> slots, List<Attempt> attempts) {
+            // The replies are captured in the same order in every run, or the reads would ask for different ids.
+            Comparator<Slot> order =
+                    Comparator.comparing((Slot slot) -> slot.send().command()).thenComparing(Slot::copy);
+            return Routine.later(() -> {
+                long repliedNanos = clock.nowNanos();
+                return Routine.of(clock.pause(pace), Routine.run(() -> {
+                    slots.stream().sorted(order).forEach(slot -> attempts.get(slots.indexOf(slot)).capture());
+                    attempts.forEach(attempt -> compared.add(attempt.finish()));
+                }), client.observe(start, waits.pace(), samples::add), observeHealing(repliedNanos));
+            });
+        }
+
+        private Routine observeHealing(long repliedNanos) {
+            long lastDelivery = world.deliveries() + HEALING_DELIVERIES;
+            return Routine.whileAny(() -> {
+                long observed = samples.get(samples.size() - 1).seconds();
+                if (observed >= waits.healing() || world.deliveries() > lastDelivery) {
+                    return Optional.empty();
+                }
+                long seconds = Math.min(2 * observed, waits.healing());
+                return Optional.of(Routine.of(clock.pauseUntil(repliedNanos + TimeUnit.SECONDS.toNanos(seconds)),
+                        client.observe(start, seconds, samples::add)));
+            });
+        }
+
+        private Routine restart(Restart restart) {
+            Attempt attempt = attempts(List.of(Slot.of(restart.send()))).get(0);
+            Routine outage = Routine.later(() -> {
+                attempt.capture();
+                client.remember(restart.send());
+                compared.add(attempt.finish());
+                long deadlineNanos = clock.nowNanos() + DOWNTIME.plusSeconds(waits.healing()).toNanos();
+                return Routine.of(stopAndStart(restart.stop()), clock.pauseUntil(deadlineNanos));
+            });
+            return Routine.of(attempt.complete(), outage, client.logInAgain(),
+                    client.observe(start, waits.healing(), samples::add), setUp(restart.later(), waits, compared::add),
+                    client.observe(start, waits.healing(), samples::add));
+        }
+
+        private Routine stopAndStart(Restart.Stop stop) {
+            if (stop == Restart.Stop.NONE) {
+                return Routine.NOTHING;
+            }
+            world.history().choseFault(Crash.KIND.id());
+            List<Node> application = world.nodes().stream().filter(node -> node.up() && !node.isServer()).toList();
+            return Routine.of(
+                    Routine.forEach(application,
+                            node -> clock.perform(() -> new Crash(node.name(), stop == Restart.Stop.POWER_LOSS))),
+                    clock.pause(DOWNTIME),
+                    Routine.forEach(application,
+                            node -> node.up() ? Routine.NOTHING : clock.perform(() -> new Recover(node.name()))));
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package dev.heddle.harness.run.script;
+
+import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.invariant.outcome.Observation;
+import java.util.List;
+
+/**
+ * The record of one run of a script, as plain data.
+ *
+ * @param compared the requests of the perturbation, in the order of {@link Perturbation#sends}
+ * @param observations the outcomes after the perturbation, earliest first
+ */
+public record Transcript(List<Exchange> setup, List<Exchange> compared, List<Sample> observations, Progress progress) {
+    /** The transcript of a run that has ended before its script. */
+    public static final Transcript UNFINISHED = new Transcript(List.of(), List.of(), List.of(), Progress.CUT_SHORT);
+
+    /** The extent to which a run has followed its script. */
+    public enum Progress {
+        COMPLETE,
+        /** The point of the hold, or the call of the fault, has not come. */
+        MISSED,
+        /** The fault was injected, but has hit nothing, and may still be pending. */
+        NO_EFFECT,
+        /** The system has not started, or was too busy for time to pass. */
+        CUT_SHORT
+    }
+
+    /**
+     * The outcome at one moment.
+     *
+     * @param seconds the time since the last reply
+     * @param reads the requests that were sent to observe it
+     */
+    public record Sample(long seconds, Observation outcome, List<Exchange> reads) {}
+
+    public boolean isComplete() {
+        return progress == Progress.COMPLETE;
+    }
+
+    public Sample last() {
+        return observations.get(observations.size() - 1);
+    }
+}

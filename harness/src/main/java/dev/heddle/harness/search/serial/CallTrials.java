@@ -1,0 +1,121 @@
+package dev.heddle.harness.search.serial;
+
+import dev.heddle.harness.inject.fault.CallFault;
+import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Perturbation.FailedCall;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.run.script.CallRecord;
+import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.search.sweep.Matrix.Cell;
+import dev.heddle.harness.search.sweep.Matrix.CellStatus;
+import dev.heddle.harness.world.call.CallPurpose;
+import dev.heddle.harness.world.call.CallSite;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The trials that make one call of a listed request fail. They are a row of the sweep's matrix. */
+record CallTrials(Matrix.Row row, List<Script> scripts) {
+    /** The most repetitions of a call from the same lines that get a row, for one request. */
+    private static final int MAX_REPETITIONS = 3;
+
+    /** Separates the rows of listed requests from those of the other commands. */
+    private static final int FIRST_POSITION = 1_000_000;
+
+    /** Returns the trials at each distinct call that follows a request, for the enabled faults. */
+    static List<CallTrials> allOf(ListSurvey survey, Predicate<String> enabledMoves) {
+        List<CallTrials> all = new ArrayList<>();
+        Set<CallSite> known = new HashSet<>();
+        for (int index = 0; index < survey.size(); index++) {
+            Exchange exchange = survey.exchange(index);
+            for (CallRecord call : exchange.succeeded() ? exchange.details().calls() : List.<CallRecord>of()) {
+                CallSite site = call.isOfRequest() ? call.site() : call.site().general();
+                if (!deservesRow(call) || known.contains(site)) {
+                    continue;
+                }
+                known.add(site);
+                Matrix.Stage stage = call.isOfRequest() ? Matrix.Stage.REQUEST : Matrix.Stage.POLL;
+                Script plain = survey.script(survey.before(index), Perturbation.NONE);
+                all.add(new CallTrials(new Matrix.Row(stage, FIRST_POSITION + all.size(), site, ""),
+                        faultsAt(call, exchange.send(), enabledMoves).stream().map(plain::with).toList()));
+            }
+        }
+        return all.stream().filter(trials -> !trials.scripts.isEmpty()).toList();
+    }
+
+    /** Of the calls that merely follow a request, only changes count. The sweep of the idle system has the polls. */
+    private static boolean deservesRow(CallRecord call) {
+        if (!call.isOfRequest()) {
+            return call.changesPeer();
+        }
+        return !call.isHousekeeping() && call.id().occurrence() <= MAX_REPETITIONS;
+    }
+
+    /** Returns the faults at a call. A change that others can see loses its reply first, any other call its request. */
+    private static List<FailedCall> faultsAt(CallRecord call, ListedSend send, Predicate<String> enabledMoves) {
+        boolean isVisible = call.site().consequence() == CallPurpose.Consequence.VISIBLE;
+        Comparator<CallFault> order = Comparator.comparingInt(CallFault::rank)
+                .thenComparing(fault -> isVisible != (fault == CallFault.LOST_AFTER));
+        return Stream.of(CallFault.values()).filter(fault -> fault != CallFault.UPGRADE_AFTER).sorted(order)
+                .flatMap(fault -> call.moves().get(fault).stream().filter(enabledMoves).limit(1)
+                        .map(move -> new FailedCall(send, fault, move, call.id())))
+                .toList();
+    }
+
+    private static FailedCall faultOf(Script script) {
+        return (FailedCall) script.perturbation();
+    }
+
+    Stream<Cell> untried() {
+        return scripts.stream().map(script -> cell(script, CellStatus.NOT_TRIED));
+    }
+
+    private Cell cell(Script script, CellStatus status) {
+        String line =
+                status == CellStatus.NOT_TRIED ? "" : faultOf(script).move() + " at " + faultOf(script).call().line();
+        return new Cell(new Matrix.CellId(row, faultOf(script).fault(), ""), status, line);
+    }
+
+    /** Returns the scripts that come first: the one that a pass needs, and the other ways to lose a change. */
+    private List<Script> first() {
+        boolean changes = row.site().consequence() != CallPurpose.Consequence.NONE;
+        return scripts.stream()
+                .filter(script -> script == scripts.get(0) || changes && faultOf(script).fault().isError())
+                .toList();
+    }
+
+    Inquiry likeliest() {
+        return new Inquiry(first().size() + 1, (lab, cells) -> {
+            first().stream().skip(1).forEach(script -> judge(lab, script, cells));
+            judgeUntilDecided(lab, 0, cells);
+        });
+    }
+
+    /** Tries the next fault whenever one has missed, because a pass needs a result at this call. */
+    private void judgeUntilDecided(TrialLab lab, int next, Consumer<Cell> cells) {
+        lab.judge(scripts.get(next), "", status -> {
+            cells.accept(cell(scripts.get(next), status));
+            if (!status.isDecided() && next + 1 < scripts.size() && row.causedByRequest()) {
+                judgeUntilDecided(lab, next + 1, cells);
+            }
+        });
+    }
+
+    /** Returns the other trials whose faults have the given rank. */
+    Stream<Inquiry> others(int rank) {
+        return scripts.stream().filter(script -> !first().contains(script) && faultOf(script).fault().rank() == rank)
+                .map(script -> new Inquiry(faultOf(script).fault().restartsNode() ? ListPlan.RUNS_PER_START : 2,
+                        (lab, cells) -> judge(lab, script, cells)));
+    }
+
+    private void judge(TrialLab lab, Script script, Consumer<Cell> cells) {
+        lab.judge(script, "", status -> cells.accept(cell(script, status)));
+    }
+}

@@ -1,0 +1,129 @@
+package dev.heddle.harness.search.serial;
+
+import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.invariant.outcome.Masks;
+import dev.heddle.harness.invariant.outcome.Observation;
+import dev.heddle.harness.invariant.outcome.StartingState;
+import dev.heddle.harness.run.compare.Comparison;
+import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.run.script.Routine;
+import dev.heddle.harness.run.script.ScriptClient;
+import dev.heddle.harness.run.script.ScriptPlayer;
+import dev.heddle.harness.run.script.Transcript.Sample;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** One pass through the listed requests that observes the outcome twice after each write: early, and once settled. */
+final class ObservedPass {
+    /** The time after a reply by which a request is taken to have had all its effects. */
+    static final Duration SETTLING = Duration.ofSeconds(16);
+
+    final List<Exchange> exchanges = new ArrayList<>();
+
+    /** The observations by the index of the write that they follow. */
+    final SortedMap<Integer, Sample> early = new TreeMap<>();
+    final SortedMap<Integer, Sample> settled = new TreeMap<>();
+
+    /** The actions that restore the state before each write, as far as that can be saved. */
+    private final SortedMap<Integer, BooleanSupplier> checkpoints = new TreeMap<>();
+
+    private final ScriptPlayer player;
+    private final ScriptClient client;
+    private final StartingState start;
+    private final List<Sample> initial = new ArrayList<>();
+
+    ObservedPass(ScriptPlayer player) {
+        this(player, player.client().startingState());
+    }
+
+    private ObservedPass(ScriptPlayer player, StartingState start) {
+        this.player = player;
+        this.start = start;
+        client = player.client();
+    }
+
+    /** Returns the routine of this pass. The first observation follows each reply after the given time. */
+    Routine over(List<ListedSend> sends, Predicate<ListedSend> isRead, Duration earlyTime) {
+        return Routine.of(client.observe(start, 0, initial::add),
+                Routine.forEach(IntStream.range(0, sends.size()).boxed().toList(), index -> {
+                    ListedSend send = sends.get(index);
+                    if (isRead.test(send)) {
+                        return client.send(send, Duration.ZERO, exchanges::add);
+                    }
+                    client.checkpoint().ifPresent(restore -> checkpoints.put(index, restore));
+                    return Routine.of(client.send(send, earlyTime, exchanges::add),
+                            client.observe(start, 0, sample -> early.put(index, sample)),
+                            player.pause(SETTLING.minus(earlyTime)),
+                            client.observe(start, SETTLING.toSeconds(), sample -> settled.put(index, sample)));
+                }));
+    }
+
+    /** Returns a routine that restores the state before each write, the last one first, and repeats that write. */
+    Routine repeatAfterRestoring(List<ListedSend> sends, Consumer<ObservedPass> result) {
+        ObservedPass again = new ObservedPass(player, start);
+        List<Integer> writes = checkpoints.keySet().stream().sorted(Comparator.reverseOrder()).toList();
+        return Routine.of(Routine.forEach(writes, index -> !checkpoints.get(index).getAsBoolean() ? Routine.NOTHING
+                : Routine.of(client.send(sends.get(index), SETTLING, exchange -> again.exchanges.add(0, exchange)),
+                        client.observe(start, 0, sample -> again.settled.put(index, sample)))),
+                Routine.run(() -> result.accept(again)));
+    }
+
+    /** Returns the outcome before the write with the given index. */
+    Observation before(int index) {
+        SortedMap<Integer, Sample> earlier = settled.headMap(index);
+        return (earlier.isEmpty() ? initial.get(0) : earlier.get(earlier.lastKey())).outcome();
+    }
+
+    /** Returns true if another pass has had the same outcome after each write. */
+    boolean isRepeatedBy(ObservedPass other, Masks masks) {
+        List<Exchange> writes = settled.keySet().stream().map(exchanges::get).toList();
+        List<Exchange> repeated = other.exchanges.stream()
+                .filter(exchange -> writes.stream().anyMatch(write -> write.send().equals(exchange.send()))).toList();
+        if (!other.settled.keySet().equals(settled.keySet()) || Comparison.disagreement(writes, repeated).isPresent()) {
+            return false;
+        }
+        return settled.keySet().stream().allMatch(
+                index -> masks.difference(settled.get(index).outcome(), other.settled.get(index).outcome()).isEmpty());
+    }
+
+    /** Returns true if an outcome has still changed after its early observation. */
+    boolean lags(Masks masks) {
+        return settled.keySet().stream()
+                .anyMatch(
+                        index -> !masks.difference(early.get(index).outcome(), settled.get(index).outcome()).isEmpty());
+    }
+
+    /** Returns true if some read is answered from memory: its reply changes, and yet at times it runs no query. */
+    boolean readsFromMemory(Masks masks) {
+        Set<String> changing = new HashSet<>();
+        settled.forEach((index, sample) -> masks.difference(sample.outcome(), before(index)).sources()
+                .forEach(source -> changing.add(source.name())));
+        Stream<Exchange> reads = Stream.concat(early.values().stream(), settled.values().stream())
+                .flatMap(sample -> sample.reads().stream());
+        boolean skipsQueries = reads.filter(read -> read.succeeded() && changing.contains(read.send().name()))
+                .anyMatch(read -> queriesOf(read) == 0);
+        return skipsQueries || settled.keySet().stream()
+                .anyMatch(index -> !queriesIn(early.get(index)).equals(queriesIn(settled.get(index))));
+    }
+
+    private static List<Long> queriesIn(Sample sample) {
+        return sample.reads().stream().map(ObservedPass::queriesOf).toList();
+    }
+
+    /** Leaves out the statements without a table, with which a pool tests its connections. */
+    private static long queriesOf(Exchange read) {
+        return read.details().calls().stream()
+                .filter(call -> call.isOfRequest() && call.id().route().purpose().contains(" from ")).count();
+    }
+}

@@ -1,0 +1,314 @@
+package dev.heddle.harness.search.serial;
+
+import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.Finding;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.invariant.outcome.Masks;
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.run.compare.Comparison;
+import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.run.script.Transcript;
+import dev.heddle.harness.search.sweep.Matrix.CellStatus;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The runner of one batch's scripts. It plays as many as it can in one execution, with a cheap {@link DataReset} between
+ * them. That is only a filter: every alarm is confirmed from a fresh start, with references from fresh starts.
+ *
+ * <p>Scripts are queued with the code that receives their transcripts, because an execution cannot wait for its caller.
+ */
+final class TrialLab {
+    /** The time for which a confirmed difference may heal. It outlasts a cache of ten minutes. */
+    private static final int HEALING_SECONDS = 640;
+
+    /** The number of alarms that a fresh start may refute before the reset is no longer trusted. */
+    private static final int MAX_FALSE_ALARMS = 3;
+
+    /** The most scripts in one execution, whose history must fit into memory. */
+    private static final int MAX_SHARED_RUNS = 200;
+
+    private final ListContext context;
+    private final long batch;
+    private final ListPlan plan;
+    private final Deque<Order> shared = new ArrayDeque<>();
+
+    /** The work that needs executions of its own. */
+    private final Deque<Runnable> alone = new ArrayDeque<>();
+
+    private final Map<Script, Transcript> references = new HashMap<>();
+
+    /** The results of the alarms that have been confirmed, by their kinds or, if accepted, their exact signatures. */
+    private final Map<String, CellStatus> confirmed = new HashMap<>();
+
+    private DataReset reset;
+    private int falseAlarms;
+
+    /** True if an alarm may have left the running system in a state that spoils later trials. */
+    private boolean spoiled;
+
+    private record Order(Script script, Consumer<Transcript> receiver) {}
+
+    TrialLab(ListContext context, long batch, ListPlan plan) {
+        this.context = context;
+        this.batch = batch;
+        this.plan = plan;
+        reset = plan.survey.reset();
+    }
+
+    /** Runs a serial script, unless it has run before. */
+    void runReference(Script script, Consumer<Transcript> receiver) {
+        if (references.containsKey(script)) {
+            receiver.accept(references.get(script));
+            return;
+        }
+        shared.addFirst(new Order(script, transcript -> {
+            references.put(script, transcript);
+            receiver.accept(transcript);
+        }));
+    }
+
+    /**
+     * Runs a trial, and judges it.
+     *
+     * @param subject the obligation that the trial serves, or an empty string
+     */
+    void judge(Script trial, String subject, Consumer<CellStatus> result) {
+        Consumer<CellStatus> concluding = status -> {
+            if (status.isDecided() && !subject.isEmpty()) {
+                context.remark(new Remark(Remark.Topic.COMPARED, subject));
+            }
+            result.accept(status);
+        };
+        Case own = new Case(trial, subject, concluding);
+        if (trial.perturbation() instanceof Perturbation.Restart) {
+            alone.add(() -> concluding.accept(own.runAlone(trial)));
+        } else {
+            shared.add(new Order(trial, own::ran));
+        }
+    }
+
+    /** One trial on its way to a result. */
+    private final class Case {
+        private final Script trial;
+        private final String subject;
+        private final Consumer<CellStatus> result;
+
+        /** The findings of the last run from a fresh start. */
+        private List<Finding> findings = List.of();
+
+        Case(Script trial, String subject, Consumer<CellStatus> result) {
+            this.trial = trial;
+            this.subject = subject;
+            this.result = result;
+        }
+
+        void ran(Transcript transcript) {
+            if (transcript.isComplete()) {
+                // A mask that the survey has learned could hide the effect of a repeated read.
+                boolean isRepetition = trial.perturbation() instanceof Perturbation.Repetition;
+                Masks masks = isRepetition ? Masks.BUILT_IN : plan.survey.masks();
+                compare(new Comparison(trial, transcript, new Comparison.Known(context.list(), masks), references),
+                        transcript);
+            } else if (reset != DataReset.START && trial.perturbation() instanceof Perturbation.FailedCall) {
+                // The call may happen only after a start, as the opening of a connection does.
+                alone.add(() -> result.accept(runAlone(trial.with(trial.waits().withHealing(HEALING_SECONDS)))));
+            } else {
+                result.accept(statusOf(transcript.progress()));
+            }
+        }
+
+        private void compare(Comparison comparison, Transcript transcript) {
+            Optional<Script> missing = comparison.nextReference();
+            if (missing.isPresent()) {
+                runReference(missing.get(), reference -> compare(comparison, transcript));
+                return;
+            }
+            noteMasks(comparison);
+            Optional<Finding> alarm = comparison.finding().filter(this::isEnabled);
+            if (alarm.isPresent()) {
+                raise(alarm.get(), HEALING_SECONDS, comparison.differingReads());
+            } else if (comparison.obstacle().isPresent()) {
+                alone.add(() -> result.accept(runAlone(trial.with(trial.waits().withHealing(HEALING_SECONDS)))));
+            } else {
+                serverError(transcript).filter(this::isEnabled)
+                        .ifPresentOrElse(error -> raise(error, 0, List.of()), () -> result.accept(CellStatus.PASSED));
+            }
+        }
+
+        private boolean isEnabled(Finding finding) {
+            return context.checks().isEnabled(finding.violation().invariant());
+        }
+
+        private Optional<Finding> serverError(Transcript transcript) {
+            if (trial.perturbation() instanceof Perturbation.FailedCall) {
+                return Optional.empty();
+            }
+            return transcript.compared().stream().filter(exchange -> exchange.status() > 0)
+                    .filter(exchange -> exchange.fate() == Exchange.Fate.FAILED).findFirst()
+                    .map(failed -> new Finding(new Violation(SelfCheck.NO_SERVER_ERROR.id(), List.of(),
+                            context.request(failed.send()).kind(), ""), Finding.Weight.WARNING, ""));
+        }
+
+        private void raise(Finding alarm, int healingSeconds, List<String> reads) {
+            spoiled |= reset == DataReset.NEW_VALUES;
+            alone.add(
+                    () -> result.accept(confirm(alarm, trial.with(trial.waits().withHealing(healingSeconds)), reads)));
+        }
+
+        private CellStatus confirm(Finding alarm, Script whole, List<String> reads) {
+            String kind = alarm.weight() + " " + alarm.violation().signature();
+            Optional<CellStatus> known =
+                    Stream.of(kind, alarm.signature()).map(confirmed::get).filter(Objects::nonNull).findFirst();
+            if (known.isPresent()) {
+                return known.get();
+            }
+            Script sliced = plan.footprints.slice(whole, context.list(), reads);
+            boolean sliceSuffices = !sliced.equals(whole) && shows(sliced, alarm);
+            CellStatus status = sliceSuffices ? report(sliced) : runAlone(whole);
+            boolean isOpen = findings.stream().anyMatch(finding -> !context.listener().accepts(finding));
+            confirmed.put(isOpen ? kind : alarm.signature(), status);
+            if (status == CellStatus.PASSED) {
+                distrust();
+            }
+            return status;
+        }
+
+        /** Returns true if a script has a finding of the alarm's check, from a fresh start. */
+        private boolean shows(Script script, Finding alarm) {
+            findings = context.play(script) instanceof Outcome.Passed ? context.checks().findings() : List.of();
+            String check = alarm.violation().invariant();
+            return findings.stream().anyMatch(finding -> finding.violation().invariant().equals(check));
+        }
+
+        /** Runs a script from a fresh start, and reports what it shows. */
+        CellStatus runAlone(Script script) {
+            findings = List.of();
+            if (!context.concludeExecution(batch, context.play(script), TrialWords.of(script))) {
+                return CellStatus.FAILED;
+            }
+            findings = context.checks().findings();
+            return report(script);
+        }
+
+        private CellStatus report(Script script) {
+            findings.forEach(finding -> context.listener().found(batch, finding, TrialWords.of(script)));
+            Optional<Comparison> comparison = context.checks().comparison();
+            comparison.ifPresent(TrialLab.this::noteMasks);
+            Optional<String> obstacle = comparison.flatMap(Comparison::obstacle);
+            obstacle.ifPresent(reason -> context.cannotCompare(subject, reason));
+            if (!findings.isEmpty()) {
+                return findings.stream().allMatch(Finding::isWarning) ? CellStatus.WARNED : CellStatus.FAILED;
+            }
+            if (obstacle.isPresent()) {
+                return CellStatus.UNDECIDED;
+            }
+            return statusOf(context.checks().transcript().orElse(Transcript.UNFINISHED).progress());
+        }
+    }
+
+    private static CellStatus statusOf(Transcript.Progress progress) {
+        return switch (progress) {
+            case COMPLETE -> CellStatus.PASSED;
+            case MISSED -> CellStatus.NOT_REACHED;
+            case NO_EFFECT -> CellStatus.NO_EFFECT;
+            case CUT_SHORT -> CellStatus.UNDECIDED;
+        };
+    }
+
+    private void noteMasks(Comparison comparison) {
+        comparison.masks().names().forEach(name -> context.remark(new Remark(Remark.Topic.MASK, name)));
+    }
+
+    private void distrust() {
+        falseAlarms++;
+        if (falseAlarms >= MAX_FALSE_ALARMS) {
+            useFreshStarts();
+        }
+    }
+
+    private void useFreshStarts() {
+        if (reset != DataReset.START) {
+            reset = DataReset.START;
+            // Runs with different resets have different starting states.
+            references.clear();
+        }
+    }
+
+    /**
+     * Runs the queued scripts, and those that their receivers queue. Returns false if the search has ended first.
+     *
+     * @param afterExecution runs after each execution, to publish the results so far
+     */
+    boolean drain(Runnable afterExecution) {
+        while (!(shared.isEmpty() && alone.isEmpty()) && context.listener().wantsMore()) {
+            if (!alone.isEmpty()) {
+                alone.remove().run();
+            } else if (reset == DataReset.START) {
+                playAlone(shared.remove());
+            } else {
+                playTogether();
+            }
+            afterExecution.run();
+        }
+        return shared.isEmpty() && alone.isEmpty();
+    }
+
+    private void playAlone(Order order) {
+        // A violation needs a schedule, and not every reference can be written as one.
+        Outcome outcome = context.play(order.script);
+        Transcript transcript = context.checks().transcript().orElse(Transcript.UNFINISHED);
+        if (outcome instanceof Outcome.Passed) {
+            context.checks().recurrences()
+                    .forEach(finding -> context.listener().found(batch, finding, TrialWords.of(order.script)));
+        } else {
+            Script written = Script.of(order.script.events());
+            Outcome repeated = written.equals(order.script) ? outcome : context.play(written);
+            context.concludeExecution(batch, repeated, TrialWords.of(written));
+        }
+        order.receiver.accept(transcript);
+    }
+
+    private void playTogether() {
+        SharedExecution execution = new SharedExecution(context, plan.survey, reset);
+        Deque<Order> running = new ArrayDeque<>();
+        List<Script> withFaults = new ArrayList<>();
+        spoiled = false;
+        Outcome outcome = execution.run(() -> {
+            if (spoiled || shared.isEmpty() || execution.runs() == MAX_SHARED_RUNS || !context.listener().wantsMore()) {
+                return Optional.empty();
+            }
+            running.add(shared.remove());
+            return Optional.of(running.element().script);
+        }, transcript -> {
+            Order done = running.remove();
+            spoiled |= transcript.progress() == Transcript.Progress.NO_EFFECT;
+            if (done.script.perturbation() instanceof Perturbation.FailedCall) {
+                withFaults.add(0, done.script);
+            }
+            done.receiver.accept(transcript);
+        });
+        boolean isHealthy = outcome instanceof Outcome.Passed && !context.checks().hasNewRecurrence();
+        if (isHealthy && running.isEmpty() && execution.runs() > 0) {
+            return;
+        }
+        // The reset may be to blame, or the script that was running, or any earlier fault.
+        context.discardRemarks();
+        useFreshStarts();
+        running.forEach(shared::addFirst);
+        if (!isHealthy) {
+            withFaults.forEach(script -> shared.add(new Order(script, ignored -> {})));
+        }
+    }
+}

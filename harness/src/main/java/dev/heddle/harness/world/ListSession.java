@@ -1,0 +1,52 @@
+package dev.heddle.harness.world;
+
+import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.invariant.outcome.Fact;
+import dev.heddle.harness.invariant.outcome.Observation;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The client that sends a scenario's list of requests in one execution, and the data that these requests can change.
+ * A request is named by its command. Operations are numbered as in {@link World#clients}.
+ */
+public interface ListSession {
+    /** Returns false if a request needs a value that no reply has supplied. */
+    boolean canSend(String command);
+
+    /**
+     * Prepares for the next command. Its reply has no effect on later requests until it is {@linkplain #capture
+     * captured}.
+     *
+     * @param valueSeed the seed of the command's unique values
+     */
+    void prepare(long valueSeed);
+
+    /** Takes the ids, tokens and cookies from the reply to an operation. */
+    void capture(int operation);
+
+    /** Forgets all replies, and uses new unique values from now on. */
+    void startOver();
+
+    /** Returns the facts in a reply. */
+    List<Fact> factsOf(String command, Reply reply);
+
+    /** Returns the committed rows, the stored events, and the calls that partners have received. */
+    List<Fact> keptFacts();
+
+    /** Returns the state of the application's actors. */
+    List<Fact> actorFacts();
+
+    /** Returns an outcome in which one placeholder stands for all the unique values that have been sent. */
+    Observation withoutUniqueValues(Observation outcome);
+
+    /** Returns the bodies that change one field each of what a completed operation has edited. */
+    List<String> singleFieldEdits(int operation);
+
+    /**
+     * Saves the {@link #keptFacts} and the client's variables. Returns the action that restores them, which returns
+     * false if it fails, or empty if some of the data cannot be restored.
+     */
+    Optional<BooleanSupplier> checkpoint();
+}

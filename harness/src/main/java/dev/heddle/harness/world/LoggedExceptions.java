@@ -1,0 +1,76 @@
+package dev.heddle.harness.world;
+
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.support.text.StableText;
+import dev.heddle.harness.world.call.CallPurpose;
+import dev.heddle.harness.world.delivery.ClientRequest;
+import dev.heddle.harness.world.delivery.Node;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** The exceptions that the application's processes have logged or printed in one execution. */
+public final class LoggedExceptions {
+    /** Matches the name of an exception's class, and its message up to the end of the line. */
+    private static final Pattern EXCEPTION =
+            Pattern.compile("\\b(?:[a-z]\\w*\\.)+([A-Z][\\w$]*(?:Exception|Error)\\w*)(?![\\w$.(])(: [^\\r\\n]*)?");
+
+    private static final int MAX_KEPT = 100_000;
+    private static final int MAX_KIND_LENGTH = 70;
+    private static final int MAX_QUOTE_LENGTH = 200;
+
+    private final World world;
+    private final List<Logged> all = new ArrayList<>();
+
+    /**
+     * One exception in a log.
+     *
+     * @param kind its class, and the beginning of its message without values
+     * @param quote its class and message, followed by its root cause
+     */
+    public record Logged(String node, String kind, String quote, Moment moment) {}
+
+    /**
+     * The state of the execution when an exception was logged.
+     *
+     * @param clientEvents the number of commands and replies so far
+     * @param forRequest true if the logging code worked for a client's request
+     */
+    public record Moment(long nanos, int clientEvents, boolean forRequest, boolean faultFree) {}
+
+    LoggedExceptions(World world) {
+        this.world = world;
+    }
+
+    /** Adds the exception that a text names, if any. */
+    public void add(Node node, String text) {
+        List<MatchResult> named = text.lines().filter(line -> !line.stripLeading().startsWith("at "))
+                .flatMap(line -> EXCEPTION.matcher(line).results()).toList();
+        if (named.isEmpty() || all.size() == MAX_KEPT) {
+            return;
+        }
+        MatchResult outer = named.get(0);
+        String root = quote(named.get(named.size() - 1));
+        String quote = quote(outer).contains(root) ? quote(outer) : quote(outer) + ", caused by " + root;
+        String message = CallPurpose.withoutIds(StableText.of(Objects.toString(outer.group(2), "")));
+        Moment moment = new Moment(world.nowNanos(), world.clients().size(),
+                world.port().calls().request() != ClientRequest.NONE, world.faultFree());
+        all.add(new Logged(node.name(), Excerpt.of(outer.group(1) + message, MAX_KIND_LENGTH), quote, moment));
+    }
+
+    private static String quote(MatchResult exception) {
+        return Excerpt.of(StableText.of(exception.group()), MAX_QUOTE_LENGTH);
+    }
+
+    /** Returns the exceptions in the order in which they were logged. The list only grows during an execution. */
+    public List<Logged> all() {
+        return Collections.unmodifiableList(all);
+    }
+
+    void clear() {
+        all.clear();
+    }
+}
