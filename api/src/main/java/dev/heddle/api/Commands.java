@@ -18,6 +18,10 @@ public interface Commands {
     @FunctionalInterface
     interface AskGenerator extends BiFunction<RandomSource, Client, Object> {}
 
+    /** A function that creates one command of {@link Scenario#commandsInOrder}, given the address for its reply. */
+    @FunctionalInterface
+    interface Listed extends Function<Client, Object> {}
+
     /** Returns the text of the next command, or null if there is none. It must depend only on the random source. */
     @Nullable
     String next(RandomSource random);

@@ -61,6 +61,46 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
         return this;
     }
 
+    /**
+     * Adds a file of HTTP requests that succeed in their order, in the syntax of IntelliJ and VS Code. Their serial
+     * runs are the service's specification, so the scenario needs no property. Heddle overlaps the requests, makes
+     * their calls fail, and restarts the service, and reports each outcome that no serial run has as a violation of
+     * {@code isolation}, {@code atomicity} or {@code survives-restart}. See docs/requests.md.
+     *
+     * <p>A line that is invalid or unsupported aborts the search, and the error names it.
+     *
+     * @param file a resource on the classpath, or else a path
+     * @throws IllegalArgumentException if the scenario has such a file already
+     */
+    public ProcessScenario requests(String file) {
+        return requests(new ScenarioSpec.RequestFile(Objects.requireNonNull(file, "file"), null));
+    }
+
+    /** Like {@link #requests(String)}, with the variables of one environment in the editors' environment files. */
+    public ProcessScenario requests(String file, String environment) {
+        return requests(new ScenarioSpec.RequestFile(Objects.requireNonNull(file, "file"), environment));
+    }
+
+    private ProcessScenario requests(ScenarioSpec.RequestFile file) {
+        if (spec.requestFile != null) {
+            throw new IllegalArgumentException("the scenario already has the request file " + spec.requestFile.name()
+                    + "; put all requests into one file, or write a scenario for each");
+        }
+        spec.requestFile = file;
+        return this;
+    }
+
+    /** Like {@link #commandsInOrder(NodeSpec, Commands.Listed...)}, for the actor at a path in any process. */
+    public ProcessScenario commandsInOrder(String path, Commands.Listed... commands) {
+        return addListed(actorsAt(path), commands);
+    }
+
+    // Scala treats the overloads as ambiguous unless they are declared in the same class.
+    @Override
+    public ProcessScenario commandsInOrder(NodeSpec<?> node, Commands.Listed... commands) {
+        return super.commandsInOrder(node, commands);
+    }
+
     /** Lets clients send commands to the actor at the given path, such as {@code /user/shop}. */
     public ProcessScenario clientsSend(String path, Commands.Generator... messages) {
         return clientsSend(actorsAt(path), messages);

@@ -145,6 +145,14 @@ public sealed interface Scenario permits ScenarioBuilder {
     Scenario clientsAsk(List<? extends NodeSpec<?>> to, Commands.AskGenerator... messages);
 
     /**
+     * Adds commands that succeed in this order: {@code commandsInOrder(bank, client -> new Deposit(5), client -> new
+     * GetBalance(typedRef(client)))}. Each call appends to one list. Heddle overlaps these commands and restarts the
+     * nodes, and reports each outcome that no serial run has, as for a {@linkplain ProcessScenario#requests request
+     * file}. The outcome consists of the replies, the actors' fields, and the stored data. Needs simulated time.
+     */
+    Scenario commandsInOrder(NodeSpec<?> node, Commands.Listed... commands);
+
+    /**
      * Allows additional classes in commands, with their permitted subclasses. A schedule may only name the classes that
      * occur in samples of the scenario's commands, so a very rare command or a handwritten one may need this.
      */

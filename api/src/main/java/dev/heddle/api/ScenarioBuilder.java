@@ -81,6 +81,18 @@ public abstract sealed class ScenarioBuilder<S extends Scenario> implements Scen
     }
 
     @Override
+    public S commandsInOrder(NodeSpec<?> node, Commands.Listed... commands) {
+        return addListed(List.of(node), commands);
+    }
+
+    S addListed(List<? extends NodeSpec<?>> to, Commands.Listed[] commands) {
+        for (Commands.Listed command : commands) {
+            spec.listedCommands.add(new CommandSpec(List.copyOf(to), (random, client) -> command.apply(client)));
+        }
+        return self();
+    }
+
+    @Override
     public S commandClasses(Class<?>... classes) {
         spec.commandClasses.addAll(List.of(classes));
         return self();

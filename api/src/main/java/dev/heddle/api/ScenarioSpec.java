@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioSpec {
     public final List<Service<?>> services = new ArrayList<>();
     public final List<CommandSpec> commands = new ArrayList<>();
+    /** The commands whose serial runs are the specification, in their order. */
+    public final List<CommandSpec> listedCommands = new ArrayList<>();
+
     public final List<Commands> customCommands = new ArrayList<>();
     public final List<Class<?>> commandClasses = new ArrayList<>();
     public final List<Property> properties = new ArrayList<>();
@@ -54,6 +57,7 @@ public final class ScenarioSpec {
     public @Nullable Supplier<Object> launcher;
     /** The old version for application processes that do not specify their own. */
     public @Nullable Program old;
+    public @Nullable RequestFile requestFile;
     public @Nullable Integer maxCommands;
     public @Nullable Integer rounds;
     public @Nullable Duration runsFor;
@@ -73,6 +77,14 @@ public final class ScenarioSpec {
      */
     @Experimental
     public record CommandSpec(List<NodeSpec<?>> receivers, Commands.@Nullable AskGenerator generator) {}
+
+    /**
+     * A file of HTTP requests.
+     *
+     * @param environment null for the default environment
+     */
+    @Experimental
+    public record RequestFile(String name, @Nullable String environment) {}
 
     ScenarioSpec(List<? extends NodeSpec<?>> nodes) {
         setNodes(nodes);

@@ -135,7 +135,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
     private Result once(Replayer replayer, ExecutionRecorder recorder) {
         StepListener listener = listener(recorder);
         Replayer.Result byTime = lenient ? replayer.lenient(schedule, listener) : replayer.strict(schedule, listener);
-        if (!Replayer.mayHaveMissedCalls(schedule, byTime.outcome())) {
+        if (!replayer.mayHaveMissedCalls(schedule, byTime.outcome())) {
             return resultOf(replayer, byTime, recorder);
         }
         ExecutionRecorder second = new ExecutionRecorder();

@@ -66,7 +66,8 @@ final class ScenarioTarget implements Target {
     }
 
     private Stream<Invariant> invariants(boolean skipped) {
-        return GeneralInvariants.addedTo(definition.invariants).stream()
+        return Stream
+                .concat(GeneralInvariants.addedTo(definition.invariants).stream(), definition.selfChecks().stream())
                 .filter(invariant -> definition.spec.skipped.contains(invariant.id()) == skipped);
     }
 

@@ -128,10 +128,11 @@ public final class ScenarioTargets implements TargetFactory {
     }
 
     private static void checkInvariants(Definition scenario) {
-        List<String> ids = Stream.of(scenario.invariants, scenario.optional, GeneralInvariants.all())
-                .flatMap(List::stream)
-                .map(invariant -> Hooks.required("the id of " + invariant.getClass().getName(), invariant::id))
-                .toList();
+        List<String> ids =
+                Stream.of(scenario.invariants, scenario.optional, GeneralInvariants.all(), scenario.selfChecks())
+                        .flatMap(List::stream)
+                        .map(invariant -> Hooks.required("the id of " + invariant.getClass().getName(), invariant::id))
+                        .toList();
         Set<String> seen = new HashSet<>();
         for (Invariant invariant : scenario.invariants) {
             // Both repliesToEachCommand and repliesAgain report their violations under this id.

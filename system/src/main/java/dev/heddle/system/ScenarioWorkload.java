@@ -2,6 +2,7 @@ package dev.heddle.system;
 
 import dev.heddle.api.Commands;
 import dev.heddle.harness.inject.command.RequestCatalog;
+import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.system.command.ClientCommands;
@@ -12,7 +13,17 @@ import dev.heddle.system.reflection.Hooks;
 record ScenarioWorkload(Commands commands, ClientCommands clients, RequestCatalog catalog) implements Workload {
     @Override
     public Draw next(int count, Rng rng) {
-        return Hooks.call("Commands.next", () -> clients.next(new SeededSource(rng, count)));
+        return Hooks.call("Commands.next", () -> clients.next(new SeededSource(rng, count), count));
+    }
+
+    @Override
+    public RequestList requestList() {
+        return clients.list();
+    }
+
+    @Override
+    public boolean isOnlyList() {
+        return clients.isOnlyList();
     }
 
     @Override

@@ -98,7 +98,8 @@ public final class Slf4jLoggers {
     private static void log(Method method, Object[] arguments) {
         ApplicationLog log = ApplicationLog.current();
         String level = method.getName().toUpperCase(Locale.ROOT);
-        if (log != null && (level.equals("ERROR") || log.recording() && !level.matches("DEBUG|TRACE"))) {
+        boolean isProblem = level.equals("ERROR") || level.equals("WARN");
+        if (log != null && (isProblem || log.recording() && !level.matches("DEBUG|TRACE"))) {
             FormattingTuple formatted = SimulatedJvm.withoutEffect(() -> format(method, arguments));
             log.add(level, String.valueOf(formatted.getMessage()), formatted.getThrowable());
         }

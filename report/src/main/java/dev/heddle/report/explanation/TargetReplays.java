@@ -31,7 +31,7 @@ public record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implem
     private Outcome run(Schedule schedule, ScheduleReplay replay, StepListener listener) {
         heartbeat.of(coordinator);
         int[] arrivals = {0};
-        return coordinator.run(schedule.header().seed(), world -> {
+        return coordinator.selfChecks().replay(schedule, world -> {
             Action next = replay.choose(world);
             return next != null || world.simulated() || ++arrivals[0] > MAX_ARRIVALS ? next : world.model().oldest();
         }, listener);
@@ -43,8 +43,7 @@ public record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implem
                 event -> At.plain(event) instanceof End ? new At(event.atNanos() + OVERTIME_NANOS, new End()) : event)
                 .toList());
         try {
-            run(schedule, replay, listener);
-            return replay.passed(coordinator);
+            return run(schedule, replay, listener) instanceof Outcome.Passed && replay.passed(coordinator);
         } catch (HookError failed) {
             return false;
         }

@@ -69,6 +69,7 @@ public record SweepTable(Matrix matrix) implements Section {
             case NO_EFFECT -> "=";
             case UNDECIDED -> "?";
             case PASSED -> "&check;";
+            case WARNED -> "!";
             case FAILED -> "&cross;";
         };
         return "<span role=\"img\" data-status=\"%s\" title=\"%s\">%s</span>"

@@ -21,7 +21,7 @@ record CallSwept(String subject, List<Matrix.CellStatus> trials) implements Obli
     @Override
     public Assessment assess(Observed observed) {
         // A failed trial did not end the search, so its failure is accepted.
-        if (trials.contains(Matrix.CellStatus.PASSED) || trials.contains(Matrix.CellStatus.FAILED)) {
+        if (trials.stream().anyMatch(Matrix.CellStatus::isDecided)) {
             return Assessment.met(this);
         }
         if (trials.contains(Matrix.CellStatus.NOT_TRIED)) {

@@ -22,6 +22,8 @@ record RequestServed(String subject) implements Obligation {
             case REJECTED -> missing("it got " + best.reply() + "; correct the request" + orDeclare(best.status()));
             case FAILED, FAILED_AFTER_FAULT -> missing("all its replies were errors, such as " + best.reply()
                     + "; " + remedyForErrors(observed));
+            case NOT_SENT -> missing("it needs a value that no earlier reply had; correct the capture, or the request"
+                    + " that should supply it");
             case SENT -> missing("it was not handled, or got no reply; check that its receiver is running and accepts"
                     + " it, or add Property.repliesToEachCommand to see why");
         };

@@ -39,7 +39,10 @@ final class ProgressLine {
             parts.add(Quantity.of(tally.executions(), "execution"));
         }
         if (progress.planned() > 0) {
-            parts.add(Quantity.of(progress.done()) + " of " + Quantity.of(progress.planned(), "trial"));
+            String planned = progress.phase() == SearchPhase.COMPARING
+                    ? Quantity.of(progress.planned(), "batch", "batches")
+                    : Quantity.of(progress.planned(), "trial");
+            parts.add(Quantity.of(progress.done()) + " of " + planned);
         }
         parts.add(duration(tally.nanos()));
         timeLeft(progress, tally).ifPresent(parts::add);
@@ -50,6 +53,7 @@ final class ProgressLine {
         return switch (phase) {
             case STARTING -> "starting";
             case WITHOUT_FAULTS -> "running without faults";
+            case COMPARING -> "comparing with serial runs";
             case OWED_TRIALS -> "one fault at each call";
             case EXPLORING -> "searching";
             case FINISHING -> "finishing";
@@ -76,7 +80,8 @@ final class ProgressLine {
         if (awaited.isEmpty()) {
             return Optional.of(duration(leastNanos) + " left");
         }
-        if (progress.phase() == SearchPhase.OWED_TRIALS && progress.done() > 1) {
+        boolean isOwed = progress.phase() == SearchPhase.OWED_TRIALS || progress.phase() == SearchPhase.COMPARING;
+        if (isOwed && progress.done() > 1) {
             long neededNanos = extrapolate(tally.nanos() - trialsBeginNanos, progress.done(), progress.planned());
             return Optional.of(about(Math.max(leastNanos, Math.min(neededNanos, mostNanos))));
         }

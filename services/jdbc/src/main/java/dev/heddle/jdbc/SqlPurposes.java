@@ -42,7 +42,7 @@ public final class SqlPurposes {
         boolean reads = verb.equals("select");
         CallPurpose purpose = new CallPurpose(summary,
                 reads ? Consequence.NONE : inTransaction ? Consequence.TENTATIVE : Consequence.VISIBLE,
-                Objects.hash(SqlText.fingerprint(sql), transaction));
+                Objects.hash(SqlText.fingerprint(sql), transaction), sql);
         firstWrite = inTransaction && !reads && firstWrite == null ? purpose : firstWrite;
         return purpose;
     }

@@ -47,7 +47,9 @@ final class AdminSession {
     QueryResult query(String sql, long nowMicros) throws IOException {
         backend.client().send(WireMessage.encode('Q', sql + "\0"));
         unfinished++;
-        backend.run(nowMicros);
+        do {
+            backend.run(nowMicros);
+        } while (backend.isCommitting());
         replies.add(backend.client().take());
         List<List<Object>> rows = new ArrayList<>();
         List<Integer> types = List.of();
@@ -66,6 +68,14 @@ final class AdminSession {
         }
         return new QueryResult(List.copyOf(rows),
                 Optional.ofNullable(error == null && unfinished > 0 ? BLOCKED : error));
+    }
+
+    /** Ends the session, unless it is waiting for a lock. */
+    void close(long nowMicros) throws IOException {
+        backend.client().endOutput();
+        if (!backend.hasEnded()) {
+            backend.run(nowMicros);
+        }
     }
 
     private static List<Object> row(List<Integer> types, List<byte[]> values) {

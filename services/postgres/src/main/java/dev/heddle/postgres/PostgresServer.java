@@ -1,6 +1,7 @@
 package dev.heddle.postgres;
 
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
@@ -15,18 +16,22 @@ import dev.heddle.lockstep.LockstepService;
 import dev.heddle.lockstep.ProcessTree;
 import dev.heddle.lockstep.RealWorld;
 import dev.heddle.lockstep.ServerDirectory;
+import dev.heddle.system.outcome.OutcomeSource;
+import dev.heddle.system.outcome.StoredPayloads;
 import dev.heddle.system.property.NodeDownException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** One PostgreSQL server in one execution. Its data survives restarts. */
-public final class PostgresServer {
+public final class PostgresServer implements OutcomeSource {
     /** The name under which schedules record the version. */
     public static final String PRODUCT = "postgresql";
 
@@ -45,6 +50,7 @@ public final class PostgresServer {
     private ProcessTree tree;
     private LockstepService service;
     private CommittedRows reader;
+    private TableContents tables;
 
     public PostgresServer(DatabaseSetup setup) {
         this.setup = setup;
@@ -77,6 +83,7 @@ public final class PostgresServer {
         tree = RealWorld.call(() -> Postmaster.start(directory, setup, seed, LockstepService.nowMicros(host)));
         clients.clear();
         reader = new CommittedRows(tree, host);
+        tables = new TableContents(tree, host, setup.database());
         service = new LockstepService(host, tree, ClientSession::new);
         host.process().node().limitConnections();
         if (host.process().node().isService()) {
@@ -115,18 +122,26 @@ public final class PostgresServer {
         return reader;
     }
 
+    @Override
+    public List<Fact> facts(StoredPayloads payloads) {
+        return service != null && service.isServing() ? tables.facts(payloads) : List.of();
+    }
+
+    @Override
+    public Optional<BooleanSupplier> checkpoint() {
+        return service != null && service.isServing() ? tables.checkpoint() : Optional.empty();
+    }
+
     private void createUser(String name) throws IOException {
         long nowMicros = LockstepService.nowMicros(host);
         LockstepProcess backend = tree.connect(ProcessTree.LOCAL_CLIENT, nowMicros).orElseThrow();
-        var result = new AdminSession(backend, Postmaster.ADMIN, false).query("SET default_transaction_read_only = off;"
+        AdminSession session = new AdminSession(backend, Postmaster.ADMIN, false);
+        var result = session.query("SET default_transaction_read_only = off;"
                 + " COMMIT; CREATE ROLE \"" + name.replace("\"", "\"\"") + "\" SUPERUSER LOGIN", nowMicros);
         if (result.error().filter(error -> !error.sqlState().equals(DUPLICATE_OBJECT)).isEmpty()) {
             users.add(name);
         }
-        backend.client().endOutput();
-        if (!backend.hasEnded()) {
-            backend.run(nowMicros);
-        }
+        session.close(nowMicros);
     }
 
     /** The server's view of one client. */

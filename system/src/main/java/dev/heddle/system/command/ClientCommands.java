@@ -5,10 +5,15 @@ import dev.heddle.api.Commands;
 import dev.heddle.api.HttpReply;
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.RandomSource;
+import dev.heddle.harness.inject.command.ListedRequest;
 import dev.heddle.harness.inject.command.RequestCatalog;
+import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.ObjectText;
+import dev.heddle.harness.support.text.RequestKinds;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.system.codec.Addresses;
 import dev.heddle.system.codec.CommandText;
@@ -21,6 +26,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The commands that the clients of a scenario send. */
 public final class ClientCommands {
@@ -29,6 +35,11 @@ public final class ClientCommands {
 
     private final List<CommandSource> sources = new ArrayList<>();
     private final List<Class<?>> allowed = new ArrayList<>();
+
+    /** The sources of the list's commands, and the requests of a file, which are known before their commands. */
+    private final List<CommandSource> listed = new ArrayList<>();
+    private final List<ListedRequest> ofFile = new ArrayList<>();
+    private RequestList list = RequestList.EMPTY;
     private BiFunction<RandomSource, Client, ?> probe;
     /** The custom commands, or the commands built from {@link #sources}; null if there are none. */
     private Commands commands;
@@ -38,6 +49,24 @@ public final class ClientCommands {
 
     /** Adds a kind of command that clients send to the nodes in {@code to}. */
     public void add(List<String> nodes, List<? extends NodeSpec<?>> to, BiFunction<RandomSource, Client, ?> message) {
+        sources.addAll(sourcesOf(nodes, to, message));
+    }
+
+    /** Adds the next command of the scenario's list. */
+    public void addListed(
+            List<String> nodes, List<? extends NodeSpec<?>> to, BiFunction<RandomSource, Client, ?> message) {
+        listed.addAll(sourcesOf(nodes, to, message));
+    }
+
+    /** Adds the next request of the scenario's file. Its name is its command. */
+    public void addListed(ListedRequest request) {
+        requireOneSource(commands == null);
+        listed.add(new CommandSource(request.receivers(), "", (random, client) -> request.name()));
+        ofFile.add(request);
+    }
+
+    private List<CommandSource> sourcesOf(
+            List<String> nodes, List<? extends NodeSpec<?>> to, BiFunction<RandomSource, Client, ?> message) {
         requireOneSource(commands == null);
         for (NodeSpec<?> node : to) {
             if (!nodes.contains(node.name())) {
@@ -46,9 +75,11 @@ public final class ClientCommands {
             }
         }
         Function<NodeSpec<?>, String> path = node -> node instanceof NodeSpec.Child<?> child ? child.path() : "";
-        to.stream().collect(Collectors.groupingBy(path, LinkedHashMap::new, Collectors.toList()))
-                .forEach((receiver, group) -> sources.add(
-                        new CommandSource(group.stream().map(NodeSpec::name).toList(), receiver, message)));
+        return to.stream().collect(Collectors.groupingBy(path, LinkedHashMap::new, Collectors.toList())).entrySet()
+                .stream()
+                .map(group -> new CommandSource(
+                        group.getValue().stream().map(NodeSpec::name).toList(), group.getKey(), message))
+                .toList();
     }
 
     /** Allows classes in commands, in addition to those that {@link CommandClasses} learns. */
@@ -58,7 +89,7 @@ public final class ClientCommands {
 
     /** Sets a custom {@link Commands} implementation. */
     public void own(Commands value) {
-        requireOneSource(commands == null && sources.isEmpty() && probe == null);
+        requireOneSource(commands == null && sources.isEmpty() && listed.isEmpty() && probe == null);
         commands = value;
     }
 
@@ -82,11 +113,30 @@ public final class ClientCommands {
     public void complete(ClassLoader loader, Addresses addresses) {
         nobody = addresses.nobody();
         copies = new CommandText(List.of(), loader, addresses);
-        if (!sources.isEmpty()) {
-            DrawnCommands drawn = new DrawnCommands(sources, probe, loader, addresses);
+        if (!sources.isEmpty() || !listed.isEmpty()) {
+            List<CommandSource> all = Stream.concat(sources.stream(), listed.stream()).toList();
+            DrawnCommands drawn = new DrawnCommands(all, probe, loader, addresses);
+            list = new RequestList(
+                    ofFile.isEmpty() ? listed.stream().map(one -> describe(one, drawn)).toList() : ofFile);
             allowed.forEach(drawn::allow);
             commands = drawn;
         }
+    }
+
+    private static ListedRequest describe(CommandSource source, DrawnCommands drawn) {
+        String text = Secrets.mask(drawn.text(source, new SeededSource(new Rng(0), 0)));
+        ListedRequest.Semantics semantics =
+                CommandSampler.hasReplyAddress(text) ? ListedRequest.Semantics.ASK : ListedRequest.Semantics.TELL;
+        return new ListedRequest(text, RequestKinds.of(text), semantics, source.nodes(), ListedRequest.Links.NONE);
+    }
+
+    public RequestList list() {
+        return list;
+    }
+
+    /** Returns true if the scenario has no other commands than its list. */
+    public boolean isOnlyList() {
+        return sources.isEmpty() && !listed.isEmpty();
     }
 
     /**
@@ -116,8 +166,15 @@ public final class ClientCommands {
     }
 
     /** Returns the next command with its receivers, or null if there is none. */
-    public Workload.Draw next(RandomSource draws) {
-        return commands instanceof DrawnCommands drawn ? drawn.draw(draws) : withLikelyReceivers(commands.next(draws));
+    public Workload.Draw next(RandomSource draws, int count) {
+        if (isOnlyList()) {
+            // The first pass creates what the later requests need.
+            List<ListedRequest> requests = list.requests();
+            ListedRequest next = requests.get(count < requests.size() ? count : draws.between(0, requests.size() - 1));
+            return new Workload.Draw(next.name(), next.receivers()::contains);
+        }
+        return commands instanceof DrawnCommands drawn ? drawn.draw(sources, draws)
+                : withLikelyReceivers(commands.next(draws));
     }
 
     /** Returns a probe with its receivers, or null if there is none. */

@@ -57,8 +57,12 @@ final class CommandSampler {
         if (ofGenerator.keySet().stream().anyMatch(other -> RequestKinds.repeatsValueOf(pattern, other))) {
             return CommandKind.Need.NOTHING;
         }
-        boolean asks = ofGenerator.get(pattern).stream().allMatch(REPLY_ADDRESS.asPredicate());
+        boolean asks = ofGenerator.get(pattern).stream().allMatch(CommandSampler::hasReplyAddress);
         return asks ? CommandKind.Need.REPLY : CommandKind.Need.HANDLER;
+    }
+
+    static boolean hasReplyAddress(String command) {
+        return REPLY_ADDRESS.matcher(command).find();
     }
 
     private List<String> draw(Function<RandomSource, String> generator) {

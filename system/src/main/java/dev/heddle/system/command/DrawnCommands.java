@@ -103,12 +103,12 @@ final class DrawnCommands implements Commands {
 
     @Override
     public String next(RandomSource draws) {
-        return draw(draws).text();
+        return draw(commands, draws).text();
     }
 
     /** Returns the next command, with the receivers that the scenario specifies for it. */
-    Workload.Draw draw(RandomSource draws) {
-        CommandSource source = commands.get(commands.size() == 1 ? 0 : draws.between(0, commands.size() - 1));
+    Workload.Draw draw(List<CommandSource> from, RandomSource draws) {
+        CommandSource source = from.get(from.size() == 1 ? 0 : draws.between(0, from.size() - 1));
         return new Workload.Draw(text(source, draws), source.nodes()::contains);
     }
 

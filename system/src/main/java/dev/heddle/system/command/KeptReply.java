@@ -55,6 +55,11 @@ public abstract sealed class KeptReply {
                 || isAbsent(end.result()) : reply.value() instanceof Throwable;
     }
 
+    /** Returns the application's own object in a reply to a command, even if it is of another version. */
+    public static Object originalIn(Reply reply) {
+        return reply.value() instanceof KeptReply kept ? kept.original : reply.value();
+    }
+
     /** Returns true if the reply is of the given type, or another version of that type. */
     public abstract boolean isA(Class<?> type);
 

@@ -15,6 +15,7 @@ import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.inject.fault.Shutdown.Upgrade;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.run.Limits;
 import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.schedule.SessionPlan;
@@ -24,12 +25,14 @@ import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.system.codec.Translation;
 import dev.heddle.system.command.ClientCommands;
+import dev.heddle.system.list.ListedFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -64,6 +67,7 @@ public final class Definition {
     /** The wall-clock time at the start of an execution. */
     public final StartDate date;
     public final ServerFaults serverFaults;
+    public final Optional<ListedFile> requestFile;
     /** The property that reads acknowledged commands back, or null. */
     public Invariant readBacks;
     private final ClientCommands commands = new ClientCommands();
@@ -88,8 +92,22 @@ public final class Definition {
             }
             commands.add(names, command.receivers(), requireNonNullElse(command.generator(), Definition::session));
         }
+        requestFile = Optional.ofNullable(spec.requestFile).map(ListedFile::new);
+        addList();
         spec.customCommands.forEach(commands::own);
         commands.allow(spec.commandClasses);
+    }
+
+    private void addList() {
+        if (requestFile.isPresent() && !spec.listedCommands.isEmpty()) {
+            throw new IllegalArgumentException("requests(…) and commandsInOrder(…) cannot be combined; remove one");
+        }
+        if (spec.asynchronous && !spec.listedCommands.isEmpty()) {
+            throw new IllegalArgumentException("commandsInOrder(…) requires simulated time; remove asynchronous()");
+        }
+        List<NodeSpec<?>> application = specs.stream().filter(node -> !ScenarioSpec.isServer(node)).toList();
+        requestFile.ifPresent(file -> file.requests(application).forEach(commands::addListed));
+        spec.listedCommands.forEach(command -> commands.addListed(names, command.receivers(), command.generator()));
     }
 
     /** Returns a command that starts a session. */
@@ -100,6 +118,24 @@ public final class Definition {
 
     public ClientCommands clientCommands() {
         return commands;
+    }
+
+    /** Returns the checks that need no property. A property of the scenario with the same id takes the place of one. */
+    public List<Invariant> selfChecks() {
+        List<Invariant> checks = new ArrayList<>();
+        if (hasList()) {
+            checks.addAll(SelfCheck.OF_OUTCOMES);
+        }
+        if (hasProcesses()) {
+            checks.addAll(SelfCheck.OF_HEALTH);
+        }
+        checks.removeIf(check -> invariants.stream().anyMatch(own -> own.id().equals(check.id())));
+        return checks;
+    }
+
+    /** Returns true if the scenario has a request file, or commands in order. */
+    public boolean hasList() {
+        return requestFile.isPresent() || !spec.listedCommands.isEmpty();
     }
 
     /** Returns true if the scenario has a client written as code. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
 /** The data that nodes have stored in this execution: events, snapshots, states and leases. They survive crashes. */
 public final class Database {
@@ -85,6 +86,16 @@ public final class Database {
         leases.replaceAll((name, lease) -> lease.holder.node.equals(node) && lease.expiresNanos == Long.MAX_VALUE
                 ? new Lease(lease.holder, nowNanos + lease.holder.timeoutNanos)
                 : lease);
+    }
+
+    /** Passes the persistence id and the payload of each event and of each durable state to an action, in order. */
+    public void forEachPayload(BiConsumer<String, StoredObject> action) {
+        new TreeMap<>(entities).forEach((key, entity) -> {
+            entity.events.values().forEach(event -> action.accept(event.header().persistenceId(), event.payload()));
+            if (entity.state != null) {
+                action.accept(key, entity.state);
+            }
+        });
     }
 
     /** Removes everything, for the next execution. */

@@ -7,14 +7,18 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.harness.world.error.HookError;
+import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.net.TcpNetwork;
 import dev.heddle.system.client.Sessions;
 import dev.heddle.system.definition.Definition;
+import dev.heddle.system.list.FileCall;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -27,16 +31,21 @@ final class CommandRouter {
     /** The time after which a receiver that does not exist counts as a mistake in the scenario. */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
+    /** The status with which the client itself answers a request that lacks a value from an earlier reply. */
+    private static final int FAILED_DEPENDENCY = 424;
+
     private final ProcessHost host;
     private final SimulatedProcess process;
     private final Definition scenario;
     private final ProcessSpec.Settings.Companion companion;
     private final Sessions sessions;
+    private final FileRequestSender fileRequests;
     private final Port port;
     private final List<ArrivedCommand> waiting = new ArrayList<>();
     private boolean open;
 
-    CommandRouter(ProcessHost host, Definition scenario, Sessions sessions) {
+    CommandRouter(ProcessHost host, Definition scenario, Sessions sessions, FileRequestSender fileRequests) {
+        this.fileRequests = fileRequests;
         this.sessions = sessions;
         this.host = host;
         this.scenario = scenario;
@@ -70,9 +79,13 @@ final class CommandRouter {
             sessions.start(command.arrived(), scenario.process(process.node().index()).client);
             return;
         }
-        HttpCommand request = command.path().isEmpty()
-                ? HttpCommand.of(command.contents().apply(scenario.clientCommands().nobody()))
-                : null;
+        Object contents =
+                command.path().isEmpty() ? command.contents().apply(scenario.clientCommands().nobody()) : null;
+        if (contents instanceof FileCall call) {
+            request(command, call);
+            return;
+        }
+        HttpCommand request = HttpCommand.of(contents);
         if (request != null && (!host.plugin.hasEntry() || !host.serverPorts().isEmpty())) {
             request(command, request);
         } else if (host.plugin.deliver(command, arriving)) {
@@ -107,6 +120,21 @@ final class CommandRouter {
                     () -> port.turnedAway(command.arrived().operation()),
                     response -> reply(command.arrived(),
                             new HttpReply(Integer.parseInt(response.word(1)), response.text())));
+        }
+    }
+
+    private void request(ArrivedCommand command, FileCall call) {
+        Optional<InetSocketAddress> server = fileRequests.serverFor(call.port());
+        if (call.request().isEmpty()) {
+            reply(command.arrived(), new HttpReply(FAILED_DEPENDENCY, "not sent: no reply has supplied its variables"));
+        } else if (server.isEmpty()) {
+            retry(command, "an HTTP server");
+        } else {
+            fileRequests.send(call.request().get(), server.get(), () -> port.turnedAway(command.arrived().operation()),
+                    response -> {
+                        SimulatedJvm.runOutside(() -> call.replied().accept(response));
+                        reply(command.arrived(), new HttpReply(Integer.parseInt(response.word(1)), response.text()));
+                    });
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.heddle.system.process;
 
+import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.property.ProcessView;
+import java.util.Optional;
 
 /** The part of a plug-in that lives in one process. The defaults describe a process without a plug-in. */
 public interface ProcessPlugin {
@@ -66,6 +68,11 @@ public interface ProcessPlugin {
      */
     default boolean deliver(ArrivedCommand command, boolean arriving) {
         return false;
+    }
+
+    /** Deserializes a stored object. Returns empty if the process has no serializer for it. */
+    default Optional<Object> deserialize(StoredObject.Serialized stored) {
+        return Optional.empty();
     }
 
     default ProcessView view() {

@@ -1,5 +1,6 @@
 package dev.heddle.system.process;
 
+import dev.heddle.api.Client;
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.event.TimerKind;
@@ -9,19 +10,26 @@ import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.host.AppVersion;
+import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.system.client.Sessions;
 import dev.heddle.system.cluster.ClusterEnvironment;
+import dev.heddle.system.journal.Database;
+import dev.heddle.system.journal.StoredObject;
+import dev.heddle.system.list.FileCall;
+import dev.heddle.system.list.ScenarioListSession;
 import dev.heddle.system.scenario.DefinedScenario;
 import dev.heddle.system.scenario.ScenarioSystem;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A system under test in which each node is a process that runs the application's start-up code. */
@@ -59,6 +67,7 @@ public final class ProcessSystem extends ScenarioSystem {
         servers = new Servers(definition, world.nodes(), world.port(), jvm.tcp());
         upgrades = new UpgradeRemarks(world.nodes(), world.port(), definition);
         world.log().onError(this::logged);
+        world.log().onException(this::loggedException);
         this.installations = installations;
         cluster = new ClusterEnvironment(definition, world, jvm.tcp());
         sessions = newSessions();
@@ -70,9 +79,12 @@ public final class ProcessSystem extends ScenarioSystem {
     }
 
     private Sessions newSessions() {
-        Supplier<Stream<ProcessHost>> application =
-                () -> Stream.of(hosts).filter(host -> host != null && !host.process().node().isServer());
-        return new Sessions(definition.clientCommands(), new ApplicationPorts(application), world.port());
+        return new Sessions(definition.clientCommands(), applicationPorts(), world.port());
+    }
+
+    private ApplicationPorts applicationPorts() {
+        return new ApplicationPorts(
+                () -> Stream.of(hosts).filter(host -> host != null && !host.process().node().isServer()));
     }
 
     @Override
@@ -89,7 +101,8 @@ public final class ProcessSystem extends ScenarioSystem {
         }
         ProcessHost host = new ProcessHost(process, world, deployments.get(installation), cluster);
         hosts[node.index()] = host;
-        routers[node.index()] = new CommandRouter(host, definition, sessions);
+        routers[node.index()] = new CommandRouter(
+                host, definition, sessions, new FileRequestSender(process, applicationPorts(), world));
         MainThread main = new MainThread(host, routers[node.index()], definition,
                 settings.main == null || node.version() == AppVersion.OLD ? installation.main() : settings.main);
         node.handle(host);
@@ -115,6 +128,13 @@ public final class ProcessSystem extends ScenarioSystem {
         if (owner != null && owner.node() != null && hosts[owner.node().index()] != null
                 && !SimulatedProcess.current().isContainer()) {
             hosts[owner.node().index()].health.logged(error);
+        }
+    }
+
+    private void loggedException(String text) {
+        Endpoint owner = SimulatedThread.currentOwner();
+        if (owner != null && owner.node() != null && owner.node().up() && !owner.isOnServer()) {
+            SimulatedJvm.runOutside(() -> world.loggedExceptions().add(owner.node(), text));
         }
     }
 
@@ -146,8 +166,12 @@ public final class ProcessSystem extends ScenarioSystem {
         }
         upgrades.commandSent();
         String path = receiver(text);
-        return new CommandMessage(client, node.endpoint(), text, arrived -> routers[node.index()]
-                .accept(new ArrivedCommand(arrived, path, sender -> contents(text, sender), world.nowNanos())));
+        Duration elapsed = Duration.ofNanos(world.nowNanos() - World.EPOCH_NANOS);
+        Optional<FileCall> call = session().flatMap(ScenarioListSession::fileClient)
+                .flatMap(file -> file.call(text, operation, elapsed));
+        Function<Client, Object> message = sender -> call.isPresent() ? call.get() : contents(text, sender);
+        return new CommandMessage(client, node.endpoint(), text,
+                arrived -> routers[node.index()].accept(new ArrivedCommand(arrived, path, message, world.nowNanos())));
     }
 
     @Override
@@ -172,9 +196,19 @@ public final class ProcessSystem extends ScenarioSystem {
     }
 
     @Override
-    public void reset() {
+    protected Database journal() {
+        return cluster.database();
+    }
+
+    @Override
+    protected Optional<Object> deserialize(StoredObject.Serialized stored) {
+        return Stream.of(hosts).filter(Objects::nonNull).flatMap(host -> host.plugin.deserialize(stored).stream())
+                .findFirst();
+    }
+
+    @Override
+    protected void resetNodes() {
         Arrays.fill(pauseNanos, 0);
-        services.reset();
         servers.reset();
         starts.clear();
         sessions = newSessions();

@@ -2,6 +2,10 @@ package dev.heddle.system.scenario;
 
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
+import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.support.library.ApplicationCode;
+import dev.heddle.harness.support.text.ObjectDocument;
+import dev.heddle.harness.world.ListSession;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
@@ -12,10 +16,23 @@ import dev.heddle.jvm.DeadlockDetector;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.StaticState;
 import dev.heddle.system.definition.Definition;
+import dev.heddle.system.journal.Database;
+import dev.heddle.system.journal.StoredObject;
+import dev.heddle.system.list.ScenarioListSession;
+import dev.heddle.system.outcome.JournalContents;
+import dev.heddle.system.outcome.OutcomeSource;
+import dev.heddle.system.property.ProcessView;
 import dev.heddle.system.reflection.Hooks;
 import dev.heddle.system.service.ServiceCalls;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** A system under test with the commands that a scenario's clients send to it. */
 public abstract class ScenarioSystem implements TargetSystem {
@@ -27,6 +44,9 @@ public abstract class ScenarioSystem implements TargetSystem {
     protected final ServiceCalls services;
     private final StaticState defined;
 
+    /** The client of the scenario's list in this execution, once it has been needed. */
+    private Optional<ScenarioListSession> session = Optional.empty();
+
     protected ScenarioSystem(DefinedScenario scenario, World world) {
         this.world = world;
         definition = scenario.definition();
@@ -34,8 +54,74 @@ public abstract class ScenarioSystem implements TargetSystem {
         commands = definition.commands();
         jvm = new SimulatedJvm(world, scenario.loader(), defined.restarted(world::seed, false));
         jvm.beginAt(definition.date);
-        services = new ServiceCalls(jvm);
+        services = new ServiceCalls(jvm, definition.hasList());
     }
+
+    @Override
+    public final Optional<ListSession> listSession() {
+        return session().map(Function.identity());
+    }
+
+    protected final Optional<ScenarioListSession> session() {
+        if (session.isEmpty() && definition.hasList()) {
+            Instant start = world.beginsAt(definition.date).instant();
+            session = Optional.of(new ScenarioListSession(definition.requestFile, new Data(), start));
+        }
+        return session;
+    }
+
+    /** Returns the simulated journal of this execution. */
+    protected abstract Database journal();
+
+    /** See {@link ScenarioListSession.SystemData#deserialize}. */
+    protected abstract Optional<Object> deserialize(StoredObject.Serialized stored);
+
+    private final class Data implements ScenarioListSession.SystemData {
+        @Override
+        public List<OutcomeSource> sources() {
+            return Stream.concat(services.outcomeSources().stream(), Stream.of(new JournalContents(journal())))
+                    .toList();
+        }
+
+        @Override
+        public List<Map.Entry<String, Object>> actorStates() {
+            return world.nodes().stream().filter(node -> node.up() && !node.isServer())
+                    .flatMap(node -> SimulatedJvm.withoutEffect(() -> statesOn(node)).stream()).toList();
+        }
+
+        @Override
+        public Optional<Object> deserialize(StoredObject.Serialized stored) {
+            return ScenarioSystem.this.deserialize(stored);
+        }
+    }
+
+    /** Names an actor within a node by its class, because the node of a sharded entity depends on the timing. */
+    private List<Map.Entry<String, Object>> statesOn(Node node) {
+        List<Map.Entry<String, Object>> states = new ArrayList<>();
+        List<Object> actors = new ArrayList<>(otherActors(node));
+        NodeView view = view(node);
+        if (view instanceof ProcessView process) {
+            actors.addAll(process.objects());
+        } else if (view != null) {
+            Map<String, Object> fields = new TreeMap<>();
+            view.fields((name, value) -> fields.put(name, ObjectDocument.of(value)));
+            states.add(Map.entry(node.name(), fields));
+        }
+        actors.stream().filter(actor -> actor != null && ApplicationCode.contains(actor.getClass().getName()))
+                .forEach(actor -> states.add(Map.entry(
+                        ApplicationCode.simpleName(actor.getClass().getName()), ObjectDocument.ofFields(actor))));
+        return states;
+    }
+
+    @Override
+    public final void reset() {
+        session = Optional.empty();
+        services.reset();
+        resetNodes();
+    }
+
+    /** Clears what the nodes have left of the last execution. */
+    protected abstract void resetNodes();
 
     /** Returns the static state of a JVM that has just started; see {@link StaticState#restarted}. */
     protected final StaticState newStatics(LongSupplier seed, boolean byAllNodes) {

@@ -3,6 +3,7 @@ package dev.heddle.system.service;
 import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
 import dev.heddle.harness.schedule.event.TaskKind;
+import dev.heddle.harness.support.text.ObjectDocument;
 import dev.heddle.harness.support.text.ObjectText;
 import dev.heddle.harness.world.call.Call;
 import dev.heddle.harness.world.call.CallPurpose;
@@ -13,6 +14,8 @@ import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.system.outcome.OutcomeSource;
+import dev.heddle.system.outcome.PartnerCalls;
 import dev.heddle.system.reflection.Hooks;
 import dev.heddle.system.reflection.Internals;
 import dev.heddle.system.reflection.Scala;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -35,7 +39,13 @@ public final class ServiceCalls implements ServiceContext {
     private final Map<Node, List<Runnable>> cleanups = new HashMap<>();
     private final List<Object> servers = new ArrayList<>();
 
-    public ServiceCalls(SimulatedJvm jvm) {
+    private final List<OutcomeSource> outcomeSources = new ArrayList<>();
+    private final boolean comparesOutcomes;
+    private PartnerCalls toFakes = new PartnerCalls();
+
+    /** @param comparesOutcomes true if the scenario has a list of requests */
+    public ServiceCalls(SimulatedJvm jvm, boolean comparesOutcomes) {
+        this.comparesOutcomes = comparesOutcomes;
         this.jvm = jvm;
         jvm.attach(this);
     }
@@ -89,6 +99,9 @@ public final class ServiceCalls implements ServiceContext {
         if (caller != null && caller.owner() != null) {
             jvm.port().contacts().usesEmbeddedService(caller.owner().node());
         }
+        if (comparesOutcomes && caller != null) {
+            SimulatedJvm.runOutside(() -> recordCall(service + "." + method.getName(), arguments));
+        }
         Object result = caller == null
                 ? Internals.call(method, service.state(), arguments)
                 : callAtomically(caller, service, method, arguments);
@@ -100,6 +113,30 @@ public final class ServiceCalls implements ServiceContext {
                         .collect(Collectors.joining(", ", "(", ")"))),
                 step -> report(step, CallPurpose.of(service + "." + method.getName())).answeredBy(step));
         return result instanceof CompletionStage<?> stage ? after(arrived, stage) : Scala.after(arrived, result);
+    }
+
+    private void recordCall(String name, Object[] arguments) {
+        if (CallPurpose.of(name).consequence() != CallPurpose.Consequence.NONE) {
+            Map<String, Object> document = new TreeMap<>(Map.of("", name));
+            for (int i = 0; arguments != null && i < arguments.length; i++) {
+                document.put("argument " + (i + 1), ObjectDocument.of(arguments[i]));
+            }
+            toFakes.add(name, "", document);
+        }
+    }
+
+    /** Makes a service's data part of the outcome in this execution. Returns false if no outcomes are compared. */
+    public static boolean addToOutcome(ServiceContext context, OutcomeSource source) {
+        if (context instanceof ServiceCalls calls && calls.comparesOutcomes) {
+            calls.outcomeSources.add(source);
+            return true;
+        }
+        return false;
+    }
+
+    /** Returns the services whose data is part of the outcome, and the calls to fakes. */
+    public List<OutcomeSource> outcomeSources() {
+        return Stream.concat(outcomeSources.stream(), Stream.of(toFakes)).toList();
     }
 
     /** Calls the fake without preemption, so that it acts like the thread-safe service that it replaces. */
@@ -155,6 +192,8 @@ public final class ServiceCalls implements ServiceContext {
     public void reset() {
         started.clear();
         servers.clear();
+        outcomeSources.clear();
+        toFakes = new PartnerCalls();
         cleanups.clear();
     }
 }

@@ -14,6 +14,7 @@ import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.journal.StoredObject.Serialized;
 import dev.heddle.system.journal.StoredObject.Unserialized;
+import java.util.Optional;
 import java.util.function.Supplier;
 import scala.util.Try;
 
@@ -52,12 +53,22 @@ public final class Payloads {
         if (!(stored instanceof Serialized bytes)) {
             return dereference((Unserialized) stored);
         }
-        Try<Object> result = Try.apply(() -> SerializationExtension.get(system)
-                .deserialize(bytes.bytes(), bytes.serializer(), bytes.manifest()).get());
+        Try<Object> result = deserialize(system, bytes);
         if (result.isFailure()) {
             StepNotes.note(Note.Kind.LOSS, () -> failure(bytes, name.get()));
         }
         return result.get();
+    }
+
+    /** Deserializes an object. Returns empty if the actor system cannot. */
+    public static Optional<Object> tryRead(ActorSystem system, Serialized stored) {
+        Try<Object> result = deserialize(system, stored);
+        return result.isSuccess() ? Optional.ofNullable(result.get()) : Optional.empty();
+    }
+
+    private static Try<Object> deserialize(ActorSystem system, Serialized stored) {
+        return Try.apply(() -> SerializationExtension.get(system)
+                .deserialize(stored.bytes(), stored.serializer(), stored.manifest()).get());
     }
 
     private static Clause failure(Serialized bytes, String name) {

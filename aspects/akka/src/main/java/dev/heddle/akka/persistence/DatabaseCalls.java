@@ -42,7 +42,7 @@ public final class DatabaseCalls {
     private record Write(Endpoint actor, String text, Runnable arrives, Activity.Handler handler) {}
 
     /** Returns the database of the current execution. */
-    Database database() {
+    public Database database() {
         return database;
     }
 

@@ -14,6 +14,7 @@ import dev.heddle.akka.actor.TypedActors;
 import dev.heddle.akka.cluster.MemberList;
 import dev.heddle.akka.cluster.SimulatedDurableStore;
 import dev.heddle.akka.internal.Conversions;
+import dev.heddle.akka.internal.Payloads;
 import dev.heddle.akka.persistence.DatabaseAdvice;
 import dev.heddle.akka.persistence.DatabaseCalls;
 import dev.heddle.akka.persistence.ServerSettings;
@@ -39,6 +40,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import scala.concurrent.ExecutionContext;
 
@@ -359,6 +361,12 @@ final class NodeHost extends RemotingHost
     void recordDowning(String decision, List<Address> members) {
         downing = new DowningDecision(decision, members.stream().map(member -> nameAt(member.toString())).toList(),
                 members().voting());
+    }
+
+    @Override
+    public Optional<Object> deserialize(StoredObject.Serialized stored) {
+        return systems.running().stream()
+                .flatMap(system -> process.observe(() -> Payloads.tryRead(system, stored)).stream()).findFirst();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.heddle.akka.runtime;
 import akka.event.Logging;
 import akka.event.Logging.Error;
 import akka.event.Logging.LogEvent;
+import akka.event.Logging.LogEventWithCause;
 import dev.heddle.harness.support.text.ObjectText;
 import dev.heddle.harness.world.log.ApplicationLog;
 import dev.heddle.jvm.SimulatedJvm;
@@ -16,14 +17,15 @@ public final class AkkaLog {
     /** Adds an event to the log of the running execution; returns false if there is none. */
     public static boolean takes(Object event) {
         ApplicationLog log = ApplicationLog.current();
-        if (log != null && event instanceof LogEvent logged && (log.recording() || event instanceof Error)) {
-            Throwable cause = event instanceof Error error && hasCause(error) ? error.cause() : null;
+        boolean isProblem = event instanceof Error || event instanceof Logging.Warning;
+        if (log != null && event instanceof LogEvent logged && (log.recording() || isProblem)) {
+            Throwable cause = event instanceof LogEventWithCause problem && hasCause(problem) ? problem.cause() : null;
             log.add(LEVELS[logged.level()], SimulatedJvm.withoutEffect(() -> ObjectText.of(logged.message())), cause);
         }
         return log != null;
     }
 
-    private static boolean hasCause(Error error) {
-        return error.cause() != Logging.noCause();
+    private static boolean hasCause(LogEventWithCause event) {
+        return event.cause() != Logging.noCause();
     }
 }

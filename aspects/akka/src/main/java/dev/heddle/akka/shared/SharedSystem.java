@@ -14,6 +14,7 @@ import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.akka.actor.DroppedMessages;
 import dev.heddle.akka.actor.Receiver;
 import dev.heddle.akka.actor.TypedActors;
+import dev.heddle.akka.internal.Payloads;
 import dev.heddle.akka.internal.PersistentActors;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.support.text.ObjectText;
@@ -24,6 +25,8 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.jvm.StaticState;
+import dev.heddle.system.journal.Database;
+import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.property.ActorView;
 import dev.heddle.system.reflection.Hooks;
 import dev.heddle.system.scenario.DefinedScenario;
@@ -32,6 +35,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The nodes of a scenario, in one actor system. Executions reuse that system if they leave no state behind. */
 public final class SharedSystem extends ScenarioSystem {
@@ -147,8 +151,17 @@ public final class SharedSystem extends ScenarioSystem {
     }
 
     @Override
-    public void reset() {
-        services.reset();
+    protected Database journal() {
+        return host.database().database();
+    }
+
+    @Override
+    protected Optional<Object> deserialize(StoredObject.Serialized stored) {
+        return jvm.observe(() -> Payloads.tryRead(host.system(), stored));
+    }
+
+    @Override
+    protected void resetNodes() {
         if (!host.reset()) {
             open();
         }

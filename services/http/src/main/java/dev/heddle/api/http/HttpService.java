@@ -6,14 +6,18 @@ import dev.heddle.api.ProcessSpec;
 import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
 import dev.heddle.harness.invariant.coverage.NetworkBehavior.Protocol;
+import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.jvm.tls.TlsServerStream;
 import dev.heddle.system.http.HttpMessage;
+import dev.heddle.system.outcome.PartnerCalls;
 import dev.heddle.system.reflection.Hooks;
+import dev.heddle.system.service.ServiceCalls;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -39,6 +43,9 @@ public final class HttpService<S extends Function<ServiceRequest, HttpReply>> im
     private final Supplier<S> handler;
     /** This execution's handler, which survives crashes of the service's node. */
     private S state;
+
+    /** The requests that this execution's handler has received, if a list of requests needs them. */
+    private Optional<PartnerCalls> calls = Optional.empty();
 
     private HttpService(String url, Supplier<S> handler) {
         this.url = URI.create(url);
@@ -69,6 +76,7 @@ public final class HttpService<S extends Function<ServiceRequest, HttpReply>> im
     private HttpMessage respond(HttpMessage message) {
         try {
             var request = new ServiceRequest(message.word(0), message.word(1), message.headers(), message.text());
+            calls.ifPresent(received -> SimulatedJvm.runOutside(() -> received.add(url.getHost(), message)));
             HttpReply reply = Hooks.required("the service " + url, () -> state.apply(request));
             return HttpMessage.of("HTTP/1.1 " + reply.status() + " ", reply.headers(), reply.body());
         } catch (Throwable thrown) {
@@ -81,6 +89,7 @@ public final class HttpService<S extends Function<ServiceRequest, HttpReply>> im
     public void start(ServiceContext context) {
         if (handler != null) {
             state = handler.get();
+            calls = Optional.of(new PartnerCalls()).filter(received -> ServiceCalls.addToOutcome(context, received));
         } else {
             SimulatedProcess.current().jvm().tcp().route(url.getHost(), port(), null);
         }

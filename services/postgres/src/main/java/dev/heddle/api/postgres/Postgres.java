@@ -11,6 +11,7 @@ import dev.heddle.postgres.DatabaseSetup;
 import dev.heddle.postgres.PostgresServer;
 import dev.heddle.postgres.PostgresUrl;
 import dev.heddle.system.property.ReadStates;
+import dev.heddle.system.service.ServiceCalls;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -105,6 +106,7 @@ public final class Postgres implements Service<Map<String, List<List<Object>>>> 
     @Override
     public void start(ServiceContext context) {
         server = new PostgresServer(setup);
+        ServiceCalls.addToOutcome(context, server);
     }
 
     /**

@@ -1,0 +1,92 @@
+package dev.heddle.system.list;
+
+import dev.heddle.system.outcome.JsonDocuments;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The bodies that edit one field of a resource each. A request file rarely has two edits of different fields, but only
+ * those can show a lost update. The fields are those of the request, and their siblings in its reply.
+ */
+final class FieldEdits {
+    private static final int MAX_EDITS = 8;
+
+    /** Matches the names of fields that the service assigns, or that a client must not change blindly. */
+    private static final Pattern FIXED = Pattern.compile("(.*_)?(?i:id|at|date|time)|.*[a-z](Id|At|Date|Time)"
+            + "|(?i:.*(password|token|secret|slug|version|count|created|updated).*)");
+
+    /** Matches the names of fields by which other requests may find the resource. Their edits come last. */
+    private static final Pattern IDENTIFYING = Pattern.compile("(?i)e?-?mail|(user_?)?name|title|login");
+
+    private static final Pattern PLAIN_NAME = Pattern.compile("[\\w-]+");
+    private static final Pattern CONSTANT = Pattern.compile("[A-Z_]+");
+
+    private FieldEdits() {}
+
+    private record Edit(List<String> path, String json) {
+        String name() {
+            return path.get(path.size() - 1);
+        }
+
+        String body() {
+            String body = json;
+            for (int i = path.size() - 1; i >= 0; i--) {
+                body = "{\"" + path.get(i) + "\":" + body + "}";
+            }
+            return body;
+        }
+    }
+
+    /** Returns the edits for a request that has succeeded, or none if its body is no JSON object. */
+    static List<String> of(String request, String reply) {
+        List<Edit> edits = new ArrayList<>();
+        if (JsonDocuments.of(request) instanceof Map<?, ?> sent) {
+            collect(List.of(), sent, JsonDocuments.of(reply) instanceof Map<?, ?> received ? received : Map.of(),
+                    edits);
+        }
+        return edits.stream().sorted(Comparator.comparing(edit -> IDENTIFYING.matcher(edit.name()).matches()))
+                .limit(MAX_EDITS).map(Edit::body).toList();
+    }
+
+    private static void collect(List<String> parent, Map<?, ?> sent, Map<?, ?> received, List<Edit> edits) {
+        for (Object member : Stream.concat(sent.keySet().stream(), received.keySet().stream()).distinct().toList()) {
+            String name = String.valueOf(member);
+            List<String> path = Stream.concat(parent.stream(), Stream.of(name)).toList();
+            if (!PLAIN_NAME.matcher(name).matches() || FIXED.matcher(name).matches()) {
+                continue;
+            }
+            if (sent.get(name) instanceof Map<?, ?> nested) {
+                collect(path, nested, received.get(name) instanceof Map<?, ?> echoed ? echoed : Map.of(), edits);
+            } else {
+                otherValue(name, sent.containsKey(name) ? sent.get(name) : received.get(name))
+                        .ifPresent(json -> edits.add(new Edit(path, json)));
+            }
+        }
+    }
+
+    /** Returns a value of the same form as JSON, or empty if no other value is likely to be valid. */
+    private static Optional<String> otherValue(String name, Object value) {
+        if (value instanceof Boolean flag) {
+            return Optional.of(String.valueOf(!flag));
+        }
+        if (value instanceof Number number) {
+            return Optional.of(new BigDecimal(number.toString()).add(BigDecimal.ONE).toPlainString());
+        }
+        if (value instanceof Map || value instanceof List || CONSTANT.matcher(Objects.toString(value)).matches()) {
+            return Optional.empty();
+        }
+        String hint = (name + " " + value).toLowerCase(Locale.ROOT);
+        if (hint.contains("@") || hint.contains("mail")) {
+            return Optional.of("\"edited@example.com\"");
+        }
+        return Optional.of(hint.matches("(?s).*(://|url|image).*") ? "\"https://example.com/edited\"" : "\"edited\"");
+    }
+}

@@ -1,0 +1,15 @@
+package dev.heddle.system.outcome;
+
+import dev.heddle.harness.invariant.outcome.Fact;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** A service whose data is part of the outcome of requests. It registers itself with the {@code ServiceCalls}. */
+public interface OutcomeSource {
+    /** Returns the committed data. This takes no simulated time. */
+    List<Fact> facts(StoredPayloads payloads);
+
+    /** Saves the data. Returns the action that restores it and returns true, or empty if that is not possible. */
+    Optional<BooleanSupplier> checkpoint();
+}

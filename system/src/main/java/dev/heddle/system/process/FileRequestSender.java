@@ -1,0 +1,81 @@
+package dev.heddle.system.process;
+
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.system.http.HttpMessage;
+import dev.heddle.system.httpfile.ResolvedRequest;
+import java.net.InetSocketAddress;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The sender of a request file's requests. It finds their server, and follows redirects as the editors' clients do. */
+record FileRequestSender(SimulatedProcess process, ApplicationPorts ports, World world) {
+    private static final int MAX_REDIRECTS = 5;
+    private static final Set<Integer> TO_GET = Set.of(301, 302, 303);
+    private static final Set<Integer> TO_SAME_METHOD = Set.of(307, 308);
+
+    /** Matches a redirect that stands for a refusal. The page at its end would look like a success. */
+    private static final Pattern TO_LOGIN = Pattern.compile("(?i).*(log-?in|sign-?in|auth|error|denied).*");
+
+    /**
+     * Returns the server for a request: this process if it listens on the file's port, or else another one that does.
+     * If none does, the file's port is that of the user's machine, and any port will do.
+     */
+    Optional<InetSocketAddress> serverFor(int port) {
+        String own = process.node().name();
+        List<InetSocketAddress> open = ports.open().stream()
+                .sorted(Comparator.comparing(server -> !server.getHostString().equals(own))).toList();
+        return open.stream().filter(server -> server.getPort() == port).findFirst()
+                .or(() -> open.stream().findFirst());
+    }
+
+    /** @param turnedAway runs if the server closes the connection without reading the request */
+    void send(ResolvedRequest request, InetSocketAddress server, Runnable turnedAway, Consumer<HttpMessage> replied) {
+        HttpCommand first =
+                new HttpCommand(request.method(), server.getPort(), request.target(), request.headers(),
+                        request.body());
+        send(first, server, turnedAway, response -> follow(first, response, server, MAX_REDIRECTS, replied));
+    }
+
+    private void send(HttpCommand request, InetSocketAddress server, Runnable turnedAway,
+            Consumer<HttpMessage> replied) {
+        Node node = world.node(server.getHostString());
+        request.send(process.jvm().tcp().connectClient(node, server.getPort()), server.getPort(), turnedAway, replied);
+    }
+
+    private void follow(HttpCommand request, HttpMessage response, InetSocketAddress server, int redirectsLeft,
+            Consumer<HttpMessage> replied) {
+        Optional<HttpCommand> next = redirect(request, response).filter(any -> redirectsLeft > 0);
+        if (next.isEmpty()) {
+            replied.accept(response);
+            return;
+        }
+        send(next.get(), server, () -> {}, last -> {
+            // The ids and the cookies of the first response are the ones that later requests need.
+            Stream.of("Location", "Set-Cookie").filter(response.headers()::containsKey)
+                    .forEach(name -> last.headers().putIfAbsent(name, response.headers().get(name)));
+            follow(next.get(), last, server, redirectsLeft - 1, replied);
+        });
+    }
+
+    private static Optional<HttpCommand> redirect(HttpCommand request, HttpMessage response) {
+        int status = Integer.parseInt(response.word(1));
+        String target = response.headers().getOrDefault("Location", "").replaceFirst("^https?://localhost(:\\d+)?", "");
+        if (!target.startsWith("/")) {
+            return Optional.empty();
+        }
+        if (TO_SAME_METHOD.contains(status)) {
+            return Optional
+                    .of(new HttpCommand(request.method(), request.port(), target, request.headers(), request.body()));
+        }
+        boolean isFollowed = TO_GET.contains(status) && !TO_LOGIN.matcher(target).matches();
+        return isFollowed ? Optional.of(new HttpCommand("GET", request.port(), target, request.headers(), ""))
+                : Optional.empty();
+    }
+}
