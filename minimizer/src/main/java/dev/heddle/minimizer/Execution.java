@@ -1,5 +1,6 @@
 package dev.heddle.minimizer;
 
+import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Schedule;
@@ -38,6 +39,10 @@ public record Execution(
     /** Returns the events of the schedule. */
     public List<Event> events() {
         return schedule.events();
+    }
+
+    boolean isScript() {
+        return Script.isScript(events());
     }
 
     boolean simulated() {

@@ -75,7 +75,7 @@ public final class LocalSearch {
                 current = variant;
             }
         }
-        Execution result = reduce(best, Tidying::of);
+        Execution result = best.isScript() ? best : reduce(best, Tidying::of);
         boolean oneMinimal = isOneMinimal();
         return new Minimized(start, result, replays, 0, oneMinimal,
                 isExhausted() && !oneMinimal ? Minimized.Ending.STEPS : Minimized.Ending.DONE,
@@ -171,7 +171,7 @@ public final class LocalSearch {
     private boolean mayGain() {
         // Without deliveries to rearrange, mutations are far less likely to shrink the schedule.
         long steps = best.simulated() ? Tuning.RETIMING_STEPS : Tuning.REDUCTION_STEPS / 2;
-        return attemptsWithoutGain < patience()
+        return !best.isScript() && attemptsWithoutGain < patience()
                 && stepsWithoutGain < options.effort() * steps && !options.isExpensive(best) && !isOver();
     }
 
@@ -195,6 +195,9 @@ public final class LocalSearch {
 
     /** Returns true if all single removals from the result were tried, and none of them reproduces the violation. */
     private boolean isOneMinimal() {
+        if (best.isScript()) {
+            return Reductions.ofScript(best).allMatch(rejected::contains);
+        }
         return IntStream.range(0, best.events().size()).boxed().flatMap(index -> Reductions.single(best, index))
                 .allMatch(rejected::contains);
     }

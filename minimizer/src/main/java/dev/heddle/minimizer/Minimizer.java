@@ -53,7 +53,8 @@ public final class Minimizer {
 
     /** Like {@link #run(Schedule)}, for an execution that a search has just run. */
     public Minimized run(Execution found) {
-        return run(experiment -> options.isExpensive(found) ? found : repeated(found, experiment), clock.getAsLong());
+        boolean isKnownToRepeat = options.isExpensive(found) || found.isScript();
+        return run(experiment -> isKnownToRepeat ? found : repeated(found, experiment), clock.getAsLong());
     }
 
     /** Replays an execution, to see that it repeats, and to learn the causes that a search does not record. */

@@ -5,6 +5,7 @@ import dev.heddle.harness.inject.fault.PartitionFault;
 import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.inject.phase.NextRound;
+import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.run.replay.Renaming;
 import dev.heddle.harness.run.replay.ScheduleReplay;
 import dev.heddle.harness.schedule.Event;
@@ -40,6 +41,9 @@ final class Reductions {
     }
 
     private static List<Reduction> of(Execution execution, Reduction fewerNodes, Reduction milderEvents) {
+        if (execution.isScript()) {
+            return List.of(Reduction.ofWhole(Reductions::ofScript));
+        }
         List<Reduction> all = new ArrayList<>(List.of(Reduction.ofWhole(Reductions::recoveryPhase),
                 Reductions::lastRounds, Reductions::rounds, Reductions::kind,
                 Reduction.ofWhole(Waits::longest), fewerNodes));
@@ -48,6 +52,11 @@ final class Reductions {
         }
         all.addAll(List.of(Reductions::single, Reductions::earlier, milderEvents));
         return all;
+    }
+
+    /** Removes one kind of request from a script. */
+    static Stream<Candidate> ofScript(Execution current) {
+        return Script.of(current.events()).reductions().stream().map(script -> Candidate.of(current, script.events()));
     }
 
     /** Replaces a recovery phase with its events, so that other reductions can remove them. */

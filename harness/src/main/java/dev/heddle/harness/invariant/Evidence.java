@@ -29,9 +29,13 @@ public record Evidence(List<String> values, List<String> subjects, int operation
         this(values, subjects, operation, List.of(), List.of());
     }
 
-    /** Returns the evidence of an outcome that differs from its references. */
-    public static Evidence ofDifferences(List<String> sentences) {
-        return new Evidence(List.of(), List.of(), -1, List.of(), sentences);
+    /**
+     * Returns the evidence of an outcome that differs from its references.
+     *
+     * @param places the tables, reads and other sources that differ
+     */
+    public static Evidence ofDifferences(List<String> places, List<String> sentences) {
+        return new Evidence(places, List.of(), -1, List.of(), sentences);
     }
 
     /** Returns the values and subjects of a description. */

@@ -2,6 +2,7 @@ package dev.heddle.harness.invariant;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The invariants for which a system is its own specification: its serial runs without faults are the reference. They
@@ -24,6 +25,11 @@ public enum SelfCheck implements Invariant {
 
     /** The checks for every scenario with processes. */
     public static final List<SelfCheck> OF_HEALTH = List.of(NO_SERVER_ERROR, NO_RECURRING_EXCEPTION);
+
+    /** Returns true if an invariant's id is that of a self-check. */
+    public static boolean isId(String id) {
+        return Stream.of(values()).anyMatch(check -> check.id().equals(id));
+    }
 
     @Override
     public String id() {

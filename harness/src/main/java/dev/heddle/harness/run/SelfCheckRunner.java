@@ -165,7 +165,10 @@ public final class SelfCheckRunner {
     }
 
     private Outcome withFindings(Outcome outcome, Header header) {
-        List<Finding> all = outcome instanceof Outcome.Passed ? findings() : List.of();
+        // Findings may take further executions, which a schedule for another property is not worth.
+        String recorded = header.violation().split(" ", 2)[0];
+        boolean isWanted = recorded.isEmpty() || SelfCheck.isId(recorded);
+        List<Finding> all = isWanted && outcome instanceof Outcome.Passed ? findings() : List.of();
         return all.stream().filter(finding -> finding.violation().sameSignature(header.violation())).findFirst()
                 .or(() -> all.stream().filter(finding -> !finding.isWarning()).findFirst())
                 .<Outcome>map(finding -> Outcome.Violated.ofLiveness(finding.violation())).orElse(outcome);

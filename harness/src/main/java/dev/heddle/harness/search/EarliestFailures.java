@@ -39,6 +39,10 @@ final class EarliestFailures {
         return !options.keepGoing() || !(failing.outcome() instanceof Outcome.Violated);
     }
 
+    synchronized boolean hasFinding() {
+        return byKind.values().stream().anyMatch(one -> one.failing.standing() == FailingExecution.Standing.FINDING);
+    }
+
     /** Returns true if the search has ended in the given job, or before it. */
     boolean supersede(Job job) {
         return job.compareTo(last) >= 0;

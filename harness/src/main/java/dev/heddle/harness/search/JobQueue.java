@@ -78,11 +78,14 @@ final class JobQueue {
             exhausted = true;
             return;
         }
+        boolean isFirst = number == 0 || lastNumber < 0;
         for (JobKind kind : JobKind.values()) {
             boolean belongs = switch (kind) {
-                case LIST_SURVEY, SURVEY -> number == 0 || lastNumber < 0;
+                case LIST_SURVEY -> list.hasList() && isFirst;
+                case SURVEY -> isFirst;
                 case CONCURRENT_REQUESTS, OWED_EXECUTIONS -> number == 0;
-                case LIST_TRIALS, TRIALS, RANDOM_EXECUTION -> true;
+                case LIST_TRIALS -> list.hasList();
+                case TRIALS, RANDOM_EXECUTION -> true;
             };
             if (belongs) {
                 waiting.computeIfAbsent(kind, absent -> new ArrayDeque<>()).add(new Job(number, kind));

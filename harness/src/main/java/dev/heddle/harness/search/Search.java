@@ -4,6 +4,7 @@ import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.search.SearchClock.BudgetStage;
 import dev.heddle.harness.search.SearchProgress.SearchPhase;
+import dev.heddle.harness.search.serial.ListSweep;
 import dev.heddle.harness.search.serial.SharedListPlan;
 import dev.heddle.harness.search.sweep.Matrix;
 import dev.heddle.harness.search.sweep.SharedSweep;
@@ -46,9 +47,10 @@ public final class Search {
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final Function<Thread, ThreadSample> sampler;
     private final SharedSweep sweep = new SharedSweep();
-    private final SharedListPlan list = new SharedListPlan();
+    private final SharedListPlan list;
     private Predicate<String> accepted = signature -> false;
     private Function<Tally, MissingEvidence> missing = tally -> MissingEvidence.NONE;
+    private Predicate<Tally> mayFindMore = tally -> true;
     private ExecutionProfiler profiler = ExecutionProfiler.silent();
     private LongSupplier realNanos = WallClock::nanos;
     private long startNanos;
@@ -74,6 +76,7 @@ public final class Search {
         this.options = options;
         this.queue = queue;
         this.sampler = sampler;
+        list = new SharedListPlan(ListSweep.appliesTo(options.settings()));
         pool = new SearchWorkers(queue::stop);
         failures = new EarliestFailures(options);
         clock = new SearchClock(budget());
@@ -95,6 +98,16 @@ public final class Search {
      */
     public Search owing(Function<Tally, MissingEvidence> evidence) {
         missing = evidence;
+        return this;
+    }
+
+    /**
+     * Makes a search that only time limits end soon after a finding. Call this before {@link #run}.
+     *
+     * @param worthwhile returns true while the search should go on even so
+     */
+    public Search continuingAfterFindingsWhile(Predicate<Tally> worthwhile) {
+        mayFindMore = worthwhile;
         return this;
     }
 
@@ -134,11 +147,20 @@ public final class Search {
     }
 
     private void keepTime() {
-        clock.update(realNanos.getAsLong() - startNanos, this::lacksEvidence);
+        long elapsedNanos = realNanos.getAsLong() - startNanos;
+        if (isSettled()) {
+            clock.finishAt(elapsedNanos);
+        }
+        clock.update(elapsedNanos, this::lacksEvidence);
         // A long step may be a hang. If the search could pass otherwise, the watchdog must decide that first.
         if (clock.hasReached(BudgetStage.OVERDUE) && queue.isLocal() && lacksEvidence()) {
             pool.abandon();
         }
+    }
+
+    private boolean isSettled() {
+        boolean dependsOnTime = options.executions() == Long.MAX_VALUE || options.time().equals(TimeBudget.DEFAULT);
+        return dependsOnTime && !options.keepGoing() && failures.hasFinding() && !mayFindMore.test(tally());
     }
 
     private boolean lacksEvidence() {

@@ -47,6 +47,14 @@ final class SearchClock {
         }
     }
 
+    /** Gives up the rest of the budget. */
+    void finishAt(long elapsedNanos) {
+        if (stage == BudgetStage.WITHIN) {
+            deadlineNanos = elapsedNanos + TimeBudget.overrunNanos(elapsedNanos);
+            stage = BudgetStage.FINISHING;
+        }
+    }
+
     boolean hasReached(BudgetStage other) {
         return stage.compareTo(other) >= 0;
     }

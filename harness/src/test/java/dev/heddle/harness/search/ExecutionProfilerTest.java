@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
+import dev.heddle.harness.search.serial.SharedListPlan;
 import dev.heddle.harness.search.sweep.SharedSweep;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyTarget;
@@ -77,9 +78,9 @@ class ExecutionProfilerTest {
                 profiler.sample();
             }
         });
-        SharedSweep sweep = new SharedSweep();
-        Worker worker = new Worker(SearchSetup.of(Bug.NONE, 2).options(), profiler, sweep, new PatientSupervisor());
-        JobQueue jobs = new JobQueue(LongStream.of(0, 1, -1).iterator()::nextLong, sweep, false);
+        Worker.Plans plans = new Worker.Plans(new SharedSweep(), new SharedListPlan(false));
+        Worker worker = new Worker(SearchSetup.of(Bug.NONE, 2).options(), profiler, plans, new PatientSupervisor());
+        JobQueue jobs = new JobQueue(LongStream.of(0, 1, -1).iterator()::nextLong, plans.sweep(), plans.list(), false);
         assertDoesNotThrow(() -> worker.run(target, jobs));
     }
 

@@ -8,6 +8,7 @@ import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.search.Job.JobKind;
+import dev.heddle.harness.search.serial.SharedListPlan;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.search.strategy.SweepLimits;
 import dev.heddle.harness.search.sweep.Matrix;
@@ -39,6 +40,9 @@ class TrialsTest {
     private final List<String> failures = new ArrayList<>();
 
     private final class Recorder implements Sweep.Listener {
+
+        @Override
+        public void passed(long batch, String trial) {}
 
         @Override
         public boolean wantsMore() {
@@ -143,7 +147,7 @@ class TrialsTest {
     @Test
     void randomExecutionsWaitForTheOwedTrials() throws InterruptedException {
         runFirstBatch(2, "drop");
-        JobQueue jobs = new JobQueue(new AtomicLong()::getAndIncrement, shared, true);
+        JobQueue jobs = new JobQueue(new AtomicLong()::getAndIncrement, shared, new SharedListPlan(false), true);
         List<String> order = new ArrayList<>();
         while (order.size() < 8) {
             Job job = jobs.take().orElseThrow();
@@ -156,7 +160,7 @@ class TrialsTest {
 
     @Test
     void otherWorkersNeitherWaitForTheSurveyNorRepeatIt() throws InterruptedException {
-        JobQueue jobs = new JobQueue(new AtomicLong()::getAndIncrement, shared, true);
+        JobQueue jobs = new JobQueue(new AtomicLong()::getAndIncrement, shared, new SharedListPlan(false), true);
         Job survey = jobs.take().orElseThrow();
         assertEquals(Optional.of(new Job(0, JobKind.CONCURRENT_REQUESTS)), jobs.take());
         assertEquals(Optional.of(new Job(0, JobKind.RANDOM_EXECUTION)), jobs.take());

@@ -3,6 +3,7 @@ package dev.heddle.minimizer.engine;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.phase.BeginRecovery;
+import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
@@ -111,7 +112,9 @@ public final class EngineExperiment implements Experiment {
         Header header = candidate.schedule().header();
         replay = new GuidedReplay(candidate);
         passingSteps = 0;
-        if (!commands(candidate.schedule()).allMatch(plausible)) {
+        if (Script.isScript(candidate.schedule().events())) {
+            return runScript(candidate.schedule());
+        } else if (!commands(candidate.schedule()).allMatch(plausible)) {
             return null;
         } else if (header.timing().simulated()) {
             List<Event> events = candidate.schedule().events();
@@ -125,6 +128,10 @@ public final class EngineExperiment implements Experiment {
         }
         Strategy skipping = recoveryPhases.skippingKnown(replay, header);
         return recoveryPhases.result(run(header, any -> skipping));
+    }
+
+    private Execution runScript(Schedule script) {
+        return run(script.header(), script.events(), any -> ScheduleReplay.lenient(List.of()));
     }
 
     /**
@@ -178,11 +185,18 @@ public final class EngineExperiment implements Experiment {
 
     /** Returns null if there is no violation, or no target with the header's number of nodes. */
     private Execution run(Header header, Function<Coordinator, Strategy> strategy) {
+        return run(header, List.of(), strategy);
+    }
+
+    /** @param script the lines of a script, which take the place of the strategy, or none */
+    private Execution run(Header header, List<Event> script, Function<Coordinator, Strategy> strategy) {
         Coordinator coordinator = coordinator(header.nodes());
         Strategy chosen = coordinator == null ? null : strategy.apply(coordinator);
         causes.clear();
         try {
-            Outcome outcome = chosen == null ? null : coordinator.run(header.seed(), chosen, causes);
+            Outcome outcome = chosen == null
+                    ? null
+                    : coordinator.selfChecks().replay(new Schedule(header, script), chosen, causes);
             if (outcome instanceof Outcome.Unsupported rejected) {
                 throw new UncontrolledException(rejected.uncontrolled());
             }

@@ -31,6 +31,7 @@ import dev.heddle.harness.schedule.event.StepId;
 import dev.heddle.harness.schedule.event.TaskKind;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.delivery.History;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
@@ -81,6 +82,9 @@ final class AnnotatedExecution implements StepListener {
     private final BitSet ofClients = new BitSet();
     private final BitSet ofServices = new BitSet();
     private final BitSet toServices = new BitSet();
+    /** The client of each request that a command has begun, and the request that has caused each step. */
+    private final Map<ClientRequest, String> clients = new HashMap<>();
+    private final List<ClientRequest> requests = new ArrayList<>();
     private int clientEvents;
     private long startCost;
     private ExecutionRecord record;
@@ -142,8 +146,23 @@ final class AnnotatedExecution implements StepListener {
             ClientEvent event = world.clients().get(clientEvents++);
             unanswered.compute(event.operation(), (key, old) -> event instanceof ClientEvent.Invoked ? size() : null);
         }
+        addRequest(action, world);
         ids.add(action instanceof Pending pending ? pending.id() : null);
         notes.add(own);
+    }
+
+    private void addRequest(Action action, World world) {
+        if (recorder.last().event() instanceof Command command) {
+            requests.add(world.port().calls().latestRequest());
+            clients.put(world.port().calls().latestRequest(), command.client());
+        } else {
+            requests.add(action instanceof Pending step ? step.request() : ClientRequest.NONE);
+        }
+    }
+
+    /** Returns the steps in which a client sends a command, and those that its commands are known to cause. */
+    IntStream stepsCausedBy(String client) {
+        return IntStream.range(0, size()).filter(step -> client.equals(clients.get(requests.get(step))));
     }
 
     private void addOrigin(Note creation, History history) {

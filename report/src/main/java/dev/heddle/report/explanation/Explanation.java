@@ -12,8 +12,10 @@ import java.util.stream.Stream;
  *     shows} a few
  * @param passing the steps of the nearest passing execution that correspond to those shown, or differ from them;
  *     empty if none was found
+ * @param columns present if the told steps are those of two overlapping requests
  */
-public record Explanation(String headline, List<Line> failing, List<Line> passing, Conclusion conclusion) {
+public record Explanation(
+        String headline, List<Line> failing, List<Line> passing, Conclusion conclusion, Optional<SideBySide> columns) {
     /** The most steps that are told. */
     static final int MAX_STEPS = 16;
     /** The empty explanation, for executions that need none. */
@@ -31,7 +33,12 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
      * @param margin the location as it is printed beside the text, such as {@code near Cart.java:41}
      */
     public record Line(int step, String time, String actor, String text, String location, String margin, boolean told,
-            Link link) {}
+            Link link) {
+
+        Line saying(String other) {
+            return new Line(step, time, actor, other, location, margin, told, link);
+        }
+    }
 
     /** The role of a step in the failure. A divergence is a step that the other execution lacks. */
     public enum Mark {
@@ -63,6 +70,11 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
         public static Conclusion of(String... sentences) {
             return new Conclusion(List.of(sentences), false, null, 0);
         }
+    }
+
+    /** Creates an explanation with one column. */
+    public Explanation(String headline, List<Line> failing, List<Line> passing, Conclusion conclusion) {
+        this(headline, failing, passing, conclusion, Optional.empty());
     }
 
     /** Returns a placeholder that says why no explanation is available. */
@@ -98,6 +110,9 @@ public record Explanation(String headline, List<Line> failing, List<Line> passin
     /** Returns the told steps in columns, followed by the conclusion. An ellipsis marks an omission before a step. */
     public List<String> body() {
         List<Line> told = told();
+        if (columns.isPresent()) {
+            return Stream.concat(columns.get().rows(told).stream(), ending().stream()).toList();
+        }
         List<Line> afterOmission = told.stream().skip(1).filter(line -> !failing.get(failing.indexOf(line) - 1).told)
                 .toList();
         return Stream.concat(told.stream().map(line -> {

@@ -1,9 +1,13 @@
 package dev.heddle.report.explanation;
 
+import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.phase.BeginRecovery;
+import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.script.ScriptClient;
 import dev.heddle.harness.run.trace.ExecutionRecord;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
@@ -86,14 +90,17 @@ public final class Narrator {
             Map<Schedule, Long> passed, Requester requester) {
         try {
             AnnotatedExecution execution = new AnnotatedExecution(replays.monitor(violation.invariant()), schedule);
-            Outcome outcome = replays.run(schedule, execution);
+            Outcome outcome = replays.repeat(schedule, violation, execution);
             if (!(outcome instanceof Outcome.Violated end) || !end.violation().sameSignature(violation)) {
                 return Explanation.untold(violation, "the violation does not occur when step recording is enabled");
             }
             if (execution.isComplete()) {
                 requester.recorded(execution.record(), end);
             }
-            return new Narrator(replays, schedule, end, execution).explanation(withoutBugs, passed, requester);
+            Narrator narrator = new Narrator(replays, schedule, end, execution);
+            return Script.isScript(schedule.events())
+                    ? narrator.explanation(Script.of(schedule.events()))
+                    : narrator.explanation(withoutBugs, passed, requester);
         } catch (CancellationException cutShort) {
             return Explanation.untold(violation, Objects.toString(cutShort.getMessage(), "the time limit was reached"));
         } catch (RuntimeException | VirtualMachineError failed) {
@@ -135,6 +142,29 @@ public final class Narrator {
             throw new CancellationException("a variant of the schedule cannot be controlled");
         }
         return new Sentences(recorded, end.violation());
+    }
+
+    /** Explains a script. It needs no passing neighbor, because its serial runs are known. */
+    private Explanation explanation(Script script) {
+        Violation violation = end.violation();
+        boolean haveMet = execution.stepsCausedBy(ScriptClient.OF_PAIR.get(1)).findAny().isPresent();
+        if (script.perturbation() instanceof Perturbation.Overlap && haveMet) {
+            return new OverlapNarrator(failing, script, violation).explanation();
+        }
+        Relevance relevance = new Relevance(failing, execution.end(violation));
+        relevance.addViolation(end.liveness() || !execution.isComplete() ? -1 : execution.end(violation));
+        relevance.addEvidence(violation);
+        relevance.addLandmarks(false);
+        relevance.spread();
+        execution.stepsCausedBy(ScriptClient.OF_PAIR.get(0)).findFirst().ifPresent(sent -> relevance.follow(sent, 2));
+        // The reads only observe the outcome, which the conclusion states.
+        Set<Integer> reads = execution.stepsCausedBy(Workload.PROBER).boxed().collect(Collectors.toSet());
+        int firstRequest = execution.performed().filter(execution::isIntervention).findFirst().orElse(0);
+        SortedSet<Integer> told =
+                relevance.choose(Explanation.MAX_STEPS, step -> step >= firstRequest && !reads.contains(step));
+        List<String> ending = Stream.concat(stacks().stream(), violation.evidence().differences().stream()).toList();
+        return new Explanation(violation.headline(), new Lines(failing, told, List.of()).all(), List.of(),
+                new Explanation.Conclusion(ending, false, null, 0));
     }
 
     private Explanation explanation(Replays withoutBugs, Map<Schedule, Long> passed, Requester requester) {

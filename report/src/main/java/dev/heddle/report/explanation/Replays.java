@@ -1,6 +1,7 @@
 package dev.heddle.report.explanation;
 
 import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.schedule.Schedule;
@@ -9,6 +10,11 @@ import dev.heddle.harness.schedule.Schedule;
 public interface Replays {
     /** Replays a schedule, and skips the events that are not possible. */
     Outcome run(Schedule schedule, StepListener listener);
+
+    /** Replays a schedule with a violation that is known, so that no reference has to run again. */
+    default Outcome repeat(Schedule schedule, Violation violation, StepListener listener) {
+        return run(schedule, listener);
+    }
 
     /** Returns a new monitor for an invariant, which exposes the values that it reads. */
     default Monitor monitor(String invariant) {

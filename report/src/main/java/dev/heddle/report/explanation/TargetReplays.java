@@ -1,9 +1,13 @@
 package dev.heddle.report.explanation;
 
 import dev.heddle.harness.inject.phase.End;
+import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.run.SelfCheckRunner;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.replay.ScheduleReplay;
 import dev.heddle.harness.schedule.Schedule;
@@ -26,6 +30,17 @@ public record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implem
     @Override
     public Outcome run(Schedule schedule, StepListener listener) {
         return run(schedule, ScheduleReplay.lenient(schedule.events()), listener);
+    }
+
+    @Override
+    public Outcome repeat(Schedule schedule, Violation violation, StepListener listener) {
+        if (!Script.isScript(schedule.events()) || !SelfCheck.isId(violation.invariant())) {
+            return run(schedule, listener);
+        }
+        heartbeat.of(coordinator);
+        Outcome outcome =
+                coordinator.selfChecks().play(schedule.header().seed(), SelfCheckRunner.scriptOf(schedule), listener);
+        return outcome instanceof Outcome.Passed ? Outcome.Violated.ofLiveness(violation) : outcome;
     }
 
     private Outcome run(Schedule schedule, ScheduleReplay replay, StepListener listener) {

@@ -46,11 +46,17 @@ public record Explainer(RunContext context, Recordings recordings, RunFiles file
             Schedule schedule, Violation violation, Map<Schedule, Long> passed, Runnable onRecorded) {
         context.listener().failed(violation.headline());
         long startNanos = WallClock.nanos();
-        Explanation explanation = context
-                .unlessOverdue(() -> recordings.explain(schedule, violation, passed, context.control(), onRecorded))
-                .orElse(interrupted(violation));
+        Explanation explanation = explainSilently(schedule, violation, passed, onRecorded);
         context.listener().explained(explanation, recordings.target()::sourcePath, WallClock.nanos() - startNanos);
         return explanation;
+    }
+
+    /** Like {@link #explain}, without the listener. */
+    public Explanation explainSilently(
+            Schedule schedule, Violation violation, Map<Schedule, Long> passed, Runnable onRecorded) {
+        return context
+                .unlessOverdue(() -> recordings.explain(schedule, violation, passed, context.control(), onRecorded))
+                .orElse(interrupted(violation));
     }
 
     /** Saves all steps of a schedule as text, below its explanation. */

@@ -1,5 +1,7 @@
 package dev.heddle.runner.obligation;
 
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.search.serial.ListSweep;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ public record EvidenceLines(SearchEvidence evidence) {
         subjects(all, ObligationType.SESSIONS).ifPresent(names -> clauses.add(names + " completed sessions"));
         subjects(all, ObligationType.SERVED).ifPresent(names -> clauses.add(names + " succeeded"));
         subjects(all, ObligationType.DECIDED).ifPresent(names -> clauses.add(names + " held"));
+        comparisons(all).ifPresent(clauses::add);
         List<Assessment> calls = ofType(all, ObligationType.SWEPT).toList();
         if (!calls.isEmpty()) {
             long swept = calls.stream().filter(call -> call.state() == Assessment.State.MET).count();
@@ -30,16 +33,29 @@ public record EvidenceLines(SearchEvidence evidence) {
         if (!clauses.isEmpty()) {
             lines.add("evidence: " + String.join("; ", clauses));
         }
-        list(new Observed(evidence.tally()).unsurveyedRequests()).ifPresent(kinds -> lines
+        Observed observed = new Observed(evidence.tally());
+        list(observed.texts(Remark.Topic.MASK).stream()).ifPresent(fields -> lines
+                .add("masked besides ids and times, because they differ between serial runs: " + fields));
+        list(observed.unsurveyedRequests()).ifPresent(kinds -> lines
                 .add("not swept: any calls of " + kinds + ", which succeeded only in random executions"));
-        boolean sweepWaived =
-                all.stream()
-                        .anyMatch(one -> one.type() == ObligationType.SWEPT && one.state() == Assessment.State.WAIVED);
-        String implied = sweepWaived ? " (setting executions or trials also waives swept)" : "";
+        boolean trialsWaived =
+                all.stream().anyMatch(one -> one.type().needsTrials() && one.state() == Assessment.State.WAIVED);
+        String implied = trialsWaived ? " (setting executions or trials also waives compared and swept)" : "";
         names(all, Assessment.State.WAIVED).ifPresent(names -> lines.add("waived: " + names + implied));
         names(all, Assessment.State.DEFERRED)
                 .ifPresent(names -> lines.add("left to the other shards, which 'merge' checks: " + names));
         return lines;
+    }
+
+    private static Optional<String> comparisons(List<Assessment> all) {
+        List<String> met = ofType(all, ObligationType.COMPARED).filter(one -> one.state() == Assessment.State.MET)
+                .map(Assessment::subject).toList();
+        long pairs = met.stream().filter(subject -> !subject.equals(ListSweep.RESTART)).count();
+        String restart = pairs < met.size() ? " and a restart" : "";
+        return met.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Quantity.of(pairs, "pair") + " of overlapping requests" + restart
+                        + " were compared with serial runs");
     }
 
     /** Returns a sentence for each unmet obligation, and one that says how to waive them. */
@@ -78,7 +94,7 @@ public record EvidenceLines(SearchEvidence evidence) {
     }
 
     private static boolean isOutOfTime(Assessment one) {
-        return one.type() == ObligationType.SWEPT && one.state() != Assessment.State.REFUTED;
+        return one.type().needsTrials() && one.state() != Assessment.State.REFUTED;
     }
 
     private static Optional<String> list(Stream<String> names) {

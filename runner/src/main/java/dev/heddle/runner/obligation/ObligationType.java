@@ -12,6 +12,8 @@ public enum ObligationType {
     CONNECTED,
     EXERCISED,
     DECIDED,
+    REPEATABLE,
+    COMPARED,
     FAULT_ACTED,
     SWEPT,
     /** A regression schedule was followed. Its subject is the file's name. */
@@ -27,6 +29,11 @@ public enum ObligationType {
     /** Returns the name of one obligation, such as {@code started:n1}. */
     public String nameFor(String subject) {
         return subject.isEmpty() ? id() : id() + ":" + subject;
+    }
+
+    /** Returns true if the evidence comes from planned trials, so that enough time is sure to bring it. */
+    public boolean needsTrials() {
+        return this == COMPARED || this == SWEPT;
     }
 
     /** Returns true if all later types depend on this one, so that listing them would only repeat the cause. */

@@ -8,6 +8,8 @@ import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.support.text.RequestKinds;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The results of a search, as obligations read them. */
@@ -41,6 +43,17 @@ record Observed(Tally tally) {
         return tally.statistics().coverage().remarks().stream()
                 .filter(remark -> remark.topic() == topic && remark.subject().equals(subject)).map(Remark::text)
                 .sorted().findFirst();
+    }
+
+    Stream<String> subjects(Remark.Topic topic) {
+        return tally.statistics().coverage().remarks().stream().filter(remark -> remark.topic() == topic)
+                .map(Remark::subject).sorted();
+    }
+
+    /** Returns true if each of some planned batches is done. */
+    boolean hasRunAll(Remark.Topic planned, Remark.Topic done, LongPredicate batches) {
+        return LongStream.range(0, texts(planned).size()).filter(batches)
+                .allMatch(batch -> has(Remark.ofBatch(done, batch)));
     }
 
     /** Returns one remark for each process that has failed to start. */

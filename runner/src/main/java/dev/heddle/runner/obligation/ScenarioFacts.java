@@ -7,6 +7,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Declarations;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.serial.ListSweep;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,8 +31,12 @@ public record ScenarioFacts(List<Check> selected, Demands demands, Activity acti
         }
     }
 
-    /** The processes, clients, kinds of command and faults that take part in the search, given its settings. */
-    public record Demands(Declarations nodes, List<String> requests, List<String> faults) {
+    /**
+     * The processes, clients, kinds of command and faults that take part in the search, given its settings.
+     *
+     * @param hasList true if listed requests are compared with their serial runs
+     */
+    public record Demands(Declarations nodes, List<String> requests, List<String> faults, boolean hasList) {
         static Demands of(Declarations declared, FuzzSettings settings) {
             List<String> faults = Faults.ids(settings.faults().stream()
                     .filter(kind -> kind.weightNames().stream().anyMatch(settings::allows)).toList());
@@ -39,7 +44,7 @@ public record ScenarioFacts(List<Check> selected, Demands demands, Activity acti
             List<String> clients = settings.sendsCommands() ? declared.clients() : List.of();
             List<String> requests = settings.sendsCommands() ? settings.workload().catalog().kinds() : List.of();
             Declarations nodes = new Declarations(declared.processes(), upgraded, clients, declared.waivers());
-            return new Demands(nodes, requests, faults);
+            return new Demands(nodes, requests, faults, ListSweep.appliesTo(settings));
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The obligations of a search, and its evidence for them. A search without a failure passes if none is unmet. */
@@ -18,6 +18,9 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
             ObligationType.SESSIONS, ObligationType.SERVED, ObligationType.CONNECTED, ObligationType.DECIDED);
     /** The random executions after which a default search stops waiting, for example for a request that is wrong. */
     private static final int MAX_AWAITING_EXECUTIONS = 30;
+
+    /** The time after which a default search stops waiting for the comparisons that no pass needs. */
+    private static final long MAX_COMPARING_NANOS = TimeUnit.MINUTES.toNanos(4);
 
     /**
      * The part of a search that a tally covers.
@@ -44,6 +47,10 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         observed.texts(Remark.Topic.DATABASE).stream().map(DatabaseConnected::new).forEach(all::add);
         all.add(new SystemExercised(scenario));
         scenario.properties().stream().map(PropertyDecided::new).forEach(all::add);
+        if (demands.hasList()) {
+            Repeatable.allOf(observed).forEach(all::add);
+            Compared.allOf(observed).forEach(all::add);
+        }
         if (!demands.faults().isEmpty()) {
             all.add(new FaultActed(demands.faults()));
             all.add(new CallsSurveyed(demands.requests()));
@@ -72,7 +79,10 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
     /** Returns true if the evidence is to come from this shard. Only the first runs executions for its sake. */
     private boolean owes(Obligation obligation) {
         if (completeness.shards > 1 && obligation instanceof CallSwept) {
-            return !ranOwnTrials();
+            return !ranOwnBatches(Remark.Topic.OWED_BATCH, Remark.Topic.SWEPT_BATCH);
+        }
+        if (completeness.shards > 1 && obligation instanceof Compared && !obligation.subject().isEmpty()) {
+            return !ranOwnBatches(Remark.Topic.AWAITED_LIST_BATCH, Remark.Topic.DONE_LIST_BATCH);
         }
         if (obligation instanceof SearchCompleted && endedBeforeItsFirstExecution()) {
             return true;
@@ -85,12 +95,23 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         return tally.executions() == 0 && new Observed(tally).has(new Remark(Remark.Topic.SURVEYED, ""));
     }
 
-    /** The sweep begins with one trial for each call, in batches that the shards take in turn. */
-    private boolean ranOwnTrials() {
+    /** Trials come in batches that the shards take in turn. */
+    private boolean ranOwnBatches(Remark.Topic planned, Remark.Topic done) {
+        return new Observed(tally)
+                .hasRunAll(planned, done, batch -> batch % completeness.shards == completeness.shard - 1);
+    }
+
+    /** Returns true if the listed requests have trials left that are likely to show a bug, and time for them. */
+    private boolean isComparing() {
         Observed observed = new Observed(tally);
-        return LongStream.range(0, observed.texts(Remark.Topic.OWED_BATCH).size())
-                .filter(batch -> batch % completeness.shards == completeness.shard - 1)
-                .allMatch(batch -> observed.has(Remark.ofBatch(Remark.Topic.SWEPT_BATCH, batch)));
+        boolean isPlanned = new Compared("").assess(observed).state() == Assessment.State.MET;
+        return scenario.demands().hasList() && tally.nanos() < MAX_COMPARING_NANOS
+                && !(isPlanned && ranOwnBatches(Remark.Topic.AWAITED_LIST_BATCH, Remark.Topic.DONE_LIST_BATCH));
+    }
+
+    /** Returns true if a search that has a finding should go on, as it may still find one that the user wants more. */
+    public boolean mayFindMore() {
+        return !scenario.properties().isEmpty() || isComparing();
     }
 
     /** Returns the obligations that prevent a pass, without those that merely follow from a failed start. */
@@ -117,9 +138,10 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
     /** Returns the names of the unmet obligations that are worth more time. */
     private List<String> awaited() {
         boolean mayChange = tally.executions() < MAX_AWAITING_EXECUTIONS;
-        return assessments().stream().filter(one -> one.type() == ObligationType.SWEPT
+        Stream<String> unmet = assessments().stream().filter(one -> one.type().needsTrials()
                 ? one.state() == Assessment.State.MISSING
-                : one.preventsPass() && mayChange).map(Assessment::name).toList();
+                : one.preventsPass() && mayChange && one.type() != ObligationType.REPEATABLE).map(Assessment::name);
+        return Stream.concat(unmet, Stream.of(ObligationType.COMPARED.id()).filter(any -> isComparing())).toList();
     }
 
     private boolean needsFault(Assessment open) {

@@ -1,5 +1,6 @@
 package dev.heddle.runner.obligation;
 
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.support.text.Quantity;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ record SystemExercised(ScenarioFacts scenario) implements Obligation {
                     this, problem + "; send commands with clientsSend, and run long enough to deliver them");
         }
         // Each property has an obligation of its own.
-        if (properties.isEmpty() && checks(observed).allMatch(PropertyChecks::neverRan)) {
+        if (properties.isEmpty() && !scenario.demands().hasList() && checks(observed).allMatch(PropertyChecks::neverRan)) {
             return Assessment.missing(this, problem);
         }
         return Assessment.met(this);
@@ -34,7 +35,7 @@ record SystemExercised(ScenarioFacts scenario) implements Obligation {
         List<String> clauses = new ArrayList<>();
         if (scenario.selected().isEmpty()) {
             clauses.add("all invariants are skipped");
-        } else if (!scenario.activity().hasProperties()) {
+        } else if (!scenario.activity().hasProperties() && !scenario.demands().hasList()) {
             clauses.add("the scenario has no properties (add one with always, never or eventually)");
         }
         if (isIdle(observed)) {
@@ -48,6 +49,7 @@ record SystemExercised(ScenarioFacts scenario) implements Obligation {
         }
         checks(observed).filter(checks -> checks.neverRan() && !checks.property().needs().isEmpty())
                 .map(PropertyChecks::whyNever).sorted().forEach(clauses::add);
+        clauses.addAll(observed.texts(Remark.Topic.NOT_COMPARED));
         checks(observed).filter(PropertyChecks::seldomRan).map(PropertyChecks::howSeldom).forEach(clauses::add);
         return clauses;
     }

@@ -36,7 +36,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      * @param accepted the failures that are only counted
      */
     public record Plan(SearchOptions options, Minimization.Terms minimizing, Distribution distribution,
-            AcceptedFailures accepted, ScenarioFacts scenario) {
+            AcceptedFailures accepted, boolean failsOnWarnings, ScenarioFacts scenario) {
         private SearchEvidence evidenceOf(Tally tally, Optional<String> lost) {
             Shard shard = distribution.shard();
             SearchEvidence.Completeness share = new SearchEvidence.Completeness(shard.number(), shard.of(), lost);
@@ -54,18 +54,24 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         target.source().remark().ifPresent(context.listener()::note);
         SearchSetup.Accepted accepted =
                 new SearchSetup.Accepted(plan.accepted.signatures(target.header().target()), plan.accepted.growing());
-        ScenarioSearch.Result search = new ScenarioSearch(context, target, files, plan.distribution)
-                .run(plan.options, accepted::accepts, tally -> plan.evidenceOf(tally, Optional.empty()).missing());
+        ScenarioSearch.Result search = new ScenarioSearch(context, target, files, plan.distribution,
+                plan.failsOnWarnings).run(plan.options, accepted::accepts,
+                        tally -> plan.evidenceOf(tally, Optional.empty()));
         List<ScenarioFailure> failures = new ArrayList<>();
         search.failures().forEach(saved -> failures.add(new ScenarioFailure(this, saved, failures)));
         failures.forEach(failure -> found.accept(failure.summary()));
-        failures.forEach(new Pipeline(context.control()::stopRequested, context.listener()::note)::run);
+        Pipeline pipeline = new Pipeline(context.control()::stopRequested, context.listener()::note);
+        failures.forEach(pipeline::run);
+        List<ScenarioWarning> warnings = new ArrayList<>();
+        search.warnings().forEach(saved -> warnings.add(new ScenarioWarning(this, saved, warnings.size())));
+        warnings.forEach(pipeline::run);
         failures.stream().filter(ScenarioFailure::failedVerification).map(ScenarioFailure::summary).forEach(found);
         boolean mayPass = failures.isEmpty() && !context.control().stopRequested();
         SearchEvidence evidence =
                 plan.evidenceOf(search.tally(), mayPass ? plan.distribution.lostExecutions() : Optional.empty());
         SearchSummary summary = new SearchSummary(SearchSetup.of(plan.options, target.target(), accepted), evidence,
                 failures.stream().map(ScenarioFailure::summary).toList(),
+                warnings.stream().map(ScenarioWarning::summary).toList(),
                 new SearchSummary.Coverage(secondsBefore + search.nanosToFailure() / 1e9, search.code().summary(),
                         search.code().remarks(), Optional.empty()));
         return new SearchPage(summary, search.code(), context.control().stopRequested()).saveIn(files);

@@ -3,7 +3,6 @@ package dev.heddle.runner.pipeline;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.search.FailingExecution;
-import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Tuning;
 import dev.heddle.report.explanation.Explanation;
@@ -101,7 +100,7 @@ final class ScenarioFailure implements Counterexample {
             boolean primary = this == Collections.min(
                     all, Comparator.comparing(ScenarioFailure::summary, FailureSummary.PRECEDENCE));
             page = explainer.savePage(primary ? Explainer.PAGE : RunFiles.name("found", all.indexOf(this), ".html"),
-                    shown(), explanation(), run.plan().options().keepGoing() ? RunSummary.SUMMARY : null);
+                    shown(), explanation(), all.size() > 1 || run.plan().options().keepGoing() ? RunSummary.SUMMARY : null);
         }
     }
 
@@ -146,14 +145,12 @@ final class ScenarioFailure implements Counterexample {
 
     /** Returns the results so far as plain data. */
     FailureSummary summary() {
-        SearchOptions options = run.plan().options();
-        FailureSummary.Found found = new FailureSummary.Found(failing.execution(), failing.signature(),
-                options.kindOf(failing), options.profileOf(failing),
-                SavedSchedule.of(schedule, failing.schedule(), verification));
+        FailureSummary.Found found = FailureSummary.Found.of(
+                failing, run.plan().options(), SavedSchedule.of(schedule, failing.schedule(), verification));
         Path shortest = shortened() ? minimized.schedule() : schedule;
         String replay = shortest == null ? "" : run.context().verifier().command(shortest);
         return new FailureSummary(problem(), found, Optional.ofNullable(minimized).map(MinimizedFailure::summary),
-                new FailureSummary.Explained(explanation().body(), Optional.ofNullable(page), replay));
+                FailureSummary.Explained.of(explanation(), page, replay));
     }
 
     private Problem problem() {

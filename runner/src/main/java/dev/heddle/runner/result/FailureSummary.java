@@ -1,6 +1,10 @@
 package dev.heddle.runner.result;
 
+import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.search.FailingExecution;
+import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.nio.file.Path;
@@ -28,15 +32,28 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
      * @param kind a string that is the same for failures of which a search keeps only one
      * @param profile the search profile or the sweep trial, in one line
      */
-    public record Found(long execution, String signature, String kind, String profile, SavedSchedule schedule) {}
+    public record Found(long execution, String signature, String kind, String profile, SavedSchedule schedule) {
+
+        public static Found of(FailingExecution failing, SearchOptions options, SavedSchedule schedule) {
+            return new Found(failing.execution(), failing.signature(), options.kindOf(failing),
+                    options.profileOf(failing), schedule);
+        }
+    }
 
     /**
      * The explanation of the shortest schedule.
      *
      * @param steps the lines below the violation's headline
+     * @param conclusion the last of these lines, which follow the steps
      * @param replay the command that replays the schedule; empty if it was not saved
      */
-    public record Explained(List<String> steps, Optional<Path> page, String replay) {}
+    public record Explained(List<String> steps, List<String> conclusion, Optional<Path> page, String replay) {
+
+        /** @param page null if there is none */
+        public static Explained of(Explanation explanation, Path page, String replay) {
+            return new Explained(explanation.body(), explanation.ending(), Optional.ofNullable(page), replay);
+        }
+    }
 
     public Optional<Problem.Violated> violation() {
         return problem instanceof Problem.Violated violated ? Optional.of(violated) : Optional.empty();
@@ -48,6 +65,11 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
             return ExitCode.USAGE;
         }
         return problem instanceof Problem.Unsupported ? ExitCode.UNSUPPORTED : found.schedule.verification().exit();
+    }
+
+    /** Returns true for the failure of a self-check, which does not end a search. */
+    public boolean isFinding() {
+        return violation().filter(violated -> SelfCheck.isId(violated.invariant())).isPresent();
     }
 
     boolean exceedsLimit() {
@@ -88,6 +110,14 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
         }
         return Stream.concat(Stream.of(shortestViolation().headline()), explained.steps.stream().map("  "::concat))
                 .toList();
+    }
+
+    /** Returns the short form in which a warning is shown. Its page has the steps. */
+    public List<String> warningLines() {
+        List<String> lines = new ArrayList<>(List.of(problem.headline()));
+        explained.conclusion.forEach(sentence -> lines.add("  " + sentence));
+        explained.page.or(found.schedule::file).ifPresent(file -> lines.add("  see " + file));
+        return lines;
     }
 
     /** Returns the verdict on the violated property, or on the whole scenario if the failure is not a violation. */

@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The sum of the shards of one scenario's search. Each shard has minimized and explained its own failures. */
 public final class MergedSearch {
@@ -77,9 +79,9 @@ public final class MergedSearch {
 
     /** Judges the sum, and writes its page into a new directory below {@code out}. */
     public RunResult conclude(Path out, Consumer<String> notes) {
-        List<FailureSummary> all = failures();
+        List<FailureSummary> all = earliestOfEachKind(SearchSummary::failures);
         List<FailureSummary> failures = untilSearchWouldStop(all);
-        for (FailureSummary later : all.subList(failures.size(), all.size())) {
+        for (FailureSummary later : all.stream().filter(failure -> !failures.contains(failure)).toList()) {
             notes.accept("a later execution failed too: " + later.problem().headline()
                     + later.shortest().map(file -> "; see " + file).orElse(""));
         }
@@ -96,7 +98,7 @@ public final class MergedSearch {
         SearchEvidence evidence =
                 new SearchEvidence(first.evidence().scenario(), total,
                         new SearchEvidence.Completeness(1, 1, lost));
-        SearchSummary sum = new SearchSummary(first.setup(), evidence, failures, coverage());
+        SearchSummary sum = new SearchSummary(first.setup(), evidence, failures, earliestOfEachKind(SearchSummary::warnings), coverage());
 
         SearchSetup.Subject subject = first.setup().subject();
         Header header = Header.of(subject.target(), subject.nodes(), subject.seed()).withBugs(subject.bugs());
@@ -108,9 +110,9 @@ public final class MergedSearch {
     }
 
     /** Returns the earliest failure of each kind, as a single search would keep it. */
-    private List<FailureSummary> failures() {
+    private List<FailureSummary> earliestOfEachKind(Function<SearchSummary, List<FailureSummary>> ofShard) {
         Map<String, FailureSummary> byKind = new LinkedHashMap<>();
-        shards.values().stream().flatMap(shard -> shard.failures().stream())
+        shards.values().stream().flatMap(shard -> ofShard.apply(shard).stream())
                 .sorted(Comparator.comparingLong(failure -> failure.found().execution()))
                 .forEach(failure -> byKind.putIfAbsent(failure.found().kind(), failure));
         return List.copyOf(byKind.values());
@@ -122,8 +124,9 @@ public final class MergedSearch {
             return all;
         }
         // A limit depends on the speed of a shard's machine, and must not hide another shard's violation.
-        long limits = all.stream().takeWhile(FailureSummary::exceedsLimit).count();
-        return all.stream().limit(limits + 1).toList();
+        List<FailureSummary> fatal = all.stream().filter(failure -> !failure.isFinding()).toList();
+        long limits = fatal.stream().takeWhile(FailureSummary::exceedsLimit).count();
+        return Stream.concat(fatal.stream().limit(limits + 1), all.stream().filter(FailureSummary::isFinding)).toList();
     }
 
     /** Returns true if a shard found a failure or used up its budget. With a time limit, one execution is enough. */

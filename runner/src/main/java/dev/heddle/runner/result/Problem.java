@@ -21,6 +21,12 @@ public sealed interface Problem {
             return new Violated(violation.invariant(), violation.nodes(), violation.signature(), violation.detail(),
                     violation.headline(), violation.advice());
         }
+
+        /** Returns a violation that does not fail its run. */
+        public static Violated ofWarning(Violation violation) {
+            return new Violated(violation.invariant(), violation.nodes(), violation.signature(), violation.detail(),
+                    "warning (" + violation.invariant() + "): " + violation.detail(), violation.advice());
+        }
     }
 
     /** An action that cannot be simulated; {@link UncontrolledBehavior} describes the components. */

@@ -31,7 +31,7 @@ public record SearchPage(SearchSummary result, ReachedCode code, boolean interru
         }
         return result.withPage(Optional.ofNullable(files.saveRelative(RunSummary.SUMMARY, directory -> {
             RunSummary summary = new RunSummary(result.verdicts(), directory);
-            return summary.page(heading(), sections(summary));
+            return summary.page(heading(), result.warningVerdicts(), sections(summary));
         })));
     }
 
@@ -44,7 +44,8 @@ public record SearchPage(SearchSummary result, ReachedCode code, boolean interru
                 + " \u00b7 seed " + header.seed()
                 + " \u00b7 " + Quantity.of(tally.executions(), "execution")
                 + String.format(Locale.ROOT, " in %.1f s", tally.nanos() / 1e9);
-        return new SummaryPage.Heading(subject, headline(), result.exit() == ExitCode.OK && !interrupted);
+        String warnings = result.warnings().isEmpty() ? "" : ", " + Quantity.of(result.warnings().size(), "warning");
+        return new SummaryPage.Heading(subject, headline() + warnings, result.exit() == ExitCode.OK && !interrupted);
     }
 
     private String headline() {
@@ -73,6 +74,7 @@ public record SearchPage(SearchSummary result, ReachedCode code, boolean interru
             sections.add(new UnreachedCode(code.summary(), sources));
         }
         Stream.of(new Section.Notes("Not covered", result.notCovered()),
+                new Section.Notes("Masked fields", tally.statistics().texts(Remark.Topic.MASK)),
                 new Section.Notes("Data races that may be intended", result.caveats().races()))
                 .filter(notes -> !notes.lines().isEmpty()).forEach(sections::add);
         sections.add(new Section.Table("Properties", List.of("property", "executions that tested it"),

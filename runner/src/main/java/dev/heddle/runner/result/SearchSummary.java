@@ -26,9 +26,10 @@ import java.util.stream.Stream;
  *
  * @param evidence the facts that determine the verdict if there is no failure
  * @param failures the failures in execution order
+ * @param warnings the findings that may be intended, and so do not affect the verdict
  */
-public record SearchSummary(
-        SearchSetup setup, SearchEvidence evidence, List<FailureSummary> failures, Coverage coverage) {
+public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<FailureSummary> failures,
+        List<FailureSummary> warnings, Coverage coverage) {
     private static final int MAX_FAULTS_NAMED = 6;
 
     /**
@@ -44,16 +45,17 @@ public record SearchSummary(
     public SearchSummary {
         Stream.of(setup, evidence, coverage).forEach(Objects::requireNonNull);
         failures = List.copyOf(failures);
+        warnings = List.copyOf(warnings);
     }
 
     /** Returns this result as that of a shard, with the settings that the other shards must share. */
     public SearchSummary sharing(SortedMap<String, String> settings) {
-        return new SearchSummary(setup.sharing(settings), evidence, failures, coverage);
+        return new SearchSummary(setup.sharing(settings), evidence, failures, warnings, coverage);
     }
 
     SearchSummary withPage(Optional<Path> page) {
         return new SearchSummary(
-                setup, evidence, failures, new Coverage(coverage.seconds, coverage.lines, coverage.remarks, page));
+                setup, evidence, failures, warnings, new Coverage(coverage.seconds, coverage.lines, coverage.remarks, page));
     }
 
     public Tally tally() {
@@ -87,6 +89,19 @@ public record SearchSummary(
                     "has " + Quantity.of(accepted.size(), "accepted failure"), accepted, null));
         }
         return verdicts;
+    }
+
+    /** Returns the warnings in the form of failures. */
+    List<TestVerdict> warningVerdicts() {
+        return warnings.stream().map(warning -> warning.verdict(setup.subject().target())).toList();
+    }
+
+    /** Returns the line that counts the warnings, if there are any. */
+    public Optional<String> warningCount() {
+        String count = Quantity.of(warnings.size(), "warning") + " about behavior that may be intended; ";
+        return warnings.isEmpty()
+                ? Optional.empty()
+                : Optional.of(count + "set failOnWarnings to fail on it, or writeAccepted to accept it");
     }
 
     /** Returns the exit code of the run. */

@@ -44,7 +44,10 @@ record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObse
             return success();
         }
         List<String> pages = new ArrayList<>();
-        if (result.failures().size() > 1) {
+        result.failures().stream().filter(other -> other != result.primary().orElseThrow() && other.isFinding())
+                .forEach(other -> pages.add("also: " + other.problem().headline()));
+        result.warningCount().ifPresent(pages::add);
+        if (result.failures().size() + result.warnings().size() > 1) {
             result.coverage().page().ifPresent(page -> pages.add("all failures are in " + page));
         }
         FailureSummary primary = result.primary().orElseThrow();
@@ -67,6 +70,8 @@ record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObse
         List<String> notes = new ArrayList<>(result.reach());
         notes.add(0, result.conclusion() + " in " + Quantity.of(result.tally().executions(), "execution"));
         result.pointer().ifPresent(notes::add);
+        result.warnings().forEach(warning -> notes.addAll(warning.warningLines()));
+        result.warningCount().ifPresent(notes::add);
         return CaseResult.passed(notes);
     }
 

@@ -11,12 +11,15 @@ import java.util.List;
 /** Keeps a search's failures on disk while it runs. */
 public final class CounterexampleFiles {
     private final RunFiles files;
+    private final String stem;
     private List<Saved> saved = List.of();
 
     /** @param schedule the file, or null if the schedule could only be printed */
     public record Saved(FailingExecution failing, Path schedule) {}
 
-    public CounterexampleFiles(RunFiles files) {
+    /** @param stem the beginning of the files' names */
+    public CounterexampleFiles(RunFiles files, String stem) {
+        this.stem = stem;
         this.files = files;
     }
 
@@ -26,7 +29,7 @@ public final class CounterexampleFiles {
         for (FailingExecution failing : failures) {
             int i = now.size();
             boolean known = i < saved.size() && saved.get(i).failing() == failing;
-            now.add(known ? saved.get(i) : write(failing, RunFiles.name("found", i, ".schedule")));
+            now.add(known ? saved.get(i) : write(failing, RunFiles.name(stem, i, ".schedule")));
         }
         for (Saved old : saved.subList(Math.min(now.size(), saved.size()), saved.size())) {
             files.delete(old.schedule());

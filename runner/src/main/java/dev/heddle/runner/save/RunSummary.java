@@ -130,14 +130,19 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
 
     /** Writes the summary page for existing tests, and returns its file. */
     public Path writePage(Verdict ofRun) throws IOException {
-        String page = page(new SummaryPage.Heading("existing tests", summary(), ofRun.passed()), List.of());
+        String page = page(new SummaryPage.Heading("existing tests", summary(), ofRun.passed()));
         return OutputFiles.write(Files.createDirectories(out).resolve(SUMMARY), page);
     }
 
     /** Returns the page that ranks the failures by frequency. */
-    public String page(SummaryPage.Heading heading, List<Section> sections) {
-        List<SummaryPage.Result> results =
-                rows().sorted(WORST_FIRST.thenComparingDouble(row -> -row.failureRate())).map(this::result).toList();
+    private String page(SummaryPage.Heading heading) {
+        return page(heading, List.of(), List.of());
+    }
+
+    /** Returns the page, with further warnings in the form of failures, and further sections. */
+    public String page(SummaryPage.Heading heading, List<TestVerdict> warnings, List<Section> sections) {
+        List<SummaryPage.Result> results = Stream.concat(rows(), warnings.stream().map(one -> new Row(one, true)))
+                .sorted(WORST_FIRST.thenComparingDouble(row -> -row.failureRate())).map(this::result).toList();
         return new SummaryPage(heading, results, sections).html();
     }
 

@@ -13,6 +13,7 @@ import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.obligation.SearchEvidence;
 import dev.heddle.runner.result.ReachedCode;
 import dev.heddle.runner.save.CounterexampleFiles;
 import dev.heddle.runner.save.RunFiles;
@@ -28,6 +29,8 @@ public final class ScenarioSearch {
     private final RunContext context;
     private final ResolvedTarget target;
     private final CounterexampleFiles files;
+    private final CounterexampleFiles warningFiles;
+    private final boolean failsOnWarnings;
     private final Distribution distribution;
     private final Optional<CodeUnderTest> code;
     private long nanosToFailure;
@@ -41,44 +44,62 @@ public final class ScenarioSearch {
      * @param tally the counts of all processes
      * @param nanosToFailure the time until the first failure, or until the end if there is none
      */
-    public record Result(List<CounterexampleFiles.Saved> failures, Tally tally, long nanosToFailure,
-            ReachedCode code) {}
+    public record Result(List<CounterexampleFiles.Saved> failures, List<CounterexampleFiles.Saved> warnings,
+            Tally tally, long nanosToFailure, ReachedCode code) {}
 
-    public ScenarioSearch(RunContext context, ResolvedTarget target, RunFiles files, Distribution distribution) {
+    public ScenarioSearch(RunContext context, ResolvedTarget target, RunFiles files, Distribution distribution,
+            boolean failsOnWarnings) {
+        this.failsOnWarnings = failsOnWarnings;
+        warningFiles = new CounterexampleFiles(files, "warning");
         this.context = context;
         this.target = target;
-        this.files = new CounterexampleFiles(files);
+        this.files = new CounterexampleFiles(files, "found");
         this.distribution = distribution;
         code = target.source().factory().code();
     }
 
     /**
      * @param accepted returns true if failures with a given signature should only be counted
-     * @param missing returns the evidence that a pass needs beyond a tally
+     * @param evidence returns the evidence in a tally
      */
-    public Result run(SearchOptions options, Predicate<String> accepted, Function<Tally, MissingEvidence> missing) {
+    public Result run(SearchOptions options, Predicate<String> accepted, Function<Tally, SearchEvidence> evidence) {
+        Function<Tally, MissingEvidence> missing = evidence.andThen(SearchEvidence::missing);
         Search search = new Search(target::forWorker, options, distribution.queue(options)).accepting(accepted)
-                .owing(missing)
+                .owing(missing).continuingAfterFindingsWhile(tally -> evidence.apply(tally).mayFindMore())
                 .profiledBy(new ExecutionProfiler(context.listener()::note));
         context.control().onStop(search::stop);
         ProgressLine line =
                 new ProgressLine(search.budget(), options.executions() / distribution.shard().of(), missing);
         SearchResult own = runOrSaveAndThrow(search, line);
-        List<CounterexampleFiles.Saved> failures = files.save(own.failures());
+        List<CounterexampleFiles.Saved> failures = save(own.failures());
         // Line coverage analysis takes a second, and says little if the search stopped at its first failure.
         ReachedCode reached = failures.isEmpty() || options.keepGoing() ? reached(own.tally()) : ReachedCode.NONE;
         Tally total = context.control().stopRequested() ? own.tally() : distribution.total(own.tally());
         // Another process may have started this search earlier.
         long headStartNanos = Math.max(0, total.nanos() - own.tally().nanos());
         long ownNanos = nanosToFailure > 0 ? nanosToFailure : own.tally().nanos();
-        return new Result(failures, total, headStartNanos + ownNanos, reached);
+        return new Result(failures, saveWarnings(own.failures()), total, headStartNanos + ownNanos, reached);
+    }
+
+    /** Saves the failures and the warnings, and returns the failures. */
+    private List<CounterexampleFiles.Saved> save(List<FailingExecution> all) {
+        saveWarnings(all);
+        return files.save(all.stream().filter(failing -> !isWarning(failing)).toList());
+    }
+
+    private List<CounterexampleFiles.Saved> saveWarnings(List<FailingExecution> all) {
+        return warningFiles.save(all.stream().filter(this::isWarning).toList());
+    }
+
+    private boolean isWarning(FailingExecution failing) {
+        return failing.standing() == FailingExecution.Standing.WARNING && !failsOnWarnings;
     }
 
     private SearchResult runOrSaveAndThrow(Search search, ProgressLine line) {
         try {
             return search.run(() -> observe(search, line));
         } catch (Throwable e) {
-            files.save(search.failures()).stream().map(CounterexampleFiles.Saved::schedule).filter(Objects::nonNull)
+            save(search.failures()).stream().map(CounterexampleFiles.Saved::schedule).filter(Objects::nonNull)
                     .forEach(file -> context.listener().note(
                             "saved a failure that was found before the error below: " + file));
             if (e.getCause() instanceof UsageException || e.getCause() instanceof UncontrolledException) {
@@ -91,12 +112,12 @@ public final class ScenarioSearch {
     }
 
     private void observe(Search search, ProgressLine line) {
-        List<FailingExecution> failures = search.failures();
+        List<CounterexampleFiles.Saved> failures = save(search.failures());
         Tally tally = search.tally();
         if (nanosToFailure == 0 && !failures.isEmpty()) {
             nanosToFailure = tally.nanos();
         }
-        files.save(failures);
+        
         sampleBranches(tally);
         List<String> lines = new ArrayList<>(distribution.processes(tally));
         lines.add(line.of(search.progress(), tally));

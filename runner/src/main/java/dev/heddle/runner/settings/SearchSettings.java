@@ -173,6 +173,7 @@ public record SearchSettings(SettingValues values) {
                         minimizeNanos()));
         return new FuzzRun.Plan(search, values.get(Settings.NO_MINIMIZE) ? null : minimizing,
                 values.find(Settings.SHARD).map(Distribution::of).orElse(distribution), values.accepted(),
+                values.get(Settings.FAIL_ON_WARNINGS),
                 ScenarioFacts.of(resolved.target(), search, waivers(resolved.target())));
     }
 
@@ -180,7 +181,7 @@ public record SearchSettings(SettingValues values) {
     private Waivers waivers(Target target) {
         Waivers named = values.waivers(target.declarations());
         boolean limitsSweep = limitsExecutions() || values.has(Settings.TRIALS);
-        return limitsSweep ? named.plus(List.of(ObligationType.SWEPT.id())) : named;
+        return limitsSweep ? named.plus(List.of(ObligationType.COMPARED.id(), ObligationType.SWEPT.id())) : named;
     }
 
     /** Returns the options for generating and checking a target's executions. */

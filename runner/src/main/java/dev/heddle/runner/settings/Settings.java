@@ -187,9 +187,8 @@ public final class Settings {
             "Add this run's flaky tests and violations to the list of accepted failures.");
 
     public static final Setting<Boolean> FAIL_ON_WARNINGS = add(
-            "failOnWarnings", new Role(EXISTING_TESTS, PROCESS),
-            FLAG,
-            "Fail a test if one of its threads dies or stays blocked.");
+            "failOnWarnings", new Role(BOTH, SEARCH), FLAG,
+            "Fail on warnings too, such as a request that is left half done, or a test's thread that dies.");
 
     public static final Setting<Boolean> SPURIOUS_WAKEUPS = add(
             "spuriousWakeups", new Role(EXISTING_TESTS, SEARCH), FLAG,

@@ -51,7 +51,7 @@ class SearchEvidenceTest {
         ScenarioFacts scenario = new ScenarioFacts(
                 List.of(new ScenarioFacts.Check("balanced", "a recovery phase", false, false, false, true)),
                 new ScenarioFacts.Demands(new Declarations(List.of("n1"), upgraded, List.of(), List.of()),
-                        List.of("GET /health", TRANSFER), faults),
+                        List.of("GET /health", TRANSFER), faults, false),
                 new ScenarioFacts.Activity(1, true, true, true), waivers);
         RequestResults requests = new RequestResults(new TreeMap<>(Map.of(
                 "GET /health", new RequestResults.Best(RequestResults.RequestOutcome.SUCCEEDED, ""),

@@ -255,7 +255,7 @@ final class SqlNotes {
     }
 
     private Clause forClient(SqlStatement statement) {
-        return Clause.of("%s for %s", statement.quoted(), client);
+        return Clause.of("%s%s", statement.quoted(), Clause.of(Clause.Type.CONNECTION, " for %s", client));
     }
 
     private static String table(SqlStatement statement) {

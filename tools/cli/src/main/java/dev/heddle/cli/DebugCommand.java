@@ -8,6 +8,7 @@ import dev.heddle.debugger.UnrepeatableException;
 import dev.heddle.debugger.command.Interpreter;
 import dev.heddle.debugger.command.Screen;
 import dev.heddle.debugger.command.Style;
+import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
@@ -59,6 +60,10 @@ final class DebugCommand extends Subcommand {
                             + " use 'replay --json' for the result of a schedule");
         }
         Schedule schedule = configuration.schedule(subject, environment().catalog().names(), settings());
+        if (schedule != null && Script.isScript(schedule.events())) {
+            throw new UsageException(subject + " lists requests instead of steps, so it cannot be changed step by"
+                    + " step; edit the file and use 'replay', or step through it on the page that 'render' writes");
+        }
         Header asked = schedule == null
                 ? configuration.header(subject, settings().seed(), settings())
                 : new SearchSettings(settings()).withChecks(schedule.header());

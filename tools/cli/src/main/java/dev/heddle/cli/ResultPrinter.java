@@ -74,6 +74,10 @@ record ResultPrinter(Output output) {
     void search(FuzzReport report, Function<FailureSummary, String> replay) {
         SearchSummary search = report.result();
         report.paths().forEach(output.layout()::addPath);
+        search.warnings().forEach(warning -> {
+            warning.warningLines().forEach(output::detail);
+            output.detail("");
+        });
         report.lines().forEach(search.failures().isEmpty() ? output::line : output::detail);
         if (search.failures().isEmpty()) {
             search.pointer().ifPresent(output::detail);
@@ -86,6 +90,7 @@ record ResultPrinter(Output output) {
                     output.detail("replay it with");
                     output.verbatim(replay.apply(failure));
                 });
+        search.warningCount().ifPresent(output::line);
     }
 
     /** Saves the JSON of a search next to its page. */

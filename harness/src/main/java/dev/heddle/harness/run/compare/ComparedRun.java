@@ -14,7 +14,6 @@ import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
 import dev.heddle.harness.support.text.Quantity;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** A run of a script that is to be judged. */
 record ComparedRun(Script script, Transcript transcript, RequestList list) {
@@ -51,11 +50,11 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
      */
     Finding finding(Verdict verdict, String kind, OutcomeDiff difference, List<String> sentences) {
         OutcomeDiff core = core(difference);
-        String places = core.sources().stream().map(FactSource::name).distinct().collect(Collectors.joining(", "));
+        List<String> places = core.sources().stream().map(FactSource::name).distinct().toList();
         String firstClause = core.clauses().stream().findFirst().map(": "::concat).orElse("");
         Violation violation = new Violation(verdict.check.id(), List.of(),
-                places.isEmpty() ? kind : kind + " in " + places, verdict.claim + firstClause);
-        return new Finding(violation.with(Evidence.ofDifferences(sentences)), verdict.weight,
+                places.isEmpty() ? kind : kind + " in " + String.join(", ", places), verdict.claim + firstClause);
+        return new Finding(violation.with(Evidence.ofDifferences(places, sentences)), verdict.weight,
                 String.join("; ", core.clauses()));
     }
 

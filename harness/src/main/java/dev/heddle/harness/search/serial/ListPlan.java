@@ -27,8 +27,7 @@ import java.util.stream.Stream;
 
 /** The trials of a list of requests, in batches. A plan does not change, so workers share it. */
 final class ListPlan {
-    /** The name of the obligation to restart the system after its writes. */
-    static final String RESTART = "restart";
+    
 
     /** The number of scripts that take as long as a start, if a cheap reset separates them. */
     static final int RUNS_PER_START = 20;
@@ -180,7 +179,7 @@ final class ListPlan {
                 .sorted(deletionsLast.thenComparing(this::followsDeletion).thenComparing(Comparator.reverseOrder()))
                 .toList();
         if (!writes.isEmpty()) {
-            owed.add(RESTART);
+            owed.add(ListSweep.RESTART);
         }
         int seconds = Math.max(RECOVERY_SECONDS,
                 (int) TimeUnit.MILLISECONDS.toSeconds(context.coordinator().target().recoveryMillis()));
@@ -204,7 +203,7 @@ final class ListPlan {
         Script script = survey.script(
                 survey.before(index), new Restart(all.get(index), stop, all.subList(index + 1, all.size())));
         Script trial = script.with(script.waits().withHealing(seconds));
-        return new Inquiry(SHARED_BATCH_RUNS, (lab, cells) -> lab.judge(trial, RESTART, status -> {}));
+        return new Inquiry(SHARED_BATCH_RUNS, (lab, cells) -> lab.judge(trial, ListSweep.RESTART, status -> {}));
     }
 
     private void addBatches(Stream<Inquiry> inquiries) {

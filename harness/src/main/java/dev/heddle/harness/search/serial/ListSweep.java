@@ -18,6 +18,9 @@ import java.util.Set;
  * batch. A batch depends only on the seed and its number.
  */
 public final class ListSweep {
+    /** The subject of the obligation to restart the system after its writes. */
+    public static final String RESTART = "restart";
+
     private final ListContext context;
     private final SharedListPlan shared;
 

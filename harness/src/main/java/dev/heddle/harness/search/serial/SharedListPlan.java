@@ -12,6 +12,17 @@ public final class SharedListPlan {
 
     final AtomicInteger batchesDone = new AtomicInteger();
 
+    private final boolean hasList;
+
+    /** @param hasList false if the search has no listed requests, and so needs no plan */
+    public SharedListPlan(boolean hasList) {
+        this.hasList = hasList;
+    }
+
+    public boolean hasList() {
+        return hasList;
+    }
+
     /** Returns the number of first batches that a default search waits for; 0 before the survey. */
     public int awaitedBatches() {
         return plan.map(known -> known.awaitedBatches).orElse(0);

@@ -27,6 +27,8 @@ public record Clause(Type type, String template, List<Object> arguments) {
         SUBJECT,
         /** The name of the field or local variable that the enclosing clause accesses. */
         VARIABLE,
+        /** The phrase that names the connection on which a statement runs. */
+        CONNECTION,
         /** The effect of an earlier clause. It has its own grammatical subject. */
         CONSEQUENCE,
         /** A message is sent. The last argument lists the receivers. */
@@ -150,6 +152,12 @@ public record Clause(Type type, String template, List<Object> arguments) {
     public List<String> values(Type wanted) {
         return type == wanted ? values() : arguments.stream().filter(Clause.class::isInstance)
                 .flatMap(nested -> ((Clause) nested).values(wanted).stream()).toList();
+    }
+
+    /** Returns this clause without the nested clauses of one type. */
+    public Clause without(Type unwanted) {
+        return type == unwanted ? NONE : new Clause(type, template, arguments.stream()
+                .map(argument -> argument instanceof Clause nested ? nested.without(unwanted) : argument).toList());
     }
 
     /** Returns this clause with a number after its {@linkplain #variable variable}, as in {@code count#2}. */

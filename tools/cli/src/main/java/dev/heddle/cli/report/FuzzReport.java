@@ -41,7 +41,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
             new FuzzReport(run.search().get(), run.isInterrupted()).addTo(json);
         } else {
             json.put("executions", 0).put("deliveries", 0).put("seconds", Json.rounded(Launch.secondsSinceStart()))
-                    .put("found", null).put("minimized", null).put("report", null);
+                    .put("found", null).put("minimized", null).put("report", null).put("warnings", List.of());
         }
         if (run.search().flatMap(SearchSummary::primary).isEmpty()) {
             json.put("violation", run.replays().stream().flatMap(one -> one.result().violation().stream()).findFirst()
@@ -78,7 +78,9 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .put("rejected", primary.map(FuzzReport::rejected))
                 .put("found", primary.map(failing -> found(failing, new Json())))
                 .put("minimized", primary.flatMap(FuzzReport::minimized))
-                .put("violations", result.setup().budget().keepGoing() ? violations() : List.of())
+                .put("violations", reportsSeveral() ? violations(result.failures()) : List.of())
+                .put("warnings", violations(result.warnings()))
+                .put("masks", tally().statistics().texts(Remark.Topic.MASK))
                 .put("signatures", tally().statistics().signatures())
                 .put("blocked", tally().statistics().texts(Remark.Topic.BLOCKED_CALL))
                 .put("notCovered", result.notCovered())
@@ -91,6 +93,11 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .put("sweep", result.sweep().map(FuzzReport::sweep).orElse(null))
                 .put("report", result.report())
                 .put("search", result.coverage().page());
+    }
+
+    /** Returns true if the search has gone on after its first failure. */
+    private boolean reportsSeveral() {
+        return result.setup().budget().keepGoing() || result.failures().stream().anyMatch(FailureSummary::isFinding);
     }
 
     /** Returns no obligations after a failure, which has ended the search before it could meet them. */
@@ -141,7 +148,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
      * Returns the search duration in seconds. The search continues after the first failure with {@code --keep-going}.
      */
     private double searchSeconds() {
-        return result.setup().budget().keepGoing() && !result.failures().isEmpty() ? tally().nanos() / 1e9
+        return reportsSeveral() && !result.failures().isEmpty() ? tally().nanos() / 1e9
                 : result.coverage().seconds();
     }
 
@@ -194,7 +201,8 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
 
     /** Returns the files that the {@linkplain #lines() summary} may name. */
     public Stream<Path> paths() {
-        Stream<Path> pages = Stream.of(result.report(), result.coverage().page()).flatMap(Optional::stream);
+        Stream<Path> pages = Stream.concat(Stream.of(result.report(), result.coverage().page()),
+                result.warnings().stream().map(warning -> warning.explained().page())).flatMap(Optional::stream);
         return Stream.concat(pages, result.failures().stream().flatMap(failing -> failing.minimized().stream())
                 .flatMap(MinimizerSummary::files));
     }
@@ -296,11 +304,13 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 Quantity.of(tally().executions(), "execution"), searchSeconds());
     }
 
-    private List<Json> violations() {
-        return result.failures().stream()
+    private List<Json> violations(List<FailureSummary> failures) {
+        return failures.stream()
                 .filter(failing -> failing.violation().isPresent())
                 .map(failing -> found(failing, JsonParts.violation(failing.violation().orElseThrow()))
                         .put("minimized", minimized(failing))
+                        .put("signature", failing.found().signature())
+                        .put("report", failing.explained().page())
                         .put("explanation", failing.explanation()))
                 .toList();
     }

@@ -1,0 +1,133 @@
+package dev.heddle.report.explanation;
+
+import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.inject.script.Perturbation.Overlap;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.script.ScriptClient;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.world.log.Note;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The explanation of two overlapping requests: the statements of each, in the order in which they took effect. */
+final class OverlapNarrator {
+
+    private static final int MAX_STEPS_PER_REQUEST = 9;
+    private static final int MAX_SETUP_NAMES = 4;
+
+    /** The kinds of step that a request has, the most telling first. */
+    private enum Role {
+        REPLY_OR_ERROR,
+        WRITE,
+        READ,
+        OTHER
+    }
+
+    private final Sentences sentences;
+    private final AnnotatedExecution execution;
+    private final Script script;
+    private final Overlap overlap;
+    private final Violation violation;
+
+    OverlapNarrator(Sentences sentences, Script script, Violation violation) {
+        this.sentences = sentences;
+        this.script = script;
+        this.violation = violation;
+        execution = sentences.execution();
+        overlap = (Overlap) script.perturbation();
+    }
+
+    Explanation explanation() {
+        String secondClient = ScriptClient.OF_PAIR.get(1);
+        int meeting = execution.stepsCausedBy(secondClient).findFirst().orElseThrow();
+        SortedSet<Integer> told = new TreeSet<>(Set.of(meeting));
+        ScriptClient.OF_PAIR.forEach(client -> told.addAll(mostTelling(client, meeting)));
+        List<Integer> ofSecond =
+                execution.stepsCausedBy(secondClient).filter(told::contains).mapToObj(step -> step + 1).toList();
+        Lines lines = new Lines(sentences, told, List.of());
+        List<Explanation.Line> all = IntStream.range(0, execution.size())
+                .filter(step -> told.contains(step) || sentences.of(step).weight() > Sentences.SILENT)
+                .mapToObj(step -> told.contains(step) ? lines.line(step).saying(text(step, meeting)) : lines.line(step))
+                .toList();
+        SideBySide columns =
+                new SideBySide(setup(), heading("A", overlap.first()), heading("B", overlap.second()), ofSecond);
+        return new Explanation(violation.headline(), all, List.of(),
+                new Explanation.Conclusion(violation.evidence().differences(), false, null, 0), Optional.of(columns));
+    }
+
+    private String heading(String letter, ListedSend send) {
+        boolean onOneNode = overlap.first().node().equals(overlap.second().node());
+        return letter + ": " + send.command() + (onOneNode ? "" : ", on " + send.node());
+    }
+
+    private String setup() {
+        Map<String, Long> counts = script.setup().stream()
+                .collect(Collectors.groupingBy(ListedSend::name, LinkedHashMap::new, Collectors.counting()));
+        List<String> names = counts.keySet().stream()
+                .map(name -> counts.get(name) == 1 ? name : name + " (" + counts.get(name) + " times)").toList();
+        return names.isEmpty() ? "" : "After " + Excerpt.ofList(names, MAX_SETUP_NAMES) + ":";
+    }
+
+    /** Returns a request's steps. Statements say all that matters, so other steps are shown only without them. */
+    private List<Integer> mostTelling(String client, int meeting) {
+        List<Integer> own = execution.stepsCausedBy(client).skip(1)
+                .filter(step -> sentences.of(step).weight() > Sentences.FAINT).boxed().toList();
+        boolean hasStatements = own.stream().anyMatch(step -> !statementsOf(step).isEmpty());
+        return own.stream().filter(step -> !hasStatements || roleOf(step) != Role.OTHER || changesMemory(step))
+                .sorted(Comparator.comparing(this::roleOf).thenComparing(step -> !isAboutDifference(step))
+                        .thenComparing(step -> -sentences.of(step).weight())
+                        .thenComparing(step -> Math.abs(step - meeting)))
+                .limit(MAX_STEPS_PER_REQUEST).toList();
+    }
+
+    private Role roleOf(int step) {
+        List<Note> statements = statementsOf(step);
+        if (!execution.step(step).output().replies().isEmpty() || sentences.isAbsence(step)) {
+            return Role.REPLY_OR_ERROR;
+        }
+        if (statements.isEmpty()) {
+            return execution.isExternal(execution.event(step)) ? Role.WRITE : Role.OTHER;
+        }
+        return statements.stream().allMatch(note -> note.kind() == Note.Kind.READ) ? Role.READ : Role.WRITE;
+    }
+
+    /** Returns true for a step that may explain a stale read. If rows differ, the statements explain that. */
+    private boolean changesMemory(int step) {
+        boolean rowsDiffer = IntStream.range(0, execution.size()).anyMatch(this::isAboutDifference);
+        return !rowsDiffer && sentences.of(step).effects().stream().anyMatch(note -> note.kind() == Note.Kind.WRITE);
+    }
+
+    private boolean isAboutDifference(int step) {
+        return statementsOf(step).stream().map(note -> note.about().replace(Note.TABLE, ""))
+                .anyMatch(table -> !table.isEmpty() && violation.evidence().values().contains(table));
+    }
+
+    private List<Note> statementsOf(int step) {
+        return sentences.of(step).effects().stream()
+                .filter(note -> note.clause().is(Clause.Type.SQL_STATEMENT)).toList();
+    }
+
+    private String text(int step, int meeting) {
+        if (step == meeting) {
+            return overlap.hold().map(point -> "is sent while A is held " + point.words())
+                    .orElse("is sent at the same time as A");
+        }
+        List<Note> statements = statementsOf(step);
+        if (!statements.isEmpty()) {
+            return statements.stream().map(note -> note.clause().without(Clause.Type.CONNECTION).words())
+                    .collect(Collectors.joining(", and "));
+        }
+        return execution.step(step).output().replies().stream().findFirst()
+                .map(reply -> "gets the reply " + Excerpt.ofValue(reply.text())).orElse(sentences.of(step).text());
+    }
+}

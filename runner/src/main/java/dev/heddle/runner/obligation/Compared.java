@@ -1,0 +1,46 @@
+package dev.heddle.runner.obligation;
+
+import dev.heddle.harness.invariant.Remark;
+import java.util.stream.Stream;
+
+/**
+ * The obligation that two listed requests have overlapped, or that the system has restarted after its writes, and that
+ * the outcome was compared with serial runs.
+ *
+ * @param subject the pair or the restart; empty for the serial runs from which the other subjects follow
+ */
+record Compared(String subject) implements Obligation {
+
+    @Override
+    public ObligationType type() {
+        return ObligationType.COMPARED;
+    }
+
+    @Override
+    public Assessment assess(Observed observed) {
+        // If the serial runs are no specification, Repeatable says so.
+        if (observed.text(Remark.Topic.NOT_COMPARABLE, subject).isPresent() || isDone(observed)) {
+            return Assessment.met(this);
+        }
+        if (subject.isEmpty()) {
+            return Assessment.missing(
+                    this, "the time ran out during the serial runs of the requests; increase the time limit");
+        }
+        if (observed.hasRunAll(Remark.Topic.AWAITED_LIST_BATCH, Remark.Topic.DONE_LIST_BATCH, batch -> true)) {
+            return Assessment.refuted(this, "no trial of '" + subject + "' ran to its end; run 'heddle audit' to look"
+                    + " for state that outlives an execution");
+        }
+        return Assessment.missing(this,
+                "the time ran out before '" + subject + "' was compared with serial runs; increase the time limit");
+    }
+
+    private boolean isDone(Observed observed) {
+        return subject.isEmpty()
+                ? !observed.texts(Remark.Topic.LIST_SURVEYED).isEmpty()
+                : observed.has(new Remark(Remark.Topic.COMPARED, subject));
+    }
+
+    static Stream<Compared> allOf(Observed observed) {
+        return Stream.concat(Stream.of(""), observed.texts(Remark.Topic.OWED_COMPARISON).stream()).map(Compared::new);
+    }
+}

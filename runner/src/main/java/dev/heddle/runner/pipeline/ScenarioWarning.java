@@ -1,0 +1,76 @@
+package dev.heddle.runner.pipeline;
+
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.report.explanation.Explanation;
+import dev.heddle.runner.Recordings;
+import dev.heddle.runner.Verification;
+import dev.heddle.runner.explain.Explainer;
+import dev.heddle.runner.result.FailureSummary;
+import dev.heddle.runner.result.Problem;
+import dev.heddle.runner.result.SavedSchedule;
+import dev.heddle.runner.save.CounterexampleFiles;
+import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.save.RunSummary;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A finding that may be intended. The search has confirmed it from a fresh start, and has left out the requests that
+ * it does not seem to need. It gets an explanation and a page, but is not worth the time to minimize it.
+ */
+final class ScenarioWarning implements Counterexample {
+
+    private final FuzzRun run;
+    private final CounterexampleFiles.Saved saved;
+    private final int number;
+    private final Violation violation;
+    private final Explainer explainer;
+    private Explanation explanation;
+    private Path page;
+
+    /** @param number its 0-based index among the warnings of the run */
+    ScenarioWarning(FuzzRun run, CounterexampleFiles.Saved saved, int number) {
+        this.run = run;
+        this.saved = saved;
+        this.number = number;
+        violation = ((Outcome.Violated) saved.failing().outcome()).violation();
+        explainer = new Explainer(run.context(), new Recordings(run.target()), run.files());
+        explanation = Explainer.interrupted(violation);
+    }
+
+    @Override
+    public Path schedule() {
+        return saved.schedule();
+    }
+
+    @Override
+    public boolean screen() {
+        return schedule() != null;
+    }
+
+    @Override
+    public void minimize() {}
+
+    @Override
+    public void explain() {
+        run.context().listener().begins("explaining " + schedule().getFileName());
+        explanation = explainer.explainSilently(saved.failing().schedule(), violation, Map.of(), () -> {});
+    }
+
+    @Override
+    public void save() {
+        List<Explainer.Shown> shown = List.of(new Explainer.Shown("found", saved.failing().schedule(), schedule()));
+        page = explainer.savePage(RunFiles.name("warning", number, ".html"), shown, explanation, RunSummary.SUMMARY);
+    }
+
+    FailureSummary summary() {
+        SavedSchedule file = SavedSchedule.of(schedule(), saved.failing().schedule(), Verification.NONE);
+        String replay = schedule() == null ? "" : run.context().verifier().command(schedule());
+        return new FailureSummary(Problem.Violated.ofWarning(violation),
+                FailureSummary.Found.of(saved.failing(), run.plan().options(), file), Optional.empty(),
+                FailureSummary.Explained.of(explanation, page, replay));
+    }
+}
