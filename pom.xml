@@ -40,6 +40,7 @@
     <module>services/postgres</module>
     <module>raft-target</module>
     <module>examples/protocols</module>
+    <module>tools/documents</module>
     <module>tools/cli</module>
     <module>tools/maven-plugin</module>
     <module>tools/join</module>
@@ -66,7 +67,9 @@
     <logback.version>1.5.21</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>3.26.3</jline.version>
-    <jackson.version>2.21.2</jackson.version>
+    <swagger.parser.version>2.1.49</swagger.parser.version>
+    <!-- The version that swagger-parser needs. -->
+    <jackson.version>2.23.0</jackson.version>
     <asm.version>9.9.1</asm.version>
     <resolver.version>1.9.24</resolver.version>
     <resolver.maven.version>3.9.10</resolver.maven.version>

@@ -48,6 +48,20 @@ public final class BundledJars {
         return outer == null ? List.of() : unpack(outer, CacheDirectory.ofUser(), directories);
     }
 
+    /** Returns the jars in a directory of Heddle's resources as files, or none if there is no such directory. */
+    public static List<Path> inResources(String directory) throws IOException {
+        Path outer = Resources.location(BundledJars.class.getClassLoader(), directory);
+        if (outer == null) {
+            return List.of();
+        }
+        if (!Files.isDirectory(outer)) {
+            return unpack(outer, CacheDirectory.ofUser(), List.of(directory));
+        }
+        try (Stream<Path> jars = Files.list(outer.resolve(directory))) {
+            return jars.sorted().toList();
+        }
+    }
+
     /** Returns a jar from Heddle's resources as a file. */
     static Path file(String resource) {
         Path outer = Resources.location(BundledJars.class.getClassLoader(), resource);
@@ -62,7 +76,7 @@ public final class BundledJars {
      */
     static List<Path> libraryNestedIn(ClassPath classPath) {
         return classPath.entries().stream().filter(ClassPathEntry.Jar.class::isInstance)
-                .filter(outer -> !outer.path().getFileName().toString().startsWith("heddle-resolver"))
+                .filter(outer -> !outer.path().getFileName().toString().matches("heddle-(resolver|documents).*"))
                 .flatMap(outer -> unpack(outer.path(), CacheDirectory.ofUser(), List.of("")).stream())
                 .filter(jar -> Library.on(List.of(jar)) != null)
                 .toList();
