@@ -1,0 +1,60 @@
+package dev.heddle.cli.init.convert;
+
+import dev.heddle.cli.init.convert.OpenApiDocument.ApiOperation;
+import dev.heddle.cli.init.draft.Nouns;
+import dev.heddle.cli.init.draft.UrlPath;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The operations of a document that create things. */
+record ApiResources(List<ApiOperation> operations, ApiLogin login) {
+    private static final String KINDS_OF_USER = "author|owner|creator|buyer|seller|assignee|member|customer";
+
+    /** Returns the noun for the things that an operation creates. */
+    String noun(ApiOperation creator) {
+        return creator.path().noun().orElse("item");
+    }
+
+    boolean creates(ApiOperation operation) {
+        return operation.has("POST") && operation.path().mayCreate()
+                || login.registration().equals(Optional.of(operation));
+    }
+
+    /** Returns the operation that creates the things whose ids follow a path. */
+    Optional<ApiOperation> creatorAt(UrlPath parent) {
+        return creator(operation -> operation.path().shape().equals(parent.shape()));
+    }
+
+    /** Returns the operation that creates the thing at a path. */
+    Optional<ApiOperation> creatorFor(UrlPath path) {
+        UrlPath parent = path.endsWithValue() ? path.first(path.size() - 1) : path;
+        return creatorAt(parent).or(() -> parent.noun().flatMap(this::creatorOf));
+    }
+
+    Optional<ApiOperation> creatorOf(String wanted) {
+        return creator(operation -> noun(operation).equalsIgnoreCase(wanted))
+                .or(() -> creator(operation -> Nouns.isKindOf(wanted, noun(operation))))
+                .or(() -> creator(operation -> wanted.matches(KINDS_OF_USER) && noun(operation).equals("user")))
+                .or(() -> creator(operation -> noun(operation).toLowerCase(Locale.ROOT).endsWith(wanted)));
+    }
+
+    /** Prefers the registration, because a client may usually change only its own user, and then a short path. */
+    private Optional<ApiOperation> creator(Predicate<ApiOperation> wanted) {
+        return operations.stream().filter(this::creates).filter(wanted).min(Comparator
+                .comparing((ApiOperation operation) -> !login.isPart(operation))
+                .thenComparing(one -> one.path().size()));
+    }
+
+    /** Returns true if other operations take the ids of the things that an operation creates, or list the things. */
+    boolean createsResource(ApiOperation operation) {
+        if (!creates(operation)) {
+            return false;
+        }
+        UrlPath path = operation.path();
+        return !path.hasValues() || operations.stream().map(ApiOperation::path)
+                .anyMatch(other -> other.size() > path.size() && other.first(path.size()).shape().equals(path.shape()));
+    }
+}

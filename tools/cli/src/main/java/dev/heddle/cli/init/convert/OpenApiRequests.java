@@ -1,0 +1,328 @@
+package dev.heddle.cli.init.convert;
+
+import dev.heddle.cli.init.convert.OpenApiDocument.ApiOperation;
+import dev.heddle.cli.init.document.DataTree;
+import dev.heddle.cli.init.draft.DraftMessage;
+import dev.heddle.cli.init.draft.DraftRequest;
+import dev.heddle.cli.init.draft.Nouns;
+import dev.heddle.cli.init.draft.Placeholders;
+import dev.heddle.cli.init.draft.ReplyCapture;
+import dev.heddle.cli.init.draft.ReplyCapture.Guess;
+import dev.heddle.cli.init.draft.RequestDraft;
+import dev.heddle.cli.init.draft.RequestDraft.SeenReply;
+import dev.heddle.cli.init.draft.UrlPath;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Writes a request for each operation of a document. A request that needs an id first writes the request that creates
+ * it, so parents come before their children.
+ */
+public final class OpenApiRequests {
+    /** The variant of the values in an edit, which differ from those of the first two things of a kind. */
+    private static final int EDITED = 2;
+    private static final Pattern PARAMETER = Pattern.compile("\\{([^{}]+)}");
+    /** An order needs a filled cart, and a transfer needs money, although no id shows it. */
+    private static final String FILLS_A_THING = "(?i).*(cart|basket|deposit|top-?up).*";
+    private static final String ENDS_A_THING = "cancel.*|close|checkout|complete|archive|deactivate|disable|reject"
+            + "|(delete|remove|clear).*";
+
+    private final OpenApiDocument document;
+    private final ApiLogin login;
+    private final ApiResources resources;
+    private final Map<String, String> variables = new LinkedHashMap<>();
+    /** The written requests, in order and without their captures. */
+    private final Map<Call, DraftRequest> written = new LinkedHashMap<>();
+    private final Set<Call> started = new HashSet<>();
+    private final Map<Call, Map<String, ReplyCapture>> captures = new HashMap<>();
+
+    /** @param instance 0, or 1 for the second thing that an operation creates, such as a transfer's other account */
+    private record Call(String operation, int instance) {}
+
+    private enum Phase {
+        REGISTER, LOG_IN, FILL, CREATE, ACT, READ, EDIT, END, DELETE, LOG_OUT
+    }
+
+    private OpenApiRequests(OpenApiDocument document) {
+        this.document = document;
+        login = ApiLogin.of(document);
+        resources = new ApiResources(document.operations(), login);
+    }
+
+    public static RequestDraft convert(String origin, OpenApiDocument document) {
+        OpenApiRequests converter = new OpenApiRequests(document);
+        List<ApiOperation> operations = new ArrayList<>(converter.resources.operations());
+        operations.sort(Comparator.comparing(converter::phase));
+        for (ApiOperation operation : operations) {
+            if (converter.phase(operation).compareTo(Phase.DELETE) < 0) {
+                converter.write(operation, 0);
+            }
+        }
+        operations.sort(Comparator.comparing(converter::phase)
+                .thenComparing(converter::creationIndex, Comparator.reverseOrder())
+                .thenComparing(operation -> -operation.path().size()));
+        operations.forEach(converter::writeForEachThing);
+        List<DraftRequest> requests = new ArrayList<>();
+        converter.written
+                .forEach((call, request) -> requests.add(new DraftRequest(request.comments(), request.message(),
+                        List.copyOf(converter.captures.getOrDefault(call, Map.of()).values()), request.obstacle())));
+        RequestDraft draft = new RequestDraft(origin, converter.variables, requests);
+        return draft.correctedBy(converter.repliesWithOnlyLocation());
+    }
+
+    /** Returns the replies that, as the document says, have no body but a location, by the index of their request. */
+    private Map<Integer, SeenReply> repliesWithOnlyLocation() {
+        List<Call> active = written.keySet().stream().filter(call -> written.get(call).isActive()).toList();
+        Map<Integer, SeenReply> replies = new HashMap<>();
+        for (ApiOperation operation : resources.operations()) {
+            DataTree reply = document.reply(operation);
+            if (reply.get("headers").has("Location") && reply.get("content").members().isEmpty()) {
+                IntStream.range(0, active.size()).filter(index -> active.get(index).operation.equals(operation.key()))
+                        .forEach(index -> replies.put(index, new SeenReply("", true)));
+            }
+        }
+        return replies;
+    }
+
+    private Phase phase(ApiOperation operation) {
+        if (login.isPart(operation)) {
+            return login.login().equals(Optional.of(operation)) ? Phase.LOG_IN : Phase.REGISTER;
+        }
+        if (operation.path().isLogout()) {
+            return Phase.LOG_OUT;
+        }
+        if (operation.has("DELETE")) {
+            return Phase.DELETE;
+        }
+        if (operation.has("GET")) {
+            return Phase.READ;
+        }
+        if (operation.path().segments().stream().anyMatch(segment -> segment.matches(ENDS_A_THING))) {
+            return Phase.END;
+        }
+        if (!operation.has("POST")) {
+            return Phase.EDIT;
+        }
+        if (operation.path().segments().stream().anyMatch(segment -> segment.matches(FILLS_A_THING))) {
+            return Phase.FILL;
+        }
+        return resources.createsResource(operation) ? Phase.CREATE : Phase.ACT;
+    }
+
+    /** Returns the position of the request that creates the thing which an operation deletes. */
+    private int creationIndex(ApiOperation deletion) {
+        return resources.creatorFor(deletion.path())
+                .map(creator -> List.copyOf(written.keySet()).indexOf(new Call(creator.key(), 0)))
+                .orElse(Integer.MAX_VALUE);
+    }
+
+    /** Writes an operation. A second thing is deleted too, as it may keep its parent from being deleted. */
+    private void writeForEachThing(ApiOperation operation) {
+        write(operation, 0);
+        if (operation.has("DELETE")
+                && resources.creatorFor(operation.path()).filter(this::hasSecondThing).isPresent()) {
+            write(operation, 1);
+        }
+    }
+
+    private boolean hasSecondThing(ApiOperation creator) {
+        return written.containsKey(new Call(creator.key(), 1));
+    }
+
+    private void write(ApiOperation operation, int instance) {
+        Call call = new Call(operation.key(), instance);
+        if (started.add(call)) {
+            written.put(call, new RequestValues(operation, instance).request());
+        }
+    }
+
+    /**
+     * Returns the variable for a member of the thing that an operation creates, unless the operation itself is waiting
+     * for the current request.
+     */
+    private Optional<String> created(ApiOperation creator, int instance, String member) {
+        write(creator, instance);
+        Call call = new Call(creator.key(), instance);
+        if (!written.containsKey(call) || !written.get(call).isActive()) {
+            return Optional.empty();
+        }
+        String noun = resources.noun(creator);
+        boolean isId = member.equalsIgnoreCase("id") || Nouns.ofIdName(member).isPresent();
+        String variable = Nouns.variable(noun, isId ? "id" : member) + (instance == 0 ? "" : instance + 1);
+        List<String> fields = new ArrayList<>(Guess.ofId(noun, "1").fields());
+        if (!isId) {
+            fields.add(0, Pattern.quote(member));
+        }
+        capture(creator, call, variable, new Guess(fields, "1"), isId ? "id" : member);
+        return Optional.of(Placeholders.of(variable));
+    }
+
+    private void capture(ApiOperation operation, Call call, String variable, Guess guess, String usual) {
+        DataTree mediaType = document.reply(operation).get("content").members().values().stream().findFirst()
+                .orElse(DataTree.MISSING);
+        captures.computeIfAbsent(call, any -> new LinkedHashMap<>()).putIfAbsent(variable,
+                ReplyCapture.guessed(variable, guess, document.outline(mediaType), usual));
+    }
+
+    /** The values of one request. */
+    private final class RequestValues {
+        private final ApiOperation operation;
+        private final int instance;
+        private final BodySample sample;
+        /** The names by which this request refers to the things of each creator. */
+        private final Map<String, List<String>> references = new HashMap<>();
+        private Optional<String> ownId = Optional.empty();
+
+        RequestValues(ApiOperation operation, int instance) {
+            this.operation = operation;
+            this.instance = instance;
+            sample = new BodySample(document, this::variable, phase(operation) == Phase.EDIT ? EDITED : instance);
+        }
+
+        DraftRequest request() {
+            List<String> headers = new ArrayList<>();
+            login.header(operation).ifPresent(headers::add);
+            if (headers.stream().anyMatch(header -> header.contains(Placeholders.of(ApiLogin.TOKEN)))) {
+                login.issuer().ifPresent(issuer -> capture(issuer, new Call(issuer.key(), 0), ApiLogin.TOKEN,
+                        Guess.ofToken(), ApiLogin.TOKEN));
+            }
+            String path = path();
+            String query = parameters("query").entrySet().stream()
+                    .map(one -> one.getKey() + "=" + PostmanCollection.encoded(one.getValue()))
+                    .collect(Collectors.joining("&"));
+            parameters("header").forEach((name, value) -> headers.add(name + ": " + value));
+            Optional<Map.Entry<String, DataTree>> body = document.body(operation).filter(any -> !operation.has("GET"));
+            String type = body.map(Map.Entry::getKey).orElse("").replace("*/*", "application/json");
+            body.ifPresent(any -> headers.add("Content-Type: " + type));
+            String content = body.map(mediaType -> content(type, sample.of(mediaType.getValue()))).orElse("");
+            DraftRequest request = DraftRequest.of(operation.details().get("summary")
+                    .or(operation.details().get("operationId")).text(),
+                    new DraftMessage(operation.method(),
+                            document.basePath() + path + (query.isEmpty() ? "" : "?" + query), headers, content),
+                    List.of());
+            if (!type.matches("|.*(json|urlencoded).*|text/plain.*")) {
+                return request.commentedOut("Write a body of this type.");
+            }
+            if (document.reply(operation).get("content").has("text/event-stream")) {
+                return request.commentedOut("The reply is a stream that does not end.");
+            }
+            return request;
+        }
+
+        private String content(String type, Object value) {
+            if (type.contains("json")) {
+                return BodyText.of(value);
+            }
+            if (value instanceof Map<?, ?> members) {
+                return members.entrySet().stream().map(member -> member.getKey() + "="
+                        + PostmanCollection.encoded(plain(member.getValue()))).collect(Collectors.joining("&"));
+            }
+            return plain(value);
+        }
+
+        private String path() {
+            String path = operation.template();
+            for (int i = 0; i < operation.path().size(); i++) {
+                UrlPath parent = operation.path().first(i);
+                for (String name : PARAMETER.matcher(operation.path().segments().get(i)).results()
+                        .map(found -> found.group(1)).toList()) {
+                    ownId = Optional.of(pathValue(name, parent));
+                    path = path.replace("{" + name + "}", ownId.get());
+                }
+            }
+            return path;
+        }
+
+        private String pathValue(String name, UrlPath parent) {
+            DataTree parameter = operation.parameters().stream().filter(one -> one.get("name").text().equals(name))
+                    .findFirst().orElse(DataTree.MISSING);
+            Optional<String> credential = ApiLogin.credential(name).filter(any -> login.issuer().isPresent());
+            if (credential.isPresent()) {
+                return Placeholders.of(credential.get());
+            }
+            Optional<ApiOperation> creator = Nouns.ofIdName(name).flatMap(resources::creatorOf)
+                    .filter(named -> parent.noun().filter(noun -> Nouns.isKindOf(noun, resources.noun(named)))
+                            .isEmpty())
+                    .or(() -> resources.creatorAt(parent)).or(() -> parent.noun().flatMap(resources::creatorOf))
+                    .filter(any -> !document.schema(parameter.get("schema")).has("enum"));
+            return creator.flatMap(found -> reference(found, name)).orElseGet(() -> chosen(name, parent, parameter));
+        }
+
+        /** Returns a variable for an id that the client chooses, as for the carts of an event-sourced service. */
+        private String chosen(String name, UrlPath parent, DataTree parameter) {
+            String variable = name.equals("id") ? Nouns.variable(parent.noun().orElse("item"), name)
+                    : CaptureScript.variableName(name);
+            String value = plain(new BodySample(document, (member, isTopLevel) -> Optional.empty(), 0)
+                    .value(name, parameter.get("schema"), parameter.get("example"), List.of()));
+            variables.putIfAbsent(variable, value.replace(' ', '-'));
+            return Placeholders.of(variable);
+        }
+
+        /** Returns the values of the required parameters in one place. */
+        private Map<String, String> parameters(String place) {
+            Map<String, String> values = new LinkedHashMap<>();
+            for (DataTree parameter : operation.parameters()) {
+                String name = parameter.get("name").text();
+                boolean isRequired = parameter.get("in").text().equals(place) && parameter.get("required").isTrue();
+                if (!isRequired || name.equalsIgnoreCase("Authorization")) {
+                    continue;
+                }
+                Object value = name.matches("(?i).*(idempotency|request|correlation).?(key|id)") ? "{{$uuid}}"
+                        : sample.value(name, parameter.get("schema"), parameter.get("example"), List.of());
+                if (value instanceof Map<?, ?> members) {
+                    // Spring's Pageable needs no members, and refuses an unknown sort order.
+                    members.forEach((key, member) -> values.put(key.toString(), plain(member)));
+                    values.remove("sort");
+                } else {
+                    values.put(name, plain(value));
+                }
+            }
+            return values;
+        }
+
+        private Optional<String> variable(String member, boolean isTopLevel) {
+            boolean changesOwnUser = phase(operation) == Phase.EDIT
+                    && ownId.filter(id -> !id.matches("\\{\\{user(Id|name)}}")).isEmpty();
+            boolean sendsCredentials = login.isPart(operation) || changesOwnUser && login.issuer().isPresent();
+            if (sendsCredentials && ApiLogin.credential(member).isPresent()) {
+                return ApiLogin.credential(member).map(name -> "b".repeat(instance) + Placeholders.of(name));
+            }
+            if (member.equals("id") && isTopLevel && phase(operation) == Phase.EDIT) {
+                return ownId.or(() -> operation.path().noun().flatMap(noun -> variable(noun + "Id", false)));
+            }
+            Optional<String> noun = Nouns.ofIdName(member);
+            return noun.flatMap(resources::creatorOf).flatMap(creator -> reference(creator, member)).or(() -> Optional
+                    .of(member).filter(name -> noun.isPresent() && variables.containsKey(name)).map(Placeholders::of));
+        }
+
+        /** Returns a thing's variable. A name with another role, such as {@code toAccountId}, gets a second thing. */
+        private Optional<String> reference(ApiOperation creator, String member) {
+            List<String> roles = references.computeIfAbsent(creator.key(), any -> new ArrayList<>());
+            String role = Nouns.ofIdName(member).orElse(resources.noun(creator));
+            if (!roles.contains(role)) {
+                roles.add(role);
+            }
+            if (creator.equals(operation)) {
+                return Optional.empty();
+            }
+            boolean deletesSecond = operation.has("DELETE") && instance == 1 && hasSecondThing(creator);
+            return created(creator, roles.indexOf(role) > 0 || deletesSecond ? 1 : 0, member);
+        }
+    }
+
+    private static String plain(Object value) {
+        return value instanceof List<?> items
+                ? items.stream().map(OpenApiRequests::plain).collect(Collectors.joining(","))
+                : value.toString();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.heddle.cli.init.convert;
+
+import dev.heddle.cli.init.document.DataTree;
+import dev.heddle.cli.init.document.DocumentReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Copies the parts of other files into the document that refers to them. It reads only files of the project. */
+final class ReferencedFiles {
+    /** Limits the growth of a document whose files refer to each other in many ways. */
+    private static final int MAX_COPIES = 5_000;
+
+    private final Path main;
+    private final Path project;
+    private final Map<Path, DataTree> parsed = new HashMap<>();
+    /** The references that are being copied. */
+    private final Set<String> open = new HashSet<>();
+    private int copies;
+
+    ReferencedFiles(Path main, Path project) {
+        this.main = main;
+        this.project = project;
+    }
+
+    Object inlined(DataTree document) throws IOException {
+        return inlined(document, main);
+    }
+
+    private Object inlined(DataTree value, Path file) throws IOException {
+        if (value.get("$ref").isScalar()) {
+            return referenced(value.get("$ref").text(), file);
+        }
+        if (value.isList()) {
+            List<Object> items = new ArrayList<>();
+            for (DataTree item : value.items()) {
+                items.add(inlined(item, file));
+            }
+            return items;
+        }
+        if (value.isObject()) {
+            Map<String, Object> members = new LinkedHashMap<>();
+            for (Map.Entry<String, DataTree> member : value.members().entrySet()) {
+                members.put(member.getKey(), inlined(member.getValue(), file));
+            }
+            return members;
+        }
+        return value.content();
+    }
+
+    private Object referenced(String reference, Path from) throws IOException {
+        String name = reference.replaceFirst("#.*", "");
+        String pointer = reference.substring(name.length());
+        Path file = name.isEmpty() ? from : from.resolveSibling(name).normalize();
+        if (file.equals(main)) {
+            return Map.of("$ref", pointer);
+        }
+        if (!Files.isRegularFile(file) || !file.toRealPath().startsWith(project)) {
+            return Map.of();
+        }
+        if (copies == MAX_COPIES || open.contains(file + pointer)) {
+            return Map.of();
+        }
+        if (!parsed.containsKey(file)) {
+            parsed.put(file, DocumentReader.jsonOrYaml(Files.readString(file)));
+        }
+        copies++;
+        open.add(file + pointer);
+        Object copy = inlined(OpenApiDocument.at(parsed.get(file), pointer), file);
+        open.remove(file + pointer);
+        return copy;
+    }
+}

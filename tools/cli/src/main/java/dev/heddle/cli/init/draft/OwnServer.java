@@ -1,0 +1,165 @@
+package dev.heddle.cli.init.draft;
+
+import dev.heddle.cli.init.route.HttpRoute;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The HTTP server of the service. Other people's requests go to a deployment, perhaps through a gateway, and are
+ * redirected to this server.
+ *
+ * @param contextPath the prefix of all paths, or an empty string
+ * @param routes the routes that are certain, with the context path
+ */
+public record OwnServer(Optional<String> port, String contextPath, List<HttpRoute> routes) {
+    /** Matches a URL. The groups are the host with its port, and the rest. */
+    private static final Pattern URL = Pattern.compile(
+            "(?s)(?:[\\w{}]+://)?(\\{\\{[^}]*}}(?=[a-zA-Z])|[^/?]*)(.*)");
+    private static final int MAX_REMOVED_SEGMENTS = 2;
+    private static final int MAX_NESTED_VARIABLES = 5;
+
+    /** A change of all paths: the first segments are removed, and a prefix is added. */
+    private record Shift(int removed, String prefix) {
+        String apply(String target) {
+            return prefix + rest(target);
+        }
+
+        String rest(String target) {
+            String rest = target.replaceFirst("^(/[^/?]*){" + removed + "}", "");
+            return rest.startsWith("/") ? rest : "/" + rest;
+        }
+    }
+
+    /**
+     * A draft whose targets are paths.
+     *
+     * @param prefix the part of the path that comes before each target
+     */
+    public record Localized(RequestDraft draft, String prefix) {}
+
+    /** Returns the text that comes before a path with a prefix. */
+    public String baseUrl(String prefix) {
+        return port.map("http://localhost:"::concat).orElse("") + prefix;
+    }
+
+    /** Removes the hosts from a draft's URLs, and comments out the requests to other servers. */
+    public Localized localize(RequestDraft draft) {
+        Map<String, List<DraftMessage>> byHost = new LinkedHashMap<>();
+        for (DraftRequest request : addressed(draft)) {
+            Matcher url = url(request, draft);
+            byHost.computeIfAbsent(url.group(1), any -> new ArrayList<>()).add(local(request, url));
+        }
+        String host = byHost.keySet().stream().max(Comparator.comparing((String name) -> hasOwnPort(name))
+                .thenComparing(name -> byHost.get(name).size())).orElse("");
+        Shift shift = bestShift(byHost.getOrDefault(host, List.of()));
+        List<DraftRequest> requests = new ArrayList<>();
+        for (DraftRequest request : draft.requests()) {
+            Matcher url = url(request, draft);
+            DraftMessage local = local(request, url);
+            if (followsLink(request, draft)) {
+                requests.add(request);
+            } else if (url.group(1).equals(host) || url.group(1).isEmpty() || hasRoute(local, shift)) {
+                requests.add(request.with(local.withTarget(shift.rest(local.target()))));
+            } else {
+                requests.add(request.commentedOut("This request seems to go to another server."));
+            }
+        }
+        return new Localized(draft.with(requests), shift.prefix);
+    }
+
+    /** Returns the number of a draft's requests for which this server has a route. */
+    public long countRouted(Localized localized) {
+        return countRouted(localized.draft.active().stream().map(DraftRequest::message).toList(),
+                new Shift(0, localized.prefix));
+    }
+
+    /** Returns true if all of a draft's URLs lead to this server as they are. */
+    public boolean isAddressedBy(RequestDraft draft) {
+        List<DraftMessage> messages = new ArrayList<>();
+        for (DraftRequest request : addressed(draft)) {
+            Matcher url = url(request, draft);
+            if (!url.group(1).isEmpty() && !hasOwnPort(url.group(1))) {
+                return false;
+            }
+            messages.add(local(request, url));
+        }
+        return bestShift(messages).equals(new Shift(0, ""));
+    }
+
+    private static List<DraftRequest> addressed(RequestDraft draft) {
+        return draft.active().stream().filter(request -> !followsLink(request, draft)).toList();
+    }
+
+    /** Returns true if a request's URL comes from an earlier reply, such as from its header {@code Location}. */
+    private static boolean followsLink(DraftRequest request, RequestDraft draft) {
+        return Placeholders.in(url(request, draft).group(1)).stream().anyMatch(draft::isCaptured);
+    }
+
+    private boolean hasOwnPort(String host) {
+        return port.map(own -> host.endsWith(":" + own)).orElse(host.startsWith("localhost"));
+    }
+
+    private static DraftMessage local(DraftRequest request, Matcher url) {
+        return request.message().withTarget(("/" + url.group(2)).replaceFirst("^/+", "/"));
+    }
+
+    /** Parses a request's URL, in which the variables before the path are replaced if they have values. */
+    private static Matcher url(DraftRequest request, RequestDraft draft) {
+        String url = request.message().target();
+        for (int i = 0; i < MAX_NESTED_VARIABLES; i++) {
+            int end = parsed(url).end(1);
+            url = Placeholders.ANY.matcher(url.substring(0, end)).replaceAll(variable -> Matcher.quoteReplacement(
+                    draft.variables().getOrDefault(variable.group(1), variable.group()))) + url.substring(end);
+        }
+        return parsed(url);
+    }
+
+    private static Matcher parsed(String url) {
+        Matcher parts = URL.matcher(url);
+        if (!parts.matches()) {
+            throw new IllegalStateException("the pattern must match any string, but not " + url);
+        }
+        return parts;
+    }
+
+    /** Returns the shift with which most requests have a route. If several are as good, it changes the least. */
+    private Shift bestShift(List<DraftMessage> messages) {
+        boolean hasContext = messages.stream().allMatch(one -> (one.path().text() + "/").startsWith(contextPath + "/"));
+        Shift best = new Shift(0, hasContext ? "" : contextPath);
+        long mostRouted = countRouted(messages, best);
+        List<String> prefixes = routes.stream().map(route -> UrlPath.of(route.target()))
+                .flatMap(path -> Stream.iterate(0, size -> size < path.size(), size -> size + 1).map(path::first))
+                .filter(prefix -> !prefix.hasValues()).map(UrlPath::text).distinct().toList();
+        for (int removed = 0; removed <= MAX_REMOVED_SEGMENTS; removed++) {
+            for (String prefix : prefixes) {
+                long routed = countRouted(messages, new Shift(removed, prefix));
+                // A few requests may fit by accident, if the routes of the others are unknown.
+                if (routed > mostRouted && 2 * routed > messages.size()) {
+                    best = new Shift(removed, prefix);
+                    mostRouted = routed;
+                }
+            }
+        }
+        return best;
+    }
+
+    private long countRouted(List<DraftMessage> messages, Shift shift) {
+        return messages.stream().filter(message -> hasRoute(message, shift)).count();
+    }
+
+    private boolean hasRoute(DraftMessage message, Shift shift) {
+        UrlPath path = UrlPath.of(shift.apply(message.target()));
+        // A prefix alone must not make a request fit, as /users + /{id} would.
+        int added = UrlPath.of(shift.prefix).size();
+        return routes.stream().filter(route -> route.method().equals(message.method()))
+                .map(route -> UrlPath.of(route.target())).filter(route -> route.size() == path.size())
+                .anyMatch(route -> path.fits(route) && path.withoutFirst(added).fits(route.withoutFirst(added)));
+    }
+}
