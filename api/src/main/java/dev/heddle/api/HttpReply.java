@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status the status code, such as 200
  * @param body the body as text
- * @param headers the header values by case-insensitive name; empty for the reply to a command
+ * @param headers the header values by case-insensitive name; empty for the reply to a command, except for the
+ *     {@code Location} of a reply to a request from a file
  */
 public record HttpReply(int status, String body, Map<String, String> headers) {
     private static final int TOO_MANY_REQUESTS = 429;

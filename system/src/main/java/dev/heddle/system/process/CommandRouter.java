@@ -18,6 +18,7 @@ import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -133,7 +134,9 @@ final class CommandRouter {
             fileRequests.send(call.request().get(), server.get(), () -> port.turnedAway(command.arrived().operation()),
                     response -> {
                         SimulatedJvm.runOutside(() -> call.replied().accept(response));
-                        reply(command.arrived(), new HttpReply(Integer.parseInt(response.word(1)), response.text()));
+                        String location = response.headers().get("Location");
+                        reply(command.arrived(), new HttpReply(Integer.parseInt(response.word(1)), response.text(),
+                                location == null ? Map.of() : Map.of("Location", location)));
                     });
         }
     }
