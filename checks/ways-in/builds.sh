@@ -123,7 +123,8 @@ check_sbt_service() {
     cp -R "$example/"{build.sbt,schema.sql,src} .
     rm $scenario
     add_sbt_plugin
-    expect 0 'sbt heddleInit' 'found Postgres at jdbc:postgresql://db:5432/wallets' 'the service starts'
+    expect 0 'sbt heddleInit' 'found Postgres at jdbc:postgresql://db:5432/wallets' '200  GET +/health' \
+        'the service starts'
     cp "$example/$scenario" $scenario
     expect 1 "sbt 'heddleFuzz --seed 1 --executions 20 --keep'" 'no-money-lost violated' 'UPDATE wallets'
     expect 1 "$(printed_sbt_command heddleReplay)" 'no-money-lost violated'

@@ -67,6 +67,8 @@ final class CommandTree implements Runnable {
         // Load only the requested command, because reading all annotations takes a tenth of a replay's run time.
         if (arguments.length > 0 && COMMANDS.containsKey(arguments[0]) && !arguments[0].equals(COMPLETION)) {
             root.addSubcommand(arguments[0], COMMANDS.get(arguments[0]).get());
+        } else if (arguments.length > 0 && arguments[0].equals(SendCommand.NAME)) {
+            root.addSubcommand(new SendCommand());
         } else {
             addAll(root);
         }

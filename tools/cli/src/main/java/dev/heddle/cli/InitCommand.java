@@ -1,26 +1,19 @@
 package dev.heddle.cli;
 
+import dev.heddle.cli.FirstRun.Compiled;
+import dev.heddle.cli.FirstRun.Report;
 import dev.heddle.cli.init.BuiltModule;
 import dev.heddle.cli.init.FirstScenario;
 import dev.heddle.cli.init.MainClass;
 import dev.heddle.cli.init.ProjectBuild;
-import dev.heddle.cli.init.ScenarioFile;
+import dev.heddle.cli.init.RequestOutcomes;
+import dev.heddle.cli.init.RequestSearch.NewFile;
 import dev.heddle.cli.report.JsonParts;
-import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.fork.ForkedJvm;
-import dev.heddle.runner.obligation.ObligationType;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.process.FreshJvm;
 import dev.heddle.runner.process.Launch;
-import dev.heddle.runner.request.RunRequest;
-import dev.heddle.runner.request.RunTask;
-import dev.heddle.runner.result.RunResult;
-import dev.heddle.runner.result.SearchSummary;
-import dev.heddle.runner.settings.SettingValues;
-import dev.heddle.runner.settings.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,23 +21,19 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code heddle init}: writes a first scenario, and runs it once. */
+/** {@code heddle init}: writes a first scenario and its requests, and runs them once. */
 @Command(name = "init", description = "Write a starter scenario for the service in this directory, and run it once.")
 final class InitCommand extends Subcommand {
-    /** The settings of a run that only shows whether the service starts and replies. */
-    private static final SettingValues FIRST_RUN = SettingValues.NONE.with(Settings.EXECUTIONS, 1)
-            .with(Settings.ROUNDS, 1).with(Settings.JOBS, 1).with(Settings.FAULTS, "none")
-            .with(Settings.NO_MINIMIZE, true).with(Settings.INVARIANTS, "no-uncaught-exception");
+    private static final Report NOT_RUN = new Report(ExitCode.OK, RequestOutcomes.NONE);
 
     @Parameters(paramLabel = "MAIN", arity = "0..1", description = "The main class, if the project has several.")
     private String wanted;
 
-    @Option(names = "--no-run", description = "Only write the scenario.")
+    @Option(names = "--no-run", description = "Only write the scenario and its requests.")
     private boolean noRun;
 
     @Option(names = "--module", paramLabel = "DIR",
@@ -77,101 +66,103 @@ final class InitCommand extends Subcommand {
 
     private int withBuild(ProjectBuild build) throws IOException {
         MainClass main = MainClass.choose(build.project(), wanted);
+        output().detail("found " + main.description());
         status().begins("building the project");
         BuiltModule module = build.build(main.module(), output()::note);
         FirstScenario scenario = new FirstScenario(main, module);
         write(scenario);
-        ScenarioFile file = scenario.file();
         List<String> flags = module.jdkOptions();
-        int exit = noRun ? ExitCode.OK : run(file, file.compile(build, module, output()::note), flags, build.output());
-        String search = Launch.commandLine(flags, List.of("fuzz", file.path().toString()));
-        if (exit == ExitCode.OK) {
-            output().detail("search for failures with");
+        Report report = NOT_RUN;
+        if (!noRun) {
+            List<Path> entries = scenario.file().compile(build, module, output()::note);
+            report = run(scenario, new Compiled(entries, flags, build.output()));
+        }
+        String search = Launch.commandLine(flags, List.of("fuzz", scenario.file().path().toString()));
+        if (report.exit() == ExitCode.OK) {
+            output().detail(nextStep(scenario, report) + ", then search for failures with");
             output().verbatim(search);
         }
-        output().result(JsonParts.result("initialized", exit, null)
-                .put("files", List.of(file.path().toString())).put("commands", List.of(search)));
-        return exit;
+        return result(scenario, report, List.of(search));
     }
 
     /** Writes the scenario or, once the user or sbt has compiled it, runs it. */
     private int withinBuild() throws IOException {
-        FirstScenario scenario = new FirstScenario(
-                MainClass.named(compiled, wanted), new BuiltModule(Path.of(""), compiled, classPath, jvmOptions));
-        ScenarioFile file = scenario.file();
-        int exit = ExitCode.OK;
-        if (noRun) {
-            write(scenario);
-        } else if (Files.exists(file.path())) {
-            exit = run(file, classPath, List.of(), compiled.resolve("target/heddle"));
-        } else {
-            write(scenario);
-            output().line("compile it, add its classes to --classpath, and run this command again");
+        MainClass main = MainClass.named(compiled, wanted);
+        FirstScenario scenario = new FirstScenario(main, new BuiltModule(Path.of(""), compiled, classPath, jvmOptions));
+        if (!noRun && Files.exists(scenario.file().path())) {
+            Report report = run(scenario, new Compiled(classPath, List.of(), compiled.resolve("target/heddle")));
+            if (report.exit() == ExitCode.OK) {
+                output().detail(nextStep(scenario, report));
+            }
+            return result(scenario, report, List.of());
         }
-        output().result(JsonParts.result("initialized", exit, null).put("files", List.of(file.path().toString()))
-                .put("commands", List.of()));
-        return exit;
+        output().detail("found " + main.description());
+        write(scenario);
+        if (!noRun) {
+            output().line("compile it, add its classes to --classpath, and run this command again");
+        } else if (!scenario.hasRequests()) {
+            output().detail(nextStep(scenario, NOT_RUN));
+        }
+        return result(scenario, NOT_RUN, List.of());
     }
 
-    private int run(ScenarioFile file, List<Path> entries, List<String> flags, Path out) throws IOException {
+    private Report run(FirstScenario scenario, Compiled classes) throws IOException {
         // The child reports its own progress.
         status().clear();
-        List<String> options = new ArrayList<>(FreshJvm.inheritedFlags());
-        options.addAll(flags);
-        RunRequest request =
-                new RunRequest(new RunTask.Fuzz(file.className(), RunTask.Regressions.SKIP), entries, FIRST_RUN, out);
-        RunResult result = new ForkedJvm(ForkedJvm.Host.in(Path.of("")), Launch.classPath(), options)
-                .run(request, output()::note);
-        int exit = exitOfFirstRun(result);
-        if (exit == ExitCode.OK) {
-            output().line("the service starts; now add your requests and properties to " + file.path());
-        } else {
-            output().remark(result.verdict().reason());
-            result.cases().forEach(one -> one.body().forEach(output()::note));
-            output().line("the first run did not pass; edit " + file.path() + ", and run this command again:");
-            output().line("  for a missing setting, add .env(NAME, VALUE) or .property(NAME, VALUE) to the process");
-            output().line("  for a missing server, add .uses(...) with Postgres, Kafka or an HttpService");
-            output().line("  for a missing table, add .script(FILE) to the database");
-        }
-        return exit;
+        return new FirstRun(scenario, classes, output()).run();
     }
 
-    /** Accepts a service that replies, even if one execution has checked too little for a pass. */
-    private int exitOfFirstRun(RunResult result) {
-        int exit = result.verdict().exit();
-        Optional<SearchSummary> search = result.search().filter(one -> one.failures().isEmpty());
-        if (exit != ExitCode.INCONCLUSIVE || search.isEmpty()) {
-            return exit;
+    private String nextStep(FirstScenario scenario, Report report) {
+        Path file = scenario.requestFile();
+        if (report.requests().rows().isEmpty() && !scenario.hasRequests()) {
+            return "write your requests into " + file + " and uncomment .requests(...) in " + scenario.file().path();
         }
-        if (search.get().evidence().unmet().stream().anyMatch(one -> one.type() == ObligationType.STARTED)) {
-            return exit;
+        if (report.requests().rows().isEmpty() && !noRun) {
+            return "write your requests into " + file;
         }
-        RequestResults requests = search.get().tally().statistics().coverage().requests();
-        if (requests.hasAnySucceeded()) {
-            return ExitCode.OK;
+        if (report.requests().areOnlyReads()) {
+            return "fill in the requests that change something in " + file;
         }
-        if (requests.byKind().values().stream()
-                .anyMatch(one -> one.outcome() == RequestResults.RequestOutcome.REJECTED)) {
-            output().remark(
-                    "the service rejects or redirects the request; replace it in clientsSend before you search");
-            return ExitCode.OK;
+        if (!report.requests().haveAllSucceeded()) {
+            return "edit or remove the failed requests in " + file + " (this command checks them again)";
         }
-        return exit;
+        return "edit " + file + " if needed";
+    }
+
+    private int result(FirstScenario scenario, Report report, List<String> commands) {
+        output().result(JsonParts.result("initialized", report.exit(), null)
+                .put("files", List.of(scenario.file().path(), scenario.requestFile()))
+                .put("requests", report.requests().json()).put("commands", commands));
+        return report.exit();
     }
 
     private void write(FirstScenario scenario) {
         Path file = scenario.file().path();
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             output().detail("kept " + file + ", which already exists");
-            return;
+        } else {
+            scenario.findings().forEach(finding -> output().detail("found " + finding));
+            create(file, scenario.text());
+            output().detail("wrote " + file);
         }
+        Path requests = scenario.requestFile();
+        if (!(scenario.requests() instanceof NewFile written)) {
+            output().detail("found the requests in " + requests);
+        } else if (Files.exists(requests, LinkOption.NOFOLLOW_LINKS)) {
+            output().detail("kept " + requests + ", which already exists");
+        } else {
+            create(requests, written.draft().text());
+            output().detail(
+                    "wrote " + requests + " from " + written.draft().origin() + ": " + written.draft().summary());
+        }
+    }
+
+    private static void create(Path file, String text) {
         try {
             Files.createDirectories(file.getParent());
-            WholeFile.write(file, scenario.text());
+            WholeFile.write(file, text);
         } catch (IOException e) {
             throw new UsageException("cannot write to " + file + ": " + FileErrors.to(file, e), e);
         }
-        scenario.findings().forEach(finding -> output().detail("found " + finding));
-        output().detail("wrote " + file);
     }
 }

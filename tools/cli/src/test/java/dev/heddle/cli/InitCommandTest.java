@@ -9,6 +9,7 @@ import dev.heddle.cli.init.BuiltModule;
 import dev.heddle.cli.init.FirstScenario;
 import dev.heddle.cli.init.MainClass;
 import dev.heddle.cli.init.ProjectBuild;
+import dev.heddle.cli.init.RequestSearch.NewFile;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
@@ -27,6 +28,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class InitCommandTest {
     private static final String SCENARIO = "src/heddle/shop/AppScenario.java";
+    private static final String REQUESTS = "src/heddle/shop/requests.http";
+    /** A server that creates a note with the id 5, and serves its own description. */
+    private static final String NOTES = """
+            var server = com.sun.net.httpserver.HttpServer.create(new java.net.InetSocketAddress(8080), 0);
+            server.createContext("/", exchange -> {
+                String[] reply = (switch (exchange.getRequestMethod() + " " + exchange.getRequestURI()) {
+                    case "POST /notes" -> "201 {'note': {'id': 5}}";
+                    case "GET /notes/5" -> "200 {}";
+                    case "GET /v3/api-docs" ->
+                        "200 {'openapi': '3.0.1', 'paths': {'/notes/{id}': {'get': {}}, '/notes': {'post': {}}}}";
+                    default -> "405 {'error': 'read-only', 'password': 'hunter2'}";
+                }).replace('\\'', '"').split(" ", 2);
+                exchange.sendResponseHeaders(Integer.parseInt(reply[0]), reply[1].length());
+                exchange.getResponseBody().write(reply[1].getBytes());
+                exchange.close();
+            });
+            server.start();""";
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     @TempDir
@@ -48,19 +66,33 @@ class InitCommandTest {
         assertHas(heddle(ExitCode.USAGE, "init"), "IllegalStateException: set SHOP_KEY", "add .env(NAME, VALUE)");
 
         write(SCENARIO, Files.readString(project.resolve(SCENARIO)).replace("main)", "main).env(\"SHOP_KEY\", \"k\")"));
-        assertHas(heddle(ExitCode.OK, "init"), "the service starts", "--add-opens=java.base/java.io=ALL-UNNAMED");
+        assertHas(heddle(ExitCode.OK, "init"), "the service starts", "uncomment .requests",
+                "--add-opens=java.base/java.io=ALL-UNNAMED");
     }
 
     @Test
     @Tag("long")
-    void aWrongGuessOfTheRequestIsNotAFailedStart() throws IOException {
-        application("""
-                var server = com.sun.net.httpserver.HttpServer.create(new java.net.InetSocketAddress(8080), 0);
-                server.createContext("/orders", exchange -> exchange.sendResponseHeaders(405, -1));
-                server.start();""");
+    void eachRequestIsShownWithItsStatusAfterItsCapturesAreCorrected() throws IOException {
+        application(NOTES);
+        write("api.http", "GET /notes/17\n\n###\nPOST /notes\n\n###\nPUT /notes/17\n");
+
         String output = heddle(ExitCode.OK, "init");
-        assertHas(output, "rejects or redirects the request", "the service starts");
-        assertFalse(output.contains("no client request succeeded"), output);
+
+        assertHas(output, "corrected the captures", "201  POST    /notes\n", "200  GET     /notes/",
+                REQUESTS + ":13  {\"error\": \"read-only\"", "2 of 3 requests succeeded");
+        assertFalse(output.contains("hunter2"), output);
+        assertHas(Files.readString(project.resolve(REQUESTS)), "response.body.note.id");
+        assertHas(heddle(ExitCode.OK, "init", "--json"), "\"line\":13", "\"status\":405,\"succeeded\":false");
+    }
+
+    @Test
+    @Tag("long")
+    void theRequestsComeFromTheDocumentThatTheServiceServes() throws IOException {
+        application(NOTES);
+        Files.createDirectory(project.resolve("springdoc-openapi-common-2.8.jar"));
+        write("gradlew", "#!/bin/sh\necho $PWD/classes:$PWD/springdoc-openapi-common-2.8.jar");
+
+        assertHas(heddle(ExitCode.OK, "init"), "document that the service serves", "2 of 2 requests succeeded");
     }
 
     @Test
@@ -99,7 +131,7 @@ class InitCommandTest {
                 """, "postgresql-42.7.jar", "kafka-clients-3.8.0.jar");
 
         assertHas(text, "nodes(3,", "at(\"jdbc:postgresql://db:5433/shop\")", ".script(\"ddl/postgres.sql\");",
-                "Kafka.at(\"localhost:9092\")", ".env(\"KAFKA_BROKERS\", \"localhost:9092\")", "GET :8081/",
+                "Kafka.at(\"localhost:9092\")", ".env(\"KAFKA_BROKERS\", \"localhost:9092\")",
                 ".property(\"mode\", \"live\")");
         assertFalse(text.matches("(?s).*(mysql|DATABASE_URL|hunter2).*"), text);
     }
@@ -183,8 +215,10 @@ class InitCommandTest {
 
     @Test
     void aPortMayBeNamedAfterItsResource() throws IOException {
-        application("/* path(\"wallet\") */");
-        assertHas(scenario("services { bet.port = 9000, wallet.port = 9001 }"), "GET :9001/wallet");
+        application("");
+        write("src/main/java/Api.java", "class Api { Route all = path(\"wallet\", () -> complete(\"\")); }");
+        NewFile written = (NewFile) firstScenario("services { bet.port = 9000, wallet.port = 9001 }").requests();
+        assertHas(written.draft().text(), "localhost:9001", "GET {{baseUrl}}/wallet");
     }
 
     @Test
@@ -243,11 +277,14 @@ class InitCommandTest {
     }
 
     private String scenario(String config, String... jars) throws IOException {
+        return firstScenario(config, jars).text();
+    }
+
+    private FirstScenario firstScenario(String config, String... jars) throws IOException {
         write("classes/application.conf", config);
         List<Path> classPath = Stream.concat(Stream.of("classes"), Stream.of(jars)).map(project::resolve).toList();
         return new FirstScenario(MainClass.choose(project, null),
-                new BuiltModule(project, Path.of(""), classPath, List.of("-Dmode=live", "-Ddb.password=hunter2")))
-                .text();
+                new BuiltModule(project, Path.of(""), classPath, List.of("-Dmode=live", "-Ddb.password=hunter2")));
     }
 
     private String heddle(int exit, String... arguments) throws IOException {

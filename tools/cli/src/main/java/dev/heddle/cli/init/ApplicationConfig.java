@@ -35,6 +35,10 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
         ApplicationConfig read = new ApplicationConfig(new TreeMap<>(), new TreeMap<>());
         VariableGuesses guesses = new VariableGuesses(module);
         REQUIRED_BY_CODE.matcher(sources).results().forEach(found -> read.require(found.group(1), guesses));
+        if (module.uses("spring-boot")) {
+            read.values.putAll(new SpringSettings(module).values(name -> read.require(name, guesses)));
+            return read;
+        }
         try (URLClassLoader loader = module.resources()) {
             ConfigParseOptions options = ConfigParseOptions.defaults().setClassLoader(loader);
             Config all = parse(module, options).withFallback(ConfigFactory.parseResources("reference.conf", options));

@@ -29,7 +29,8 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
 
     private static final Pattern JDK_OPTION =
             Pattern.compile("--add-(opens|exports|modules)[= ][\\w./=,-]+|" + PREVIEW);
-    private static final Pattern IGNORED_DIRECTORY = Pattern.compile("\\..+|target|build|node_modules|heddle|test|it");
+    private static final Pattern GENERATED_DIRECTORY = Pattern.compile("\\..+|target|build|node_modules|heddle");
+    private static final Pattern IGNORED_DIRECTORY = Pattern.compile(GENERATED_DIRECTORY + "|test|it");
 
     /** Returns the options that unlock parts of the JDK. Heddle's own JVM needs them, as it runs the application. */
     public List<String> jdkOptions() {
@@ -50,10 +51,13 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
             Path copy = entry.resolve(file.getFileName());
             isResource |= Files.exists(copy) && Files.mismatch(copy, file) < 0;
         }
-        String option = isResource ? "-Dconfig.resource=" + file.getFileName()
-                : "-Dconfig.file=" + project.relativize(file);
+        return isResource ? withProperty("config.resource", file.getFileName().toString())
+                : withProperty("config.file", project.relativize(file).toString());
+    }
+
+    BuiltModule withProperty(String key, String value) {
         return new BuiltModule(project, directory, classPath,
-                Stream.concat(jvmOptions.stream(), Stream.of(option)).toList());
+                Stream.concat(jvmOptions.stream(), Stream.of("-D" + key + "=" + value)).toList());
     }
 
     /** Returns the module in the project's own directory, whose {@link #files} include those of all modules. */
@@ -95,11 +99,20 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
 
     /** Returns the files whose names match, other than tests and build output: the module's, or else the project's. */
     List<Path> files(String names) throws IOException {
-        List<Path> own = filesBelow(project.resolve(directory), names);
-        return own.isEmpty() ? filesBelow(project, names) : own;
+        return files(names, IGNORED_DIRECTORY);
     }
 
-    private static List<Path> filesBelow(Path parent, String names) throws IOException {
+    /** Like {@link #files}, with those among the tests. */
+    List<Path> filesWithTests(String names) throws IOException {
+        return files(names, GENERATED_DIRECTORY);
+    }
+
+    private List<Path> files(String names, Pattern ignored) throws IOException {
+        List<Path> own = filesBelow(project.resolve(directory), names, ignored);
+        return own.isEmpty() ? filesBelow(project, names, ignored) : own;
+    }
+
+    private static List<Path> filesBelow(Path parent, String names, Pattern ignored) throws IOException {
         List<Path> found = new ArrayList<>();
         try (Stream<Path> children = Files.list(parent)) {
             for (Path child : children.filter(Files::isReadable).sorted().toList()) {
@@ -108,8 +121,8 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
                     found.add(child);
                 } else if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)
                         && (child.toString().contains("src/main/")
-                                || !IGNORED_DIRECTORY.matcher(name).matches())) {
-                    found.addAll(filesBelow(child, names));
+                                || !ignored.matcher(name).matches())) {
+                    found.addAll(filesBelow(child, names, ignored));
                 }
             }
         }

@@ -1,26 +1,28 @@
 package dev.heddle.cli.init;
 
+import dev.heddle.cli.init.RequestSearch.FoundRequests;
+import dev.heddle.cli.init.RequestSearch.NewFile;
+import dev.heddle.cli.init.RequestSearch.UsableFile;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A starter scenario in a project's own language. It has no properties of the domain, which only the user knows. */
+/** A starter scenario in a project's own language. It needs no property, as it has a request file. */
 public final class FirstScenario {
     private static final int CLUSTER_NODES = 3;
     private static final String SCALA = """
-            import dev.heddle.api.{Fault, HttpReply, Property, Scenario}
+            import dev.heddle.api.{Fault, Scenario}
             %simport dev.heddle.scaladsl._
-            import scala.concurrent.duration._
 
-            /** Runs the service under faults. Heddle always checks for uncaught exceptions, deadlocks and races. */
+            /** Checks that overlapping requests and faults lead to an outcome that a serial run also has. */
             object %s {
               def scenario: Scenario = {
             %s  }
@@ -28,9 +30,8 @@ public final class FirstScenario {
             """;
     private static final String JAVA = """
             import dev.heddle.api.*;
-            %simport java.time.Duration;
-
-            /** Runs the service under faults. Heddle always checks for uncaught exceptions, deadlocks and races. */
+            %s
+            /** Checks that overlapping requests and faults lead to an outcome that a serial run also has. */
             public class %s {
                 public static Scenario scenario() {
             %s    }
@@ -39,6 +40,8 @@ public final class FirstScenario {
 
     private final MainClass main;
     private final ServiceSurvey service;
+    private final RequestSearch search;
+    private final FoundRequests requests;
     private final boolean scala;
     /** True for a Scala 3 {@code @main} function, whose class is invisible to Scala code. */
     private final boolean function;
@@ -64,13 +67,36 @@ public final class FirstScenario {
             }
             function = loader.getResource(file + ".tasty") != null && loader.getResource(file + "$.class") == null;
         }
-        findings.add(main.isPlay() ? "a Play application" : "the main class " + main.name());
         if (module.scalaVersion().startsWith("2.12") && !module.files(".*\\.scala").isEmpty()) {
             findings.add("Scala 2.12, for which Heddle has only its Java API");
         }
         addServers();
         addNodes(service.module.systemProperties());
+        search = new RequestSearch(service);
+        requests = search.find();
+        findings.addAll(search.skipped());
+        if (!search.contextPath().isEmpty()) {
+            findings.add("the context path " + search.contextPath());
+        }
         addScenario();
+    }
+
+    public RequestSearch search() {
+        return search;
+    }
+
+    public FoundRequests requests() {
+        return requests;
+    }
+
+    /** Returns the scenario's request file, relative to the project. */
+    public Path requestFile() {
+        return requests instanceof UsableFile usable ? usable.path() : file().path().resolveSibling("requests.http");
+    }
+
+    /** Returns false if the request file has nothing to send, and the scenario therefore does not use it yet. */
+    public boolean hasRequests() {
+        return !(requests instanceof NewFile written && written.draft().active().isEmpty());
     }
 
     /** Returns a phrase for each fact that the scenario is based on. */
@@ -126,6 +152,16 @@ public final class FirstScenario {
                     "play.http.secret.key", VariableGuesses.SECRET, "play.filters.hosts.allowed.0", "."));
         }
         service.module.configuration().ifPresent(name -> findings.add("the configuration " + name));
+        if (properties.containsKey(SpringSettings.ACTIVE)) {
+            findings.add("the profile " + properties.get(SpringSettings.ACTIVE));
+        }
+        // These libraries are on the classpath only during development.
+        if (service.module.uses("spring-boot-devtools")) {
+            properties.put("spring.devtools.restart.enabled", "false");
+        }
+        if (service.module.uses("spring-boot-docker-compose")) {
+            properties.put("spring.docker.compose.enabled", "false");
+        }
         if (service.hasEvolutions()) {
             properties.put("play.evolutions.autoApply", "true");
         }
@@ -145,10 +181,6 @@ public final class FirstScenario {
     }
 
     private void addScenario() throws IOException {
-        Optional<String> request = service.httpPath()
-                .map(path -> "GET " + service.httpPort(path).map(":"::concat).orElse("") + path);
-        request.ifPresent(text -> findings.add("the request " + text));
-        String unless = request.isPresent() ? "" : "// ";
         List<String> calls = new ArrayList<>();
         if (!servers.isEmpty()) {
             calls.add(".uses(" + String.join(", ", servers) + ")");
@@ -158,17 +190,10 @@ public final class FirstScenario {
             calls.add(".readyWhen(" + lambda("s", "database.rows(\"SELECT 1 FROM play_evolutions WHERE state ="
                     + " 'applied'\").size() >= " + service.evolutions()) + ")");
         }
-        calls.addAll(List.of(
-                unless + ".clientsSend(" + lambda("rng", literal(request.orElse("GET /health"))) + ")",
-                unless + ".check(Property.staysAvailable(" + (scala ? "2.minutes" : "Duration.ofMinutes(2)") + "))",
-                "// Add the requests that change something, and what must hold for them:",
-                "// .clientsSend(" + lambda("rng", "\"POST /seats/1 customer\" + rng.number()") + ")",
-                "// .never(\"sold-twice\", " + lambda("s", scala ? "s.repliesOf[HttpReply].count(_.status == 201) > 1"
-                        : "s.replies(HttpReply.class).stream().filter(r -> r.status() == 201).count() > 1") + ")"));
-        if (service.postgres().isPresent()) {
-            calls.add("// .always(\"in-stock\", "
-                    + lambda("s", "database.rows(\"SELECT * FROM stock WHERE count < 0\").isEmpty()") + ")");
+        if (!hasRequests()) {
+            calls.add("// Uncomment the next line once the file has a request.");
         }
+        calls.add((hasRequests() ? "" : "// ") + call("requests", requestFile().toString()));
         calls.add(".tolerates(Fault.CRASH" + (servers.isEmpty() ? "" : ", Fault.SERVICE, Fault.SLOW_SERVICE") + ")");
         body.append(statement(chain((scala ? "" : "return ") + "Scenario.processes(nodes)", calls)));
     }

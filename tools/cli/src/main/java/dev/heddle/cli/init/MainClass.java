@@ -22,6 +22,10 @@ import java.util.stream.Stream;
  */
 public record MainClass(Path module, String packageName, String simpleName) {
     private static final String PLAY = "play.core.server.ProdServerStart";
+    /** Matches the setting for a named router, or for a loader that builds the router. */
+    private static final Pattern PLAY_ROUTER = Pattern.compile(
+            "(?m)^\\h*((play\\.)?(http\\.)?router\\h*[=:]\\h*\"?[\\w.]+\\.Routes"
+                    + "|(play\\.)?application\\.loader\\h*[=:])");
     private static final Pattern NOT_A_MODULE = Pattern.compile("\\..*|src|target|build|buildSrc|node_modules");
     private static final Pattern COMMENT_OR_LITERAL = Pattern.compile(
             "(?s)//[^\n]*|/\\*.*?\\*/|\"\"\".*?\"\"\"|\"(?:[^\"\\\\\n]++|\\\\.)*+\"|'\\\\?.'");
@@ -72,6 +76,11 @@ public record MainClass(Path module, String packageName, String simpleName) {
         return classes.stream().map(MainClass::name).collect(Collectors.joining(", "));
     }
 
+    /** Returns a phrase for this class. */
+    public String description() {
+        return isPlay() ? "a Play application" : "the main class " + name();
+    }
+
     boolean isPlay() {
         return name().equals(PLAY);
     }
@@ -83,8 +92,7 @@ public record MainClass(Path module, String packageName, String simpleName) {
     /** Returns the main classes in a module and its submodules, sorted by path. */
     static List<MainClass> find(Path project, Path module) throws IOException {
         List<MainClass> found = new ArrayList<>();
-        if (Stream.of("conf/routes", "src/main/resources/routes").map(project.resolve(module)::resolve)
-                .anyMatch(Files::isRegularFile)) {
+        if (hasPlayRoutes(project.resolve(module))) {
             found.add(named(module, PLAY));
         }
         Path sources = project.resolve(module).resolve("src/main");
@@ -100,6 +108,23 @@ public record MainClass(Path module, String packageName, String simpleName) {
             }
         }
         return found;
+    }
+
+    /** Returns true if a module has Play's default router, or names another one. */
+    private static boolean hasPlayRoutes(Path module) throws IOException {
+        for (Path directory : List.of(module.resolve("conf"), module.resolve("src/main/resources"))) {
+            if (Files.isRegularFile(directory.resolve("routes"))) {
+                return true;
+            }
+            try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
+                for (Path file : files.filter(one -> one.toString().endsWith(".conf")).toList()) {
+                    if (PLAY_ROUTER.matcher(BuiltModule.read(file)).find()) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
     }
 
     private static boolean isSource(Path path) {

@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 
 /** The servers, cluster and HTTP interface of a service, as its configuration, libraries and sources suggest. */
 final class ServiceSurvey {
+    static final String SOURCE = ".*\\.(java|scala|kt)";
+
     private static final String POSTGRES_DRIVER = ".*postgres.*|vertx-pg-client|skunk-core";
-    private static final String SOURCE = ".*\\.(java|scala|kt)";
     private static final String KAFKA_CLIENT = "kafka-clients";
     /** Matches a PostgreSQL URL. The group omits the credentials and the parameters. */
     private static final Pattern POSTGRES = Pattern.compile(
@@ -22,9 +23,6 @@ final class ServiceSurvey {
     /** Matches a URL without a host, which means this machine. The group is the database. */
     private static final Pattern LOCAL_POSTGRES = Pattern.compile("jdbc:postgresql:([\\w-]+)");
     private static final Pattern BROKER = Pattern.compile("([\\w.-]+:[12]?909\\d)\\b");
-    private static final Pattern PLAY_ROUTE = Pattern.compile("(?m)^GET\\h+(/[\\w./-]*)\\h+[^\\s(]+(?:\\(\\))?\\h*$");
-    private static final Pattern ROUTE = Pattern.compile(
-            "(?:path|pathPrefix|createContext|@GetMapping|@Path|\\.in)\\(\\s*\"([\\w/-]+)\"\\s*[,)]");
     private static final Pattern OTHER_DATABASE = Pattern.compile("(?i)mysql|maria|h2|oracle|sqlserver|mssql|yugabyte");
     private static final Pattern MIGRATION = Pattern.compile("flywaydb\\.core|fly4s\\.|liquibase\\.\\S");
     private static final Pattern CREATES_TABLE = Pattern.compile("(?i)(create|alter)\\s+table");
@@ -39,31 +37,57 @@ final class ServiceSurvey {
         this.module = module;
         sources = module.text(SOURCE);
         config = ApplicationConfig.read(module, sources);
+        // Spring's YAML is among the values, without the profiles that are not active.
+        String yaml = module.uses("spring-boot") ? "" : module.text("application\\.ya?ml");
         addresses = String.join("\n", String.join("\n", config.values().values()),
-                String.join("\n", config.variables().values()), module.text("application\\.ya?ml"), sources);
+                String.join("\n", config.variables().values()), yaml, sources);
     }
 
     /**
-     * Surveys a module. If its configuration lacks a server's address, uses the first other configuration file that has
-     * the same settings and that address.
+     * Surveys a module. If its configuration lacks a server's address, uses the first other profile or configuration
+     * file that has the address.
      */
     static ServiceSurvey of(BuiltModule module) throws IOException {
         ServiceSurvey standard = new ServiceSurvey(module);
-        if (standard.missingServers().isEmpty() || module.configuration().isPresent()) {
-            return standard;
+        return module.uses("spring-boot") ? standard.withBestProfile() : standard.withBestFile();
+    }
+
+    private ServiceSurvey withBestProfile() throws IOException {
+        if (missingServers().isEmpty()) {
+            return this;
         }
-        for (Path file : module.files("(.*(local|dev).*|application)\\.conf")) {
+        for (String profiles : new SpringSettings(module).alternatives()) {
+            ServiceSurvey other = new ServiceSurvey(module.withProperty(SpringSettings.ACTIVE, profiles));
+            if (other.missingServers().size() < missingServers().size()) {
+                return other;
+            }
+        }
+        return this;
+    }
+
+    private ServiceSurvey withBestFile() throws IOException {
+        // Play does not start without a configuration, so it must have one with another name.
+        boolean lacksFile = module.uses("play-server") && module.files("application\\.conf").isEmpty();
+        if (module.configuration().isPresent() || missingServers().isEmpty() && !lacksFile) {
+            return this;
+        }
+        List<Path> files = new ArrayList<>(module.files("(.*(local|dev).*|application)\\.conf"));
+        module.files("(?!reference\\.|.*test).*\\.conf").stream().filter(file -> !files.contains(file))
+                .filter(file -> file.toString().matches("(.*/)?(conf|resources)/[^/]*")).forEach(files::add);
+        for (Path file : files) {
             try {
                 ServiceSurvey other = new ServiceSurvey(module.configuredBy(file));
-                if (other.missingServers().size() < standard.missingServers().size()
-                        && other.config.values().keySet().containsAll(standard.config.values().keySet())) {
+                boolean addsServer = other.missingServers().size() < missingServers().size();
+                boolean configuresPlay = lacksFile && other.config.first("play\\..*").isPresent();
+                boolean keepsSettings = other.config.values().keySet().containsAll(config.values().keySet());
+                if (keepsSettings && (lacksFile ? configuresPlay : addsServer)) {
                     return other;
                 }
             } catch (UsageException notHocon) {
                 // The file belongs to another program, or is a template.
             }
         }
-        return standard;
+        return this;
     }
 
     /** Returns the servers for which the service has a client library, but no known address. */
@@ -98,7 +122,7 @@ final class ServiceSurvey {
         boolean migrates = module.uses("flyway-core|liquibase-core")
                 && (MIGRATION.matcher(module.root().text(SOURCE)).find()
                         || module.uses("flyway-play|play-liquibase|spring-boot|(micronaut|quarkus|dropwizard)-.*"));
-        if (migrates || evolutions() > 0) {
+        if (migrates || evolutions() > 0 || springCreatesTables()) {
             return List.of();
         }
         List<String> scripts = new ArrayList<>();
@@ -116,6 +140,13 @@ final class ServiceSurvey {
         return needsJournal ? List.of("schema/postgres/postgres-create-schema.sql") : scripts;
     }
 
+    private boolean springCreatesTables() {
+        return config.first("spring\\.jpa\\.hibernate\\.ddl-?auto").filter(mode -> mode.matches("create.*|update"))
+                .isPresent()
+                || config.first("spring\\.(sql\\.init\\.|datasource\\.initialization-)mode")
+                        .filter("always"::equalsIgnoreCase).isPresent();
+    }
+
     boolean hasEvolutions() {
         return module.uses("play-(jdbc|slick)-evolutions");
     }
@@ -130,30 +161,6 @@ final class ServiceSurvey {
     Optional<String> kafka() {
         return config.first(".*(bootstrap.?servers?|brokers)\"?").map(list -> list.replaceAll("\\[|[,\\]].*", ""))
                 .or(() -> matches(BROKER, addresses).findFirst()).filter(any -> module.uses(KAFKA_CLIENT));
-    }
-
-    /** Returns the port of the service's own HTTP server, if it is configured. */
-    private Optional<String> httpPort() {
-        return port("http|server|rest");
-    }
-
-    /** Returns the port for a path. A service with several servers may name each port after its resource. */
-    Optional<String> httpPort(String path) {
-        return httpPort()
-                .or(() -> Stream.of(path.split("/")).skip(1).findFirst().map(Pattern::quote).flatMap(this::port));
-    }
-
-    private Optional<String> port(String name) {
-        return config.first("(?!akka\\.|pekko\\.|.*(grpc|https|metrics|management|client|db|proxy|mail))"
-                + ".*(" + name + ")[.-]?port").filter(port -> port.matches("[1-9]\\d*"));
-    }
-
-    /** Returns a path that probably answers a GET request, preferably a health check. */
-    Optional<String> httpPath() throws IOException {
-        return Stream.concat(matches(PLAY_ROUTE, module.text("routes")), matches(ROUTE, sources))
-                .map(path -> path.startsWith("/") ? path : "/" + path)
-                .min(Comparator.comparing(path -> !path.matches(".*(health|ready|ping|status).*")))
-                .or(() -> httpPort().or(() -> module.version("play-server")).map(any -> "/"));
     }
 
     private static Stream<String> matches(Pattern pattern, String text) {

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /** Values for a service's environment variables. The real environment is never read, as it may hold secrets. */
 final class VariableGuesses {
-    static final String SECRET = "only-for-simulation-0123456789-abcdefghijklmnopqrstuvwxyz-ABCDEFGHIJ";
+    /** A key that is long enough for HS512, even if the service decodes it as Base64. */
+    static final String SECRET = "OnlyForSimulation0" + "1234567890".repeat(7);
 
     private static final String DATABASE = "(^|_)(DB|DATABASE|POSTGRES|PG|JDBC).*";
     private static final Pattern HOST = Pattern.compile("(HOST|HOSTNAME|INTERFACE|_IP)$");

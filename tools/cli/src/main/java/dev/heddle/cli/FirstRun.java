@@ -1,0 +1,166 @@
+package dev.heddle.cli;
+
+import dev.heddle.cli.init.FirstScenario;
+import dev.heddle.cli.init.RequestOutcomes;
+import dev.heddle.cli.init.RequestSearch.NewFile;
+import dev.heddle.cli.init.draft.RequestDraft;
+import dev.heddle.cli.init.draft.RequestDraft.SeenReply;
+import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.report.json.JsonMapper;
+import dev.heddle.runner.fork.ForkedJvm;
+import dev.heddle.runner.obligation.ObligationType;
+import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.process.FreshJvm;
+import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.request.RunRequest;
+import dev.heddle.runner.request.RunTask;
+import dev.heddle.runner.result.RunResult;
+import dev.heddle.runner.settings.SettingValues;
+import dev.heddle.runner.settings.Settings;
+import dev.heddle.system.httpfile.HttpFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The run with which {@code init} shows that a service starts, and how it replies to its requests. */
+final class FirstRun {
+    /** The settings of a run that only shows whether the service starts. */
+    private static final SettingValues ONLY_START = SettingValues.NONE.with(Settings.EXECUTIONS, 1)
+            .with(Settings.ROUNDS, 1).with(Settings.JOBS, 1).with(Settings.FAULTS, "none")
+            .with(Settings.NO_MINIMIZE, true).with(Settings.INVARIANTS, "no-uncaught-exception");
+    /** A corrected login lets the next run show the replies from which other captures are corrected. */
+    private static final int MAX_CORRECTIONS = 3;
+
+    private final FirstScenario scenario;
+    private final Compiled compiled;
+    private final Output output;
+
+    /**
+     * A compiled scenario.
+     *
+     * @param flags the options that its JVM needs
+     * @param out the directory for the run's files
+     */
+    record Compiled(List<Path> classPath, List<String> flags, Path out) {}
+
+    /** The exit code of a first run, and the outcomes of its requests. */
+    record Report(int exit, RequestOutcomes requests) {}
+
+    FirstRun(FirstScenario scenario, Compiled compiled, Output output) {
+        this.scenario = scenario;
+        this.compiled = compiled;
+        this.output = output;
+    }
+
+    Report run() throws IOException {
+        Report report = send();
+        if (scenario.requests() instanceof NewFile written && isUnedited(written.draft())) {
+            report = improve(written.draft(), report);
+        }
+        if (report.exit == ExitCode.OK && !report.requests.hasAnyReply()) {
+            report = new Report(start(), report.requests);
+        }
+        report = new Report(report.exit, located(report.requests));
+        report.requests.table(scenario.requestFile()).forEach(output::verbatim);
+        advise(report);
+        return report;
+    }
+
+    private RequestOutcomes located(RequestOutcomes outcomes) {
+        try {
+            return outcomes.locatedIn(HttpFile.load(scenario.requestFile().toString(),
+                    ClassLoader.getPlatformClassLoader(), Optional.empty()));
+        } catch (IllegalArgumentException unused) {
+            // The run has read the scenario's own file, so the scenario must name another one.
+            return outcomes;
+        }
+    }
+
+    private boolean isUnedited(RequestDraft draft) throws IOException {
+        return Files.exists(scenario.requestFile()) && Files.readString(scenario.requestFile()).equals(draft.text());
+    }
+
+    /** Rewrites the request file for as long as the replies show how to improve it. */
+    private Report improve(RequestDraft first, Report firstReport) throws IOException {
+        RequestDraft draft = first;
+        Report report = firstReport;
+        for (int i = 0; i <= MAX_CORRECTIONS && report.requests.hasAnyReply(); i++) {
+            RequestDraft better = scenario.search().asksForDocument(draft)
+                    ? scenario.search().fromServedDocument(
+                            report.requests.successes().values().stream().map(SeenReply::body).toList())
+                    : draft.correctedBy(report.requests.successes());
+            if (better.text().equals(draft.text())) {
+                return report;
+            }
+            WholeFile.write(scenario.requestFile(), better.text());
+            output.detail(better.origin().equals(draft.origin())
+                    ? "corrected the captures in " + scenario.requestFile() + " from the replies"
+                    : "wrote " + scenario.requestFile() + " from " + better.origin());
+            if (better.active().isEmpty()) {
+                return new Report(ExitCode.OK, RequestOutcomes.NONE);
+            }
+            draft = better;
+            report = send();
+        }
+        return report;
+    }
+
+    /** Sends the scenario's requests, if it has any, in a JVM with the application's options. */
+    private Report send() throws IOException {
+        Path file = Files.createTempFile("heddle-replies-", ".json");
+        try {
+            List<String> command = List.of(SendCommand.NAME, scenario.file().className(), file.toString());
+            int exit = jvm().runCommand(ForkedJvm.withClassPath(command, compiled.classPath), output::note);
+            if (exit != ExitCode.OK) {
+                return new Report(exit, RequestOutcomes.NONE);
+            }
+            return new Report(exit,
+                    JsonMapper.DEFAULT.convert(JsonMapper.parse(Files.readString(file)), RequestOutcomes.class));
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    /** Runs one execution of a search, which explains why a service does not start. */
+    private int start() throws IOException {
+        RunTask task = new RunTask.Fuzz(scenario.file().className(), RunTask.Regressions.SKIP);
+        RunResult result = jvm().run(new RunRequest(task, compiled.classPath, ONLY_START, compiled.out), output::note);
+        if (result.verdict().exit() == ExitCode.OK || hasOnlyCheckedTooLittle(result)) {
+            return ExitCode.OK;
+        }
+        output.remark(result.verdict().reason());
+        result.cases().forEach(one -> one.body().forEach(output::note));
+        return result.verdict().exit();
+    }
+
+    private static boolean hasOnlyCheckedTooLittle(RunResult result) {
+        return result.verdict().exit() == ExitCode.INCONCLUSIVE && result.search()
+                .filter(search -> search.failures().isEmpty())
+                .filter(search -> search.evidence().unmet().stream()
+                        .noneMatch(one -> one.type() == ObligationType.STARTED))
+                .isPresent();
+    }
+
+    private ForkedJvm jvm() {
+        List<String> options = new ArrayList<>(FreshJvm.inheritedFlags());
+        options.addAll(compiled.flags);
+        return new ForkedJvm(ForkedJvm.Host.in(Path.of("")), Launch.classPath(), options);
+    }
+
+    private void advise(Report report) {
+        if (report.exit != ExitCode.OK) {
+            output.line("the first run did not pass; edit " + scenario.file().path() + ", and run this command again:");
+            output.line("  for a missing setting, add .env(NAME, VALUE) or .property(NAME, VALUE) to the process");
+            output.line("  for a missing server, add .uses(...) with Postgres, Kafka or an HttpService");
+            output.line("  for a missing table, add .script(FILE) to the database");
+            output.line("  for an invalid request, edit the line that the error names");
+        } else if (report.requests.rows().isEmpty()) {
+            output.line("the service starts, but the scenario sends nothing yet");
+        } else {
+            output.line("the service starts; " + report.requests.summary());
+        }
+    }
+}

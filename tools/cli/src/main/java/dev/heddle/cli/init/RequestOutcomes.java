@@ -1,0 +1,109 @@
+package dev.heddle.cli.init;
+
+import dev.heddle.cli.init.draft.RequestDraft.SeenReply;
+import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.report.json.Json;
+import dev.heddle.system.httpfile.FileRequest;
+import dev.heddle.system.httpfile.HttpFile;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The outcome of each request of a file, in the file's order.
+ *
+ * @param lines the line of each request whose line is known, by its label
+ */
+public record RequestOutcomes(List<Row> rows, Map<String, Integer> lines) {
+    public static final RequestOutcomes NONE = new RequestOutcomes(List.of(), Map.of());
+
+    private static final Pattern MARKUP = Pattern.compile("(?is)<head>.*?</head>|<[^>]*>");
+    private static final String INDENT = " ".repeat(7);
+    private static final int SHOWN_CHARACTERS = 200;
+    private static final int FIRST_ERROR_STATUS = 400;
+
+    /**
+     * The outcome of one request.
+     *
+     * @param status the reply's status, or 0 if there is no reply
+     * @param reply the reply, whose body is the reason if there is none
+     * @param exception the exception that the service has logged while it worked on the request
+     */
+    public record Row(String label, int status, SeenReply reply, Optional<String> exception) {
+        boolean hasSucceeded() {
+            return status > 0 && status < FIRST_ERROR_STATUS;
+        }
+
+        String method() {
+            return label.split(" ")[0];
+        }
+
+        String excerpt() {
+            String body = reply.body().strip();
+            String text = body.matches("(?is)<(!doctype|html).*") ? MARKUP.matcher(body).replaceAll(" ") : body;
+            return Excerpt.of(Excerpt.withoutTokens(text).replaceAll("[\\s\\p{Cntrl}]+", " ").strip(),
+                    SHOWN_CHARACTERS);
+        }
+    }
+
+    /** Returns these outcomes with the lines that their requests have in a file. */
+    public RequestOutcomes locatedIn(HttpFile file) {
+        return new RequestOutcomes(rows,
+                file.requests().stream().collect(Collectors.toMap(FileRequest::label, FileRequest::line)));
+    }
+
+    public boolean hasAnyReply() {
+        return rows.stream().anyMatch(row -> row.status > 0);
+    }
+
+    public boolean areOnlyReads() {
+        return !rows.isEmpty() && rows.stream().map(Row::method).allMatch("GET"::equals);
+    }
+
+    public boolean haveAllSucceeded() {
+        return rows.stream().allMatch(Row::hasSucceeded);
+    }
+
+    /** Returns the successful replies, by the index of their request. */
+    public Map<Integer, SeenReply> successes() {
+        Map<Integer, SeenReply> replies = new LinkedHashMap<>();
+        for (int i = 0; i < rows.size(); i++) {
+            if (rows.get(i).hasSucceeded()) {
+                replies.put(i, rows.get(i).reply);
+            }
+        }
+        return replies;
+    }
+
+    /** Returns a line for each request, and after each failure one with its place and the start of its reply. */
+    public List<String> table(Path file) {
+        List<String> table = new ArrayList<>();
+        for (Row row : rows) {
+            String status = row.status == 0 ? "-" : Integer.toString(row.status);
+            table.add("  %3s  %-6s %s".formatted(status, row.method(), row.label.substring(row.method().length())));
+            if (!row.hasSucceeded()) {
+                String place = lines.containsKey(row.label) ? file + ":" + lines.get(row.label) + "  " : "";
+                table.add((INDENT + place + row.excerpt()).stripTrailing());
+                row.exception.ifPresent(exception -> table.add(INDENT + "the service logs " + exception));
+            }
+        }
+        return table;
+    }
+
+    public String summary() {
+        return successes().size() + " of " + Quantity.of(rows.size(), "request") + " succeeded";
+    }
+
+    public List<Json> json() {
+        return rows.stream().map(row -> new Json().put("line", lines.get(row.label)).put("request", row.label)
+                .put("status", row.status == 0 ? null : row.status).put("succeeded", row.hasSucceeded())
+                .putIfPresent("body", row.hasSucceeded() ? null : row.excerpt())
+                .putIfPresent("exception", row.exception.filter(any -> !row.hasSucceeded()).orElse(null))).toList();
+    }
+}

@@ -1,0 +1,221 @@
+package dev.heddle.cli.init;
+
+import dev.heddle.cli.init.convert.OpenApiDocument;
+import dev.heddle.cli.init.convert.OpenApiRequests;
+import dev.heddle.cli.init.convert.PostmanCollection;
+import dev.heddle.cli.init.convert.RequestFiles;
+import dev.heddle.cli.init.convert.RouteList;
+import dev.heddle.cli.init.document.DataTree;
+import dev.heddle.cli.init.draft.IdLinks;
+import dev.heddle.cli.init.draft.OwnServer;
+import dev.heddle.cli.init.draft.OwnServer.Localized;
+import dev.heddle.cli.init.draft.RequestDraft;
+import dev.heddle.system.httpfile.HttpFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The search for a service's requests in its project. */
+public final class RequestSearch {
+    private static final Pattern OPENAPI = Pattern.compile("(?m)(^|\")(openapi|swagger)\"?\\s*:\\s*[\"']?[23]\\.");
+    private static final Pattern LOCAL = Pattern.compile("(?i)local|dev|default");
+    private static final long MAX_BYTES = 10_000_000;
+
+    private final BuiltModule module;
+    private final OwnServer server;
+    private final List<String> documentPaths;
+    private final List<String> skipped = new ArrayList<>();
+
+    /** The result of a search. */
+    public sealed interface FoundRequests {}
+
+    /** A request file that works as it is. Its path is relative to the project. */
+    public record UsableFile(Path path) implements FoundRequests {}
+
+    /** Requests that must be written to a file. */
+    public record NewFile(RequestDraft draft) implements FoundRequests {}
+
+    RequestSearch(ServiceSurvey service) throws IOException {
+        module = service.module;
+        ServiceInterface http = new ServiceInterface(module, service.config);
+        server = http.server();
+        documentPaths = http.documentPaths(server);
+    }
+
+    /** Returns the requests from the first of these: request files, Postman, OpenAPI, and the routes. */
+    FoundRequests find() throws IOException {
+        List<Path> files = module.filesWithTests(".*\\.(http|rest)");
+        RequestDraft joined = RequestFiles.join(originals(files));
+        if (files.size() == 1 && isUsable(files.get(0), joined)) {
+            return new UsableFile(module.project().relativize(files.get(0)));
+        }
+        Optional<RequestDraft> draft = best(List.of(joined)).map(this::linked);
+        if (draft.isEmpty()) {
+            draft = best(collections()).map(this::linked);
+        }
+        if (draft.isEmpty()) {
+            draft = best(documents()).map(this::finished);
+        }
+        return new NewFile(draft.orElseGet(() -> routes(documentPaths)));
+    }
+
+    /** Returns a phrase for each file that could not be used. */
+    List<String> skipped() {
+        return skipped;
+    }
+
+    String contextPath() {
+        return server.contextPath();
+    }
+
+    /**
+     * Returns the requests from the document that the running service has served, or else the routes alone.
+     *
+     * @param bodies the bodies of the successful replies to the draft that asks for the document
+     */
+    public RequestDraft fromServedDocument(List<String> bodies) throws IOException {
+        for (String body : bodies.stream().filter(OPENAPI.asPredicate()).toList()) {
+            try {
+                RequestDraft draft = OpenApiRequests.convert("the OpenAPI document that the service serves",
+                        OpenApiDocument.parse(body));
+                if (!draft.active().isEmpty()) {
+                    return finished(server.localize(draft));
+                }
+            } catch (IllegalArgumentException invalid) {
+                // Another path may have a valid document, and the routes remain.
+            }
+        }
+        return routes(List.of());
+    }
+
+    /** Returns true if a draft only serves to fetch the service's OpenAPI document. */
+    public boolean asksForDocument(RequestDraft draft) {
+        return !documentPaths.isEmpty() && draft.equals(routes(documentPaths));
+    }
+
+    private RequestDraft routes(List<String> documents) {
+        return RouteList.of(server.routes(), documents).completed(server.baseUrl(""));
+    }
+
+    private RequestDraft linked(Localized localized) {
+        return finished(new Localized(IdLinks.link(localized.draft()), localized.prefix()));
+    }
+
+    private RequestDraft finished(Localized localized) {
+        return localized.draft().completed(server.baseUrl(localized.prefix())).withoutUnsupported();
+    }
+
+    /** Returns the draft that fits the service best. The others may describe its partners. */
+    private Optional<Localized> best(List<RequestDraft> drafts) {
+        List<Localized> candidates = new ArrayList<>();
+        // A service with generated controllers may declare a few reads of its own, such as a redirect.
+        boolean knowsRoutes = server.routes().stream().anyMatch(route -> route.method().equals("POST"));
+        for (RequestDraft draft : drafts.stream().filter(one -> !one.active().isEmpty()).toList()) {
+            Localized localized = server.localize(draft);
+            if (knowsRoutes && server.countRouted(localized) == 0) {
+                skipped.add(draft.origin() + ", but no route for any of its requests");
+            } else {
+                candidates.add(localized);
+            }
+        }
+        return candidates.stream().max(Comparator.comparing(server::countRouted)
+                .thenComparing(candidate -> candidate.draft().active().size()));
+    }
+
+    private boolean isUsable(Path file, RequestDraft draft) {
+        try {
+            HttpFile.load(file.toString(), ClassLoader.getPlatformClassLoader(), Optional.empty());
+        } catch (IllegalArgumentException unsupported) {
+            // The copy comments out the request, with this reason.
+            return false;
+        }
+        RequestDraft local = server.localize(draft).draft();
+        return server.isAddressedBy(draft) && IdLinks.link(local).equals(local);
+    }
+
+    private List<RequestFiles.Original> originals(List<Path> files) throws IOException {
+        List<RequestFiles.Original> originals = new ArrayList<>();
+        for (Path file : files) {
+            originals.add(new RequestFiles.Original(name(file), read(file), environment(file),
+                    neighbor -> Optional.of(file.resolveSibling(neighbor)).filter(this::isInProject).map(this::read)));
+        }
+        return originals;
+    }
+
+    /** Returns the values of IntelliJ's local environment. The private file is never read, as its values are secret. */
+    private Map<String, String> environment(Path requestFile) throws IOException {
+        List<Path> files = new ArrayList<>(List.of(requestFile.resolveSibling("http-client.env.json")));
+        files.addAll(module.filesWithTests("http-client\\.env\\.json"));
+        Map<String, String> values = new LinkedHashMap<>();
+        for (Path file : files) {
+            Map<String, DataTree> all = DataTree.ofBody(read(file)).members();
+            Stream<String> local = all.keySet().stream().filter(name -> !name.equals("$shared"))
+                    .filter(name -> all.size() == 1 || LOCAL.matcher(name).find()).limit(1);
+            Stream.concat(local, Stream.of("$shared")).filter(all::containsKey).forEach(name -> all.get(name).members()
+                    .forEach((key, value) -> values.putIfAbsent(key, value.text())));
+        }
+        values.values().removeIf(String::isEmpty);
+        return values;
+    }
+
+    private List<RequestDraft> collections() throws IOException {
+        Map<Path, DataTree> documents = new LinkedHashMap<>();
+        for (Path file : module.root().filesWithTests(".*\\.(json|postman_\\w+)")) {
+            String text = read(file);
+            if (text.contains("postman")) {
+                documents.put(file, DataTree.ofBody(text));
+            }
+        }
+        List<DataTree> environments = documents.values().stream().filter(one -> one.get("values").isList()).toList();
+        DataTree environment = environments.stream()
+                .filter(one -> LOCAL.matcher(one.get("name").text()).find()
+                        || one.toString().contains("localhost"))
+                .findFirst()
+                .orElse(DataTree.MISSING);
+        return documents.entrySet().stream().filter(file -> PostmanCollection.isCollection(file.getValue()))
+                .map(file -> PostmanCollection.convert(name(file.getKey()), file.getValue(), environment)).toList();
+    }
+
+    private List<RequestDraft> documents() throws IOException {
+        List<RequestDraft> drafts = new ArrayList<>();
+        for (Path file : module.root().filesWithTests(".*\\.(json|ya?ml)")) {
+            if (!OPENAPI.matcher(read(file)).find()) {
+                continue;
+            }
+            String origin = "the OpenAPI document " + name(file);
+            try {
+                drafts.add(OpenApiRequests.convert(origin, OpenApiDocument.read(file, module.project())));
+            } catch (IllegalArgumentException e) {
+                skipped.add(origin + ", but cannot read it: " + e.getMessage());
+            }
+        }
+        return drafts;
+    }
+
+    private boolean isInProject(Path file) {
+        return Files.isRegularFile(file)
+                && file.toAbsolutePath().normalize().startsWith(module.project().toAbsolutePath());
+    }
+
+    private String name(Path file) {
+        return module.project().relativize(file).toString();
+    }
+
+    private String read(Path file) {
+        try {
+            boolean isTooLarge = Files.isRegularFile(file) && Files.size(file) > MAX_BYTES;
+            return isTooLarge ? "" : BuiltModule.read(file).replaceFirst("^\uFEFF", "").replace("\r\n", "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package dev.heddle.cli.init;
+
+import dev.heddle.cli.init.draft.OwnServer;
+import dev.heddle.cli.init.route.HttpRoute;
+import dev.heddle.cli.init.route.SourceRoutes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The HTTP interface of a service, as its configuration, libraries and sources show it. */
+record ServiceInterface(BuiltModule module, ApplicationConfig config) {
+    private static final String CONTEXT_PATH = "server\\.(servlet\\.)?context-?path|spring\\.webflux\\.base-?path"
+            + "|play\\.http\\.context|quarkus\\.http\\.root-path";
+    private static final String SERVLET_PATH = "spring\\.mvc\\.servlet\\.path|quarkus\\.rest(easy)?\\.path";
+    /** The usual paths of the OpenAPI document, by the pattern for the library that serves it. */
+    private static final List<Map.Entry<String, List<String>>> DOCUMENT_PATHS = List.of(
+            Map.entry("springdoc-openapi.*", List.of("/v3/api-docs")),
+            Map.entry("springfox-.*", List.of("/v3/api-docs", "/v2/api-docs")),
+            Map.entry(".*(smallrye|microprofile|helidon|javalin).*open-?api.*", List.of("/q/openapi", "/openapi")),
+            Map.entry("swagger-(akka|pekko)-http", List.of("/api-docs/swagger.json")),
+            Map.entry("swagger-(jaxrs|jersey).*|dropwizard-swagger", List.of("/openapi.json", "/swagger.json")),
+            Map.entry(".*(swagger-play|play-swagger).*", List.of("/swagger.json", "/assets/swagger.json")),
+            Map.entry("tapir-(swagger|redoc).*", List.of("/docs/docs.yaml")));
+
+    OwnServer server() throws IOException {
+        String prefix = prefix(CONTEXT_PATH) + prefix(SERVLET_PATH);
+        List<String> sources = new ArrayList<>();
+        for (Path file : module.files(ServiceSurvey.SOURCE)) {
+            sources.add(BuiltModule.read(file));
+        }
+        Map<String, String> routers = new HashMap<>();
+        for (Path file : module.files("(.*\\.)?routes")) {
+            routers.putIfAbsent(file.getFileName().toString(), BuiltModule.read(file));
+        }
+        String router = config.first("play\\.http\\.router").orElse("router.Routes");
+        List<HttpRoute> routes =
+                SourceRoutes.in(sources, routers, router).stream().map(route -> route.below(prefix)).toList();
+        return new OwnServer(port(routes), prefix, routes);
+    }
+
+    /** Returns the paths at which the running service may serve an OpenAPI document. */
+    List<String> documentPaths(OwnServer server) {
+        Stream<String> configured =
+                config.first("springdoc\\.api-docs\\.path|quarkus\\.smallrye-openapi\\.path").stream();
+        Stream<String> usual = DOCUMENT_PATHS.stream().filter(library -> module.uses(library.getKey()))
+                .flatMap(library -> library.getValue().stream());
+        Stream<String> routed = server.routes().stream().filter(HttpRoute::isComplete).map(HttpRoute::target)
+                .filter(path -> path.matches("(?i).*/((openapi|swagger)\\.(json|ya?ml)|openapi|api-docs)"));
+        return Stream.concat(Stream.concat(configured, usual).map(server.contextPath()::concat), routed).distinct()
+                .toList();
+    }
+
+    private String prefix(String setting) {
+        return config.first(setting).map(path -> ("/" + path).replaceAll("/+", "/").replaceFirst("/$", "")).orElse("");
+    }
+
+    /** Returns the port of the HTTP server. A service with several servers may name each port after its resource. */
+    private Optional<String> port(List<HttpRoute> routes) {
+        if (module.uses("spring-boot")) {
+            return config.first("server\\.port").or(() -> Optional.of("8080")).filter(port -> !port.equals("0"));
+        }
+        Stream<String> resources = routes.stream().map(route -> route.target().replaceFirst("^/(\\w*).*", "$1"));
+        return Stream.concat(Stream.of("http|server|rest"), resources.filter(name -> !name.isEmpty()))
+                .flatMap(name -> config
+                        .first("(?!akka\\.|pekko\\.|.*(grpc|https|metrics|management|client|db|proxy|mail))"
+                                + ".*(" + name + ")[.-]?port")
+                        .stream())
+                .filter(port -> port.matches("[1-9]\\d*")).findFirst()
+                .or(() -> module.version("play-server").map(any -> "9000"));
+    }
+}

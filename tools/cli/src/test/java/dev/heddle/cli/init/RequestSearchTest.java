@@ -1,0 +1,215 @@
+package dev.heddle.cli.init;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.cli.init.RequestSearch.NewFile;
+import dev.heddle.cli.init.RequestSearch.UsableFile;
+import dev.heddle.cli.init.draft.RequestDraft;
+import dev.heddle.cli.init.draft.RequestDraft.SeenReply;
+import dev.heddle.system.httpfile.HttpFile;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RequestSearchTest {
+    private static final Path PROJECTS = Path.of("src/test/resources/init");
+    private static final String CONTROLLER = """
+            @RestController @RequestMapping("/api/notes") class Notes {
+                @PostMapping void add() {}
+                @GetMapping void all() {}
+            }""";
+
+    @TempDir
+    private Path project;
+
+    /** Each directory is a project, and the file beside it has the requests that are expected. */
+    @ParameterizedTest
+    @ValueSource(strings = {"postman", "openapi", "swagger", "joined"})
+    void aProjectsRequestsAreConverted(String name) throws IOException {
+        String text = draft(PROJECTS.resolve(name)).text();
+        assertEquals(Files.readString(PROJECTS.resolve(name + ".expected")), text);
+        HttpFile.parse(name, text);
+    }
+
+    @Test
+    void aFileThatWorksIsUsedAsItIs() throws IOException {
+        write("src/test/api.http", "POST /notes\n\n{}\n\n###\nGET /notes\n");
+        assertEquals(new UsableFile(Path.of("src/test/api.http")), search(project).find());
+    }
+
+    @Test
+    void aFileWithAnIdOfItsAuthorIsCopied() throws IOException {
+        write("api.http", "POST /notes\n\n{}\n\n###\nGET /notes/17\n");
+        assertHas(draft(project).text(), "GET /notes/{{noteId}}");
+    }
+
+    @Test
+    void theRoutesShowThePrefixThatACollectionLeavesOpen() throws IOException {
+        write("src/main/java/Notes.java", CONTROLLER);
+        write("a.json", collection("{{APIURL}}/notes"));
+        assertHas(draft(project).text(), "@baseUrl = /api\n", "POST {{baseUrl}}/notes");
+    }
+
+    @Test
+    void aPartnersCollectionIsSkipped() throws IOException {
+        write("src/main/java/Notes.java", CONTROLLER);
+        write("a.json", collection("https://bank.example/charges"));
+        assertHas(draft(project).text(), "\n# POST /api/notes\n", "\nGET /api/notes\n");
+    }
+
+    @Test
+    void realRepliesCorrectTheGuessedCaptures() throws IOException {
+        write("api.http", "POST /notes\n\n###\nPOST /tags\n\n###\nPOST /pins\n\n###\nGET /notes/7/tags/8/pins/9\n");
+        String text = draft(project).correctedBy(Map.of(0, new SeenReply("{\"data\": {\"noteId\": 1}}", false),
+                1, new SeenReply("", true), 2, new SeenReply("created", false))).text();
+        assertHas(text, "response.body.data.noteId", "valueOf(\"Location\")", "@pinId = 9",
+                "GET {{tagLocation}}/pins/{{pinId}}");
+    }
+
+    @Test
+    void anIdThatOnlyAListShowsIsLookedUp() throws IOException {
+        write("api.http", "POST /notes\n\n###\nPUT /notes/7\n\n###\nGET /notes\n");
+        String text = draft(project).correctedBy(Map.of(0, new SeenReply("added", false),
+                2, new SeenReply("{\"content\": [{\"id\": 1}]}", false))).text();
+        assertHas(text,
+                "GET /notes\n\n> {% client.global.set(\"noteId\", response.body.content[0].id); %}\n\n###\nPUT");
+    }
+
+    @Test
+    void aKeyThatAnEditChangesIsCapturedAgain() throws IOException {
+        write("api.http", "POST /notes\n\n###\nPUT /notes/{{slug}}\n\n###\nDELETE /notes/{{slug}}\n");
+        SeenReply note = new SeenReply("{\"note\": {\"slug\": \"a\"}}", false);
+        String capture = "\n\n> {% client.global.set(\"noteId\", response.body.note.slug); %}";
+        assertHas(draft(project).correctedBy(Map.of(0, note, 1, note)).text(), "PUT /notes/{{noteId}}" + capture);
+    }
+
+    @Test
+    void aLibraryMayServeTheDocument() throws IOException {
+        write("application.properties", "server.servlet.context-path=/shop\nserver.port=${PORT:8085}");
+        RequestSearch search = search(project, "spring-boot-3.5.0.jar", "springdoc-openapi-starter-common-2.8.jar");
+        RequestDraft first = ((NewFile) search.find()).draft();
+        assertTrue(search.asksForDocument(first));
+        assertHas(first.text(), "@baseUrl = http://localhost:8085\n", "GET {{baseUrl}}/shop/v3/api-docs");
+
+        String served = "{\"openapi\": \"3.1.0\", \"paths\": {\"/notes\": {\"get\": {}}}}";
+        assertHas(search.fromServedDocument(List.of("[]", served)).text(), ":8085/shop\n", "GET {{baseUrl}}/notes");
+        assertEquals(List.of(), search.fromServedDocument(List.of("[]")).active());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"openapi: 3.0.3", "openapi: 3.1.0", "swagger: '2.0'"})
+    void aRemoteReferenceIsNotFetched(String version) throws IOException {
+        try (ServerSocket remote = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String document = version + """
+                    \npaths:
+                      /notes:
+                        get:
+                          parameters: [{$ref: 'http://127.0.0.1:%d/a.yaml#/b'}]
+                    """.formatted(remote.getLocalPort());
+            write("api.yaml", document);
+            assertHas(draft(project).text(), "GET /notes");
+            assertHas(search(project).fromServedDocument(List.of(document)).text(), "GET /notes");
+            remote.setSoTimeout(1);
+            assertThrows(SocketTimeoutException.class, remote::accept);
+        }
+    }
+
+    @Test
+    void theParsersLibrariesAreNotOnTheClassPath() {
+        for (String name : List.of("io.swagger.parser.OpenAPIParser", "com.fasterxml.jackson.databind.ObjectMapper")) {
+            assertThrows(ClassNotFoundException.class, () -> Class.forName(name));
+        }
+    }
+
+    @Test
+    void theProfileWithPostgresReplacesTheOneWithAnotherDatabase() throws IOException {
+        write("application.yml", """
+                spring.profiles.active: h2, jpa
+                server: {port: 8081}
+                ---
+                spring:
+                  config.activate.on-profile: h2
+                  datasource.url: jdbc:h2:mem:shop
+                ---
+                spring.config.activate.on-profile: cloud
+                server.port: 80
+                """);
+        write("application-test.properties", "spring.datasource.url=jdbc:postgresql://test/shop");
+        write("application-prod.yaml", "spring.datasource.url: jdbc:postgresql://${DB_HOST:db}:${DB_PORT}/shop");
+
+        ServiceSurvey service = ServiceSurvey.of(module(project, "spring-boot-3.5.0.jar", "postgresql-42.7.jar"));
+
+        assertEquals("jpa,prod", service.module.systemProperties().get("spring.profiles.active"));
+        assertEquals(Optional.of("jdbc:postgresql://db:5432/shop"), service.postgres());
+        assertEquals(Map.of("DB_PORT", "5432"), service.config.variables());
+        assertEquals("8081", service.config.values().get("server.port"));
+    }
+
+    @Test
+    void aServiceMayDecodeItsSecretAsBase64() {
+        assertTrue(Base64.getDecoder().decode(VariableGuesses.SECRET).length * Byte.SIZE >= 512);
+    }
+
+    @Test
+    void hibernateCreatesTheTablesItself() throws IOException {
+        write("application.properties", "spring.jpa.hibernate.ddl-auto=update");
+        write("schema.sql", "CREATE TABLE a ()");
+        assertEquals(List.of(), ServiceSurvey.of(module(project, "spring-boot-3.5.0.jar")).schema());
+    }
+
+    @Test
+    void playMayNameItsConfigurationAndItsRouter() throws IOException {
+        write("conf/shop.conf", "play.http.router = shop.Routes\nplay.http.context = \"/v1/\"");
+        write("conf/shop.routes", "GET /ping controllers.Home.ping()");
+        assertTrue(MainClass.choose(project, null).isPlay());
+
+        BuiltModule module = module(project, "conf", "play-server_3-3.0.9.jar");
+        assertEquals(Optional.of("shop.conf"), ServiceSurvey.of(module).module.configuration());
+        String text = ((NewFile) new RequestSearch(ServiceSurvey.of(module)).find()).draft().text();
+        assertHas(text, "localhost:9000\n", "\nGET {{baseUrl}}/v1/ping");
+        assertFalse(text.contains("# GET"), text);
+    }
+
+    private static String collection(String url) {
+        return """
+                {"info": {"_postman_id": "1"}, "item": [{"request": {"method": "POST", "url": "%s"}}]}"""
+                .formatted(url);
+    }
+
+    private static RequestDraft draft(Path directory) throws IOException {
+        return ((NewFile) search(directory).find()).draft();
+    }
+
+    private static RequestSearch search(Path directory, String... jars) throws IOException {
+        return new RequestSearch(ServiceSurvey.of(module(directory, jars)));
+    }
+
+    private static BuiltModule module(Path directory, String... entries) {
+        List<Path> classPath = Stream.concat(Stream.of(""), Stream.of(entries)).map(directory::resolve).toList();
+        return new BuiltModule(directory, Path.of(""), classPath, List.of());
+    }
+
+    private static void assertHas(String text, String... parts) {
+        Stream.of(parts).forEach(part -> assertTrue(text.contains(part), part + " is missing in " + text));
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.createDirectories(project.resolve(name).getParent());
+        Files.writeString(project.resolve(name), text);
+    }
+}
