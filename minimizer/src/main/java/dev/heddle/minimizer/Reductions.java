@@ -36,6 +36,10 @@ final class Reductions {
 
     /** Returns the reductions for an expensive execution. They keep its nodes, and the severity of its faults. */
     static List<Reduction> essential(Execution execution) {
+        if (execution.isScript() && Script.of(execution.events()).stateless()) {
+            // The search has tried them, with restored rows instead of new starts.
+            return List.of();
+        }
         return of(execution, (current, index) -> Stream.empty(),
                 (current, index) -> current.events().get(index).faultFree() ? milder(current, index) : Stream.empty());
     }

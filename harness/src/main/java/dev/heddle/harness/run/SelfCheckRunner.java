@@ -11,7 +11,6 @@ import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.Finding.Weight;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.SelfCheck;
-import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.run.compare.Comparison;
 import dev.heddle.harness.run.health.ErrorReply;
 import dev.heddle.harness.run.health.RecurrenceWatch;
@@ -44,6 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The runner of one coordinator's {@link SelfCheck}s. It plays scripts, and judges an execution that has passed by
@@ -63,6 +63,8 @@ public final class SelfCheckRunner {
     private final Map<Long, Map<Script, Transcript>> references = new HashMap<>();
 
     private Optional<Transcript> transcript = Optional.empty();
+    /** The comparison of that transcript, once it is known. */
+    private Optional<Comparison> decided = Optional.empty();
 
     SelfCheckRunner(Coordinator coordinator, List<Invariant> invariants) {
         this.coordinator = coordinator;
@@ -84,6 +86,7 @@ public final class SelfCheckRunner {
     /** Like {@link #play(long, Script, StepListener)}, at a position in a search. */
     public Outcome play(long seed, Script script, StepListener listener, SearchPosition position) {
         transcript = Optional.empty();
+        decided = Optional.empty();
         Function<ScriptPlayer, Routine> program = player -> player.afterStartup(script.waits(),
                 () -> Routine.of(player.play(script, played -> transcript = Optional.of(played)),
                         player.beginRecovery(coordinator.target().recoveryMillis())));
@@ -176,14 +179,23 @@ public final class SelfCheckRunner {
 
     /** Returns the findings of the last execution, which must have passed. This may run references. */
     public List<Finding> findings() {
+        Optional<Finding> ofOutcome = comparison().flatMap(Comparison::finding).filter(this::isEnabled);
+        return Stream.concat(ofOutcome.stream(), healthFindings().stream()).toList();
+    }
+
+    /** Returns those {@link #findings} that are about server errors and recurring exceptions. */
+    public List<Finding> healthFindings() {
         List<Finding> findings = new ArrayList<>();
-        comparison().flatMap(Comparison::finding).ifPresent(findings::add);
         if (isEnabled(SelfCheck.NO_SERVER_ERROR.id())) {
             ErrorReply.in(coordinator.world(), workload.catalog())
                     .forEach(error -> judge(error).ifPresent(findings::add));
         }
         findings.addAll(recurrences());
-        return findings.stream().filter(finding -> enabled.contains(finding.violation().invariant())).toList();
+        return findings.stream().filter(this::isEnabled).toList();
+    }
+
+    public boolean isEnabled(Finding finding) {
+        return isEnabled(finding.violation().invariant());
     }
 
     /** Returns the findings for the exceptions that were still recurring when the last execution ended. */
@@ -201,13 +213,11 @@ public final class SelfCheckRunner {
         if (coordinator.script().isEmpty() || transcript.filter(Transcript::isComplete).isEmpty()) {
             return Optional.empty();
         }
-        Map<Script, Transcript> runs = referencesOfLastSeed();
-        Comparison comparison = new Comparison(coordinator.script().get(), transcript.get(),
-                new Comparison.Known(workload.requestList(), Masks.BUILT_IN), runs);
-        for (Optional<Script> next = comparison.nextReference(); next.isPresent(); next = comparison.nextReference()) {
-            runs.put(next.get(), runReference(next.get()));
+        if (decided.isEmpty()) {
+            decided = Optional.of(new ReferenceRuns(coordinator, referencesOfLastSeed())
+                    .compare(coordinator.script().get(), transcript.get()));
         }
-        return Optional.of(comparison);
+        return decided;
     }
 
     private Map<Script, Transcript> referencesOfLastSeed() {
@@ -217,11 +227,7 @@ public final class SelfCheckRunner {
         return references.computeIfAbsent(coordinator.world().seed(), first -> new HashMap<>());
     }
 
-    private Transcript runReference(Script script) {
-        SelfCheckRunner second = coordinator.forReferences().selfChecks();
-        second.play(coordinator.world().seed(), script, StepListener.NONE);
-        return second.transcript.orElse(Transcript.UNFINISHED);
-    }
+    
 
     private Optional<Finding> judge(ErrorReply error) {
         if (coordinator.script().isPresent()) {
@@ -275,7 +281,7 @@ public final class SelfCheckRunner {
         Script script = coordinator.script().get();
         Coordinator second = coordinator.forReferences();
         second.selfChecks().play(coordinator.world().seed(),
-                new Script(script.sends(), Perturbation.NONE, script.waits()), StepListener.NONE);
+                Script.serial(script.sends(), script.waits()), StepListener.NONE);
         return second;
     }
 

@@ -15,6 +15,8 @@ public record ScriptLine(Keyword word, String text) implements Event.External {
 
     /** The kinds of line. */
     public enum Keyword {
+        STATE("state in rows", "in rows"),
+        UNREAD("unread GET /pages/home", ".+"),
         WAIT("wait 60s", SECONDS),
         PACE("pace 10s", SECONDS),
         SEND("send n1 POST /orders", "(?:(?<times>[1-9][0-9]{0,3}) times )?" + REQUEST),

@@ -76,7 +76,7 @@ public final class Search {
         this.options = options;
         this.queue = queue;
         this.sampler = sampler;
-        list = new SharedListPlan(ListSweep.appliesTo(options.settings()));
+        list = new SharedListPlan(ListSweep.appliesTo(options.settings()), options.dependsOnTime());
         pool = new SearchWorkers(queue::stop);
         failures = new EarliestFailures(options);
         clock = new SearchClock(budget());
@@ -159,8 +159,7 @@ public final class Search {
     }
 
     private boolean isSettled() {
-        boolean dependsOnTime = options.executions() == Long.MAX_VALUE || options.time().equals(TimeBudget.DEFAULT);
-        return dependsOnTime && !options.keepGoing() && failures.hasFinding() && !mayFindMore.test(tally());
+        return options.dependsOnTime() && !options.keepGoing() && failures.hasFinding() && !mayFindMore.test(tally());
     }
 
     private boolean lacksEvidence() {

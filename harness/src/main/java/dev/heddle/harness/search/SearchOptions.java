@@ -32,6 +32,11 @@ public record SearchOptions(
         invariants = Set.copyOf(invariants);
     }
 
+    /** Returns true if the results depend on the machine's speed, since the user has set no number of executions. */
+    boolean dependsOnTime() {
+        return executions == Long.MAX_VALUE || time.equals(TimeBudget.DEFAULT);
+    }
+
     /** Returns the {@link Profile} of the round in which an execution failed, or its sweep trial, in one line. */
     public String profileOf(FailingExecution failing) {
         if (!failing.trial().isEmpty()) {

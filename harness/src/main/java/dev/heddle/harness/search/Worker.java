@@ -206,8 +206,8 @@ final class Worker {
     private void report(Job job, Finding finding, String trial) {
         Outcome outcome = Outcome.Violated.ofLiveness(finding.violation());
         FailingExecution failing = asFailure(job.number(), outcome, trial, (any, schedule) -> finding.signature());
-        boolean counts = !finding.isWarning() || supervisor.accepts(finding.signature());
-        if (counts && current.orElseThrow().equals(job)) {
+        // A batch skips the alarms that it has confirmed once, so only accepted findings have meaningful counts.
+        if (supervisor.accepts(finding.signature()) && current.orElseThrow().equals(job)) {
             addUncounted(Matrix.EMPTY, Map.of(finding.signature(), 1L), SearchCoverage.NONE);
         }
         if (failing.outcome() != outcome) {

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 public final class LoggedExceptions {
     /** Matches the name of an exception's class, and its message up to the end of the line. */
     private static final Pattern EXCEPTION =
-            Pattern.compile("\\b(?:[a-z]\\w*\\.)+([A-Z][\\w$]*(?:Exception|Error)\\w*)(?![\\w$.(])(: [^\\r\\n]*)?");
+            Pattern.compile("\\b(?:[a-z]\\w*\\.)+([A-Z][\\w$]*(?:Exception|Error))(?![\\w$.(])(: [^\\r\\n]*)?");
 
     private static final int MAX_KEPT = 100_000;
     private static final int MAX_KIND_LENGTH = 70;
@@ -53,8 +53,10 @@ public final class LoggedExceptions {
             return;
         }
         MatchResult outer = named.get(0);
-        String root = quote(named.get(named.size() - 1));
-        String quote = quote(outer).contains(root) ? quote(outer) : quote(outer) + ", caused by " + root;
+        MatchResult root = named.get(named.size() - 1);
+        String rootMessage = root.group(2) == null ? root.group() : root.group(2).substring(": ".length());
+        // A wrapper that repeats the message of its cause adds only noise.
+        String quote = outer.group().contains(rootMessage) ? quote(root) : quote(outer) + ", caused by " + quote(root);
         String message = CallPurpose.withoutIds(StableText.of(Objects.toString(outer.group(2), "")));
         Moment moment = new Moment(world.nowNanos(), world.clients().size(),
                 world.port().calls().request() != ClientRequest.NONE, world.faultFree());

@@ -8,6 +8,7 @@ import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.ReadValue;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.replay.ReplayCost;
@@ -84,6 +85,7 @@ final class AnnotatedExecution implements StepListener {
     private final BitSet toServices = new BitSet();
     /** The client of each request that a command has begun, and the request that has caused each step. */
     private final Map<ClientRequest, String> clients = new HashMap<>();
+    private final Map<Integer, Reply> replies = new HashMap<>();
     private final List<ClientRequest> requests = new ArrayList<>();
     private int clientEvents;
     private long startCost;
@@ -144,6 +146,9 @@ final class AnnotatedExecution implements StepListener {
         }
         while (clientEvents < world.clients().size()) {
             ClientEvent event = world.clients().get(clientEvents++);
+            if (event instanceof ClientEvent.Replied replied) {
+                replies.put(size(), replied.reply());
+            }
             unanswered.compute(event.operation(), (key, old) -> event instanceof ClientEvent.Invoked ? size() : null);
         }
         addRequest(action, world);
@@ -158,6 +163,11 @@ final class AnnotatedExecution implements StepListener {
         } else {
             requests.add(action instanceof Pending step ? step.request() : ClientRequest.NONE);
         }
+    }
+
+    /** Returns the last reply that a client gets in a step. */
+    Optional<Reply> replyIn(int step) {
+        return Optional.ofNullable(replies.get(step));
     }
 
     /** Returns the steps in which a client sends a command, and those that its commands are known to cause. */

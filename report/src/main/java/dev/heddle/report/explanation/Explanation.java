@@ -35,8 +35,9 @@ public record Explanation(
     public record Line(int step, String time, String actor, String text, String location, String margin, boolean told,
             Link link) {
 
-        Line saying(String other) {
-            return new Line(step, time, actor, other, location, margin, told, link);
+        Line saying(String otherText, String otherLocation) {
+            String otherMargin = otherLocation.equals(location) ? margin : otherLocation;
+            return new Line(step, time, actor, otherText, otherLocation, otherMargin, told, link);
         }
     }
 

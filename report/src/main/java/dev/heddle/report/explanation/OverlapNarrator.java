@@ -3,8 +3,10 @@ package dev.heddle.report.explanation;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation.Overlap;
 import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.script.ScriptClient;
+import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.world.log.Note;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -24,6 +27,10 @@ final class OverlapNarrator {
 
     private static final int MAX_STEPS_PER_REQUEST = 9;
     private static final int MAX_SETUP_NAMES = 4;
+    private static final int MAX_REPLY_LENGTH = 80;
+    /** Matches the parts of a statement that take much room, and say nothing about an overlap. */
+    private static final Pattern TIMESTAMP = Pattern.compile("'\\d{4}-\\d\\d-\\d\\d[ T][\\d:.+]*'");
+    private static final Pattern END_OF_UUID = Pattern.compile("(?<=\\p{XDigit}{8})(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     /** The kinds of step that a request has, the most telling first. */
     private enum Role {
@@ -38,6 +45,8 @@ final class OverlapNarrator {
     private final Script script;
     private final Overlap overlap;
     private final Violation violation;
+    /** True if a table differs that some statement names. Statements on other tables are then left out. */
+    private final boolean rowsDiffer;
 
     OverlapNarrator(Sentences sentences, Script script, Violation violation) {
         this.sentences = sentences;
@@ -45,6 +54,7 @@ final class OverlapNarrator {
         this.violation = violation;
         execution = sentences.execution();
         overlap = (Overlap) script.perturbation();
+        rowsDiffer = IntStream.range(0, execution.size()).anyMatch(this::isAboutDifference);
     }
 
     Explanation explanation() {
@@ -57,7 +67,7 @@ final class OverlapNarrator {
         Lines lines = new Lines(sentences, told, List.of());
         List<Explanation.Line> all = IntStream.range(0, execution.size())
                 .filter(step -> told.contains(step) || sentences.of(step).weight() > Sentences.SILENT)
-                .mapToObj(step -> told.contains(step) ? lines.line(step).saying(text(step, meeting)) : lines.line(step))
+                .mapToObj(step -> told.contains(step) ? shortened(lines.line(step), meeting) : lines.line(step))
                 .toList();
         SideBySide columns =
                 new SideBySide(setup(), heading("A", overlap.first()), heading("B", overlap.second()), ofSecond);
@@ -78,12 +88,11 @@ final class OverlapNarrator {
         return names.isEmpty() ? "" : "After " + Excerpt.ofList(names, MAX_SETUP_NAMES) + ":";
     }
 
-    /** Returns a request's steps. Statements say all that matters, so other steps are shown only without them. */
     private List<Integer> mostTelling(String client, int meeting) {
         List<Integer> own = execution.stepsCausedBy(client).skip(1)
                 .filter(step -> sentences.of(step).weight() > Sentences.FAINT).boxed().toList();
         boolean hasStatements = own.stream().anyMatch(step -> !statementsOf(step).isEmpty());
-        return own.stream().filter(step -> !hasStatements || roleOf(step) != Role.OTHER || changesMemory(step))
+        return own.stream().filter(step -> !hasStatements || mattersBesideStatements(step))
                 .sorted(Comparator.comparing(this::roleOf).thenComparing(step -> !isAboutDifference(step))
                         .thenComparing(step -> -sentences.of(step).weight())
                         .thenComparing(step -> Math.abs(step - meeting)))
@@ -92,7 +101,7 @@ final class OverlapNarrator {
 
     private Role roleOf(int step) {
         List<Note> statements = statementsOf(step);
-        if (!execution.step(step).output().replies().isEmpty() || sentences.isAbsence(step)) {
+        if (execution.replyIn(step).isPresent() || sentences.isAbsence(step)) {
             return Role.REPLY_OR_ERROR;
         }
         if (statements.isEmpty()) {
@@ -101,10 +110,20 @@ final class OverlapNarrator {
         return statements.stream().allMatch(note -> note.kind() == Note.Kind.READ) ? Role.READ : Role.WRITE;
     }
 
-    /** Returns true for a step that may explain a stale read. If rows differ, the statements explain that. */
-    private boolean changesMemory(int step) {
-        boolean rowsDiffer = IntStream.range(0, execution.size()).anyMatch(this::isAboutDifference);
-        return !rowsDiffer && sentences.of(step).effects().stream().anyMatch(note -> note.kind() == Note.Kind.WRITE);
+    private boolean mattersBesideStatements(int step) {
+        return switch (roleOf(step)) {
+            case REPLY_OR_ERROR, WRITE -> true;
+            // A query matters if either request writes to its table.
+            case READ -> !rowsDiffer || statementsOf(step).stream().map(Note::about).anyMatch(this::isWritten);
+            // If the rows are right, the bug is in memory.
+            case OTHER -> !rowsDiffer
+                    && sentences.of(step).effects().stream().anyMatch(note -> note.kind() == Note.Kind.WRITE);
+        };
+    }
+
+    private boolean isWritten(String table) {
+        return ScriptClient.OF_PAIR.stream().flatMapToInt(execution::stepsCausedBy).mapToObj(this::statementsOf)
+                .flatMap(List::stream).anyMatch(note -> note.kind() != Note.Kind.READ && note.about().equals(table));
     }
 
     private boolean isAboutDifference(int step) {
@@ -113,8 +132,18 @@ final class OverlapNarrator {
     }
 
     private List<Note> statementsOf(int step) {
-        return sentences.of(step).effects().stream()
-                .filter(note -> note.clause().is(Clause.Type.SQL_STATEMENT)).toList();
+        List<Note> effects = sentences.of(step).effects();
+        List<Note> run = effects.stream().filter(note -> note.clause().is(Clause.Type.SQL_STATEMENT)).toList();
+        // A statement may also be blocked or rejected.
+        return !run.isEmpty()
+                ? run
+                : effects.stream().filter(note -> !note.clause().values(Clause.Type.CONNECTION).isEmpty()).toList();
+    }
+
+    private Explanation.Line shortened(Explanation.Line line, int meeting) {
+        int step = line.step() - 1;
+        return line.saying(text(step, meeting),
+                statementsOf(step).stream().map(Note::location).findFirst().orElse(line.location()));
     }
 
     private String text(int step, int meeting) {
@@ -124,10 +153,18 @@ final class OverlapNarrator {
         }
         List<Note> statements = statementsOf(step);
         if (!statements.isEmpty()) {
-            return statements.stream().map(note -> note.clause().without(Clause.Type.CONNECTION).words())
-                    .collect(Collectors.joining(", and "));
+            return statements.stream().map(OverlapNarrator::words).collect(Collectors.joining(", and "));
         }
-        return execution.step(step).output().replies().stream().findFirst()
-                .map(reply -> "gets the reply " + Excerpt.ofValue(reply.text())).orElse(sentences.of(step).text());
+        return execution.replyIn(step).map(OverlapNarrator::words).orElse(sentences.of(step).text());
+    }
+
+    private static String words(Note statement) {
+        String words = statement.clause().without(Clause.Type.CONNECTION).words();
+        words = END_OF_UUID.matcher(TIMESTAMP.matcher(words).replaceAll("…")).replaceAll("…");
+        return statement.clause().is(Clause.Type.SQL_STATEMENT) ? words : "the database " + words;
+    }
+
+    private static String words(Reply reply) {
+        return "gets " + (reply.status() > 0 ? reply.status() : Excerpt.of(Secrets.mask(reply.text()), MAX_REPLY_LENGTH));
     }
 }

@@ -63,6 +63,7 @@ final class PageData {
                         .put("passing", explanation.passing().stream().filter(Line::told).filter(this::reserve)
                                 .toList())
                         .put("ending", explanation.ending().stream().map(Clipping::clip).filter(this::reserve).toList())
+                        .put("columns", explanation.columns().filter(this::reserve))
                         .put("decisive", explanation.conclusion().decisive()));
         reserve(JsonEvents.object(diagram, List.of(), List.of()));
         Json sources = new Json();

@@ -15,7 +15,8 @@ class ExplanationView {
     const title = view === "passing" ? "Conclusion, with the step numbers of the failing execution" : "Conclusion";
     $("ending").replaceChildren(html("h2", null, title), ...explanation.ending.map(text => html("p", null, text)));
     $("sequence").hidden = view === "all";
-    this.sequence = view === "all" ? null : new SequenceDiagram(this.execution, view, line => this.#select(line));
+    const Diagram = explanation.columns ? TwoColumns : SequenceDiagram;
+    this.sequence = view === "all" ? null : new Diagram(this.execution, view, line => this.#select(line));
     this.selectDecisive();
   }
 

@@ -7,6 +7,16 @@ const NARROW_COLUMN_PIXELS = 44;
 /** The distances from a lifeline at which arrows run down, innermost first. They avoid the arrowheads. */
 const TRACK_PIXELS = [6, 18, 23, 28];
 
+/** Highlights the row of a line and scrolls to it. Only that row, or else the first, is a tab stop. */
+function highlight(rows, line) {
+  const [first] = rows.keys();
+  rows.forEach((row, own) => {
+    row.setAttribute("aria-current", own === line);
+    row.tabIndex = own === (line ?? first) ? 0 : -1;
+  });
+  rows.get(line)?.scrollIntoView({block: "nearest"});
+}
+
 class SequenceDiagram {
   /** @param side "failing" or "passing" */
   constructor(execution, side, onSelect) {
@@ -35,15 +45,10 @@ class SequenceDiagram {
       : line === this.lines.find(each => each.link.mark === "DIVERGENCE");
   }
 
-  /** Highlights a line and scrolls to it. Only that line, or else the first, is a tab stop. */
   select(line) {
     this.selected = line;
-    this.rows.forEach((row, own) => {
-      row.setAttribute("aria-current", own === line);
-      row.tabIndex = own === (line ?? this.lines[0]) ? 0 : -1;
-    });
+    highlight(this.rows, line);
     this.draw();
-    this.rows.get(line)?.scrollIntoView({block: "nearest"});
   }
 
   /** Returns the node or client that begins the path in a name, or an empty string. Tests have no nodes. */

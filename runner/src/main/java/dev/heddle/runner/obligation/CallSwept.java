@@ -2,6 +2,7 @@ package dev.heddle.runner.obligation;
 
 import dev.heddle.harness.search.sweep.Matrix;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +12,9 @@ import java.util.concurrent.TimeUnit;
  * The obligation that a call which a request causes has failed in at least one way.
  *
  * @param trials the states of the call's trials
+ * @param estimate the end of a sentence about the time that all calls need, or an empty string
  */
-record CallSwept(String subject, List<Matrix.CellStatus> trials) implements Obligation {
+record CallSwept(String subject, List<Matrix.CellStatus> trials, String estimate) implements Obligation {
     @Override
     public ObligationType type() {
         return ObligationType.SWEPT;
@@ -26,7 +28,7 @@ record CallSwept(String subject, List<Matrix.CellStatus> trials) implements Obli
         }
         if (trials.contains(Matrix.CellStatus.NOT_TRIED)) {
             return Assessment.missing(this, "the time ran out before a fault was tried at '" + subject + "';"
-                    + " increase the time limit" + estimate(observed));
+                    + " increase the time limit" + estimate);
         }
         if (trials.contains(Matrix.CellStatus.UNDECIDED)) {
             return Assessment.refuted(this, "each trial that made the call '" + subject + "' fail reached a limit"
@@ -46,13 +48,14 @@ record CallSwept(String subject, List<Matrix.CellStatus> trials) implements Obli
                 byCall.computeIfAbsent(cell.row(), first -> new ArrayList<>()).add(cell.status());
             }
         }
-        return byCall.keySet().stream().map(row -> new CallSwept(row.site().words(), byCall.get(row))).toList();
+        String estimate = timeFor(byCall.values(), observed);
+        return byCall.keySet().stream().map(row -> new CallSwept(row.site().words(), byCall.get(row), estimate))
+                .toList();
     }
 
     /** Extrapolates the time for all calls. It errs on the long side, because the time so far includes the surveys. */
-    static String estimate(Observed observed) {
-        List<CallSwept> calls = allOf(observed);
-        long done = calls.stream().filter(call -> call.trials.contains(Matrix.CellStatus.PASSED)).count();
+    private static String timeFor(Collection<List<Matrix.CellStatus>> calls, Observed observed) {
+        long done = calls.stream().filter(trials -> trials.contains(Matrix.CellStatus.PASSED)).count();
         if (done == 0 || done == calls.size()) {
             return "";
         }

@@ -16,6 +16,14 @@ import java.util.stream.Stream;
 record Observed(Tally tally) {
     static final String NOTHING = "the search checked nothing: ";
 
+    /** The random executions after which a default search stops waiting, for example for a request that is wrong. */
+    private static final int MAX_AWAITING_EXECUTIONS = 30;
+
+    /** Returns true if there have been too few random executions to rely on their proportions. */
+    boolean mayChange() {
+        return executions() < MAX_AWAITING_EXECUTIONS;
+    }
+
     long executions() {
         return tally.executions();
     }

@@ -21,8 +21,11 @@ record ProcessStarted(String subject) implements Obligation {
         }
         long failed = failure.map(observed::count).orElse(0L);
         if (failed > 0 && failed >= observed.count(cameUp)) {
-            return Assessment.refuted(
-                    this, subject + " did not come up in " + observed.share(failed) + ": " + failure.get().text());
+            String reason = subject + " did not come up in " + observed.share(failed) + ": " + failure.get().text();
+            // If the process can start, faults may have kept it down in the first few executions.
+            return observed.has(cameUp) && observed.mayChange()
+                    ? Assessment.missing(this, reason)
+                    : Assessment.refuted(this, reason);
         }
         if (observed.has(cameUp)) {
             return Assessment.met(this);

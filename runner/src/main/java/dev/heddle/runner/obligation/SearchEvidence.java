@@ -16,11 +16,10 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
     /** The obligations that an execution without faults is the most likely to meet. */
     private static final Set<ObligationType> WITHOUT_FAULTS = EnumSet.of(ObligationType.STARTED,
             ObligationType.SESSIONS, ObligationType.SERVED, ObligationType.CONNECTED, ObligationType.DECIDED);
-    /** The random executions after which a default search stops waiting, for example for a request that is wrong. */
-    private static final int MAX_AWAITING_EXECUTIONS = 30;
+    
 
     /** The time after which a default search stops waiting for the comparisons that no pass needs. */
-    private static final long MAX_COMPARING_NANOS = TimeUnit.MINUTES.toNanos(4);
+    private static final long MAX_COMPARING_NANOS = TimeUnit.SECONDS.toNanos(210);
 
     /**
      * The part of a search that a tally covers.
@@ -137,7 +136,7 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
 
     /** Returns the names of the unmet obligations that are worth more time. */
     private List<String> awaited() {
-        boolean mayChange = tally.executions() < MAX_AWAITING_EXECUTIONS;
+        boolean mayChange = new Observed(tally).mayChange();
         Stream<String> unmet = assessments().stream().filter(one -> one.type().needsTrials()
                 ? one.state() == Assessment.State.MISSING
                 : one.preventsPass() && mayChange && one.type() != ObligationType.REPEATABLE).map(Assessment::name);

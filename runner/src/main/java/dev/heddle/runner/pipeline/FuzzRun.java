@@ -64,7 +64,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         failures.forEach(pipeline::run);
         List<ScenarioWarning> warnings = new ArrayList<>();
         search.warnings().forEach(saved -> warnings.add(new ScenarioWarning(this, saved, warnings.size())));
-        warnings.forEach(pipeline::run);
+        ScenarioWarning.worthExplaining(warnings).forEach(pipeline::run);
         failures.stream().filter(ScenarioFailure::failedVerification).map(ScenarioFailure::summary).forEach(found);
         boolean mayPass = failures.isEmpty() && !context.control().stopRequested();
         SearchEvidence evidence =

@@ -1,5 +1,6 @@
 package dev.heddle.runner.pipeline;
 
+import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.search.FailingExecution;
@@ -7,6 +8,7 @@ import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Tuning;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Recordings;
+import dev.heddle.runner.RunContext;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.explain.Explainer;
@@ -64,7 +66,7 @@ final class ScenarioFailure implements Counterexample {
             return;
         }
         Execution found = Execution.of(run.target().target().nodes(), failing.schedule(), violation(), failing.cost());
-        minimized = new Minimization(run.context(), recordings, run.files(), run.plan().minimizing())
+        minimized = new Minimization(verifying(), recordings, run.files(), run.plan().minimizing())
                 .run(found, all.indexOf(this));
     }
 
@@ -84,7 +86,7 @@ final class ScenarioFailure implements Counterexample {
         }
         run.context().listener().begins("explaining " + schedule.getFileName());
         ReplayCheck.Attempt check =
-                new ReplayCheck(run.context(), recordings, run.files()).of(schedule, failing.schedule());
+                new ReplayCheck(verifying(), recordings, run.files()).of(schedule, failing.schedule());
         explanation = explainer.explain(failing.schedule(), violation(), Map.of(), check::start);
         ReplayCheck.Verified verified = check.finish(RunFiles.name("unrepeatable", all.indexOf(this), ".schedule"));
         schedule = verified.file();
@@ -97,11 +99,24 @@ final class ScenarioFailure implements Counterexample {
     @Override
     public void save() {
         if (replayable()) {
-            boolean primary = this == Collections.min(
-                    all, Comparator.comparing(ScenarioFailure::summary, FailureSummary.PRECEDENCE));
-            page = explainer.savePage(primary ? Explainer.PAGE : RunFiles.name("found", all.indexOf(this), ".html"),
+            page = explainer.savePage(isPrimary() ? Explainer.PAGE : RunFiles.name("found", all.indexOf(this), ".html"),
                     shown(), explanation(), all.size() > 1 || run.plan().options().keepGoing() ? RunSummary.SUMMARY : null);
         }
+    }
+
+    private boolean isPrimary() {
+        return this == Collections.min(all, Comparator.comparing(ScenarioFailure::summary, FailureSummary.PRECEDENCE));
+    }
+
+    /**
+     * Returns the context for a replay in a fresh JVM. The search has confirmed each finding from a fresh start, so of
+     * those that take half a minute to replay, only the first is checked once more.
+     */
+    private RunContext verifying() {
+        boolean isExpensive = failing.cost() > Tuning.EXPENSIVE_STEPS;
+        return isExpensive && Script.isScript(failing.schedule().events()) && !isPrimary()
+                ? run.context().withoutVerifying()
+                : run.context();
     }
 
     /** Returns the schedules of the page. Showing the original beside the minimized one takes a replay. */

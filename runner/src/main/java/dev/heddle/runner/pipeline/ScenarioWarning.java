@@ -1,7 +1,9 @@
 package dev.heddle.runner.pipeline;
 
+import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
+import dev.heddle.minimizer.Tuning;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Recordings;
 import dev.heddle.runner.Verification;
@@ -13,15 +15,21 @@ import dev.heddle.runner.save.CounterexampleFiles;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.RunSummary;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A finding that may be intended. The search has confirmed it from a fresh start, and has left out the requests that
  * it does not seem to need. It gets an explanation and a page, but is not worth the time to minimize it.
  */
 final class ScenarioWarning implements Counterexample {
+
+    /** The most warnings that get a page if a replay takes seconds. The others get one when they are replayed. */
+    private static final int MAX_EXPENSIVE = 3;
 
     private final FuzzRun run;
     private final CounterexampleFiles.Saved saved;
@@ -38,7 +46,17 @@ final class ScenarioWarning implements Counterexample {
         this.number = number;
         violation = ((Outcome.Violated) saved.failing().outcome()).violation();
         explainer = new Explainer(run.context(), new Recordings(run.target()), run.files());
-        explanation = Explainer.interrupted(violation);
+        explanation = new Explanation(violation.headline(), List.of(), List.of(),
+                new Explanation.Conclusion(violation.evidence().differences(), false, null, 0));
+    }
+
+    /** Returns the warnings whose steps are explained. A server error comes last, as its exception says most. */
+    static Stream<ScenarioWarning> worthExplaining(List<ScenarioWarning> all) {
+        Map<Boolean, List<ScenarioWarning>> byCost = all.stream().collect(
+                Collectors.partitioningBy(warning -> warning.saved.failing().cost() > Tuning.EXPENSIVE_STEPS));
+        Comparator<ScenarioWarning> errorsLast =
+                Comparator.comparing(warning -> warning.violation.invariant().equals(SelfCheck.NO_SERVER_ERROR.id()));
+        return Stream.concat(byCost.get(false).stream(), byCost.get(true).stream().sorted(errorsLast).limit(MAX_EXPENSIVE));
     }
 
     @Override

@@ -116,7 +116,8 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
     public List<String> warningLines() {
         List<String> lines = new ArrayList<>(List.of(problem.headline()));
         explained.conclusion.forEach(sentence -> lines.add("  " + sentence));
-        explained.page.or(found.schedule::file).ifPresent(file -> lines.add("  see " + file));
+        explained.page.map(page -> "  see " + page)
+                .or(() -> found.schedule.file().map(file -> "  for its steps, replay " + file)).ifPresent(lines::add);
         return lines;
     }
 

@@ -1,6 +1,8 @@
 package dev.heddle.lockstep;
 
 import dev.heddle.harness.search.watchdog.Watchdog;
+import dev.heddle.harness.world.call.CallLog;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.delivery.Timer;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.SimulatedThread;
@@ -91,6 +93,8 @@ public final class LockstepService {
         /** The relay to the client, or null unless the process serves a simulated client. */
         Relay relay;
 
+        /** The request whose statement the process runs. It may wait for a lock that another request releases. */
+        ClientRequest request = ClientRequest.NONE;
         private boolean submitted;
         private long deadlineMicros = LockstepProcess.NEVER;
         private Timer timer;
@@ -102,11 +106,15 @@ public final class LockstepService {
         void reschedule() {
             if (!submitted && !process.hasEnded() && (process.isCommitting() || process.runnable)) {
                 submitted = true;
+                CallLog calls = host.port().calls();
+                ClientRequest waker = calls.request();
+                calls.workFor(request);
                 if (process.isCommitting()) {
                     host.submitFor(relay.connection, "commit", this::resume);
                 } else {
                     host.submit("signal", this::resume);
                 }
+                calls.workFor(waker);
             }
             long next = process.hasEnded() || submitted ? LockstepProcess.NEVER : process.deadlineMicros();
             if (next != deadlineMicros || timer != null && !timer.armed()) {
@@ -187,6 +195,7 @@ public final class LockstepService {
                 reschedule();
                 return;
             }
+            steps.request = host.port().calls().request();
             ClientSocket client = steps.process.client();
             client.send(request);
             if (connection.isOver()) {

@@ -17,7 +17,18 @@ import java.util.stream.Stream;
  *
  * @param setup the requests that lead to the state in which the perturbation happens
  */
-public record Script(List<ListedSend> setup, Perturbation perturbation, Waits waits) {
+public record Script(List<ListedSend> setup, Perturbation perturbation, Waits waits, Habits habits) {
+
+    /**
+     * The facts about the service that its serial runs have shown.
+     *
+     * @param stateless true if it keeps nothing in memory, so that restoring its rows is as good as a new start
+     * @param unread the names of the reads that cannot be used to observe an outcome, because they write, or are
+     *     answered from memory that no reset clears
+     */
+    public record Habits(boolean stateless, List<String> unread) {
+        public static final Habits UNKNOWN = new Habits(false, List.of());
+    }
     /**
      * The times for which a script waits, in seconds.
      *
@@ -50,6 +61,11 @@ public record Script(List<ListedSend> setup, Perturbation perturbation, Waits wa
         setup = List.copyOf(setup);
     }
 
+    /** Returns a plain serial run. */
+    public static Script serial(List<ListedSend> sends, Waits waits) {
+        return new Script(sends, Perturbation.NONE, waits, Habits.UNKNOWN);
+    }
+
     /** Returns true if a schedule is a script. */
     public static boolean isScript(List<Event> events) {
         return events.stream().anyMatch(ScriptLine.class::isInstance);
@@ -70,15 +86,19 @@ public record Script(List<ListedSend> setup, Perturbation perturbation, Waits wa
     }
 
     public Script with(Perturbation other) {
-        return new Script(setup, other, waits);
+        return new Script(setup, other, waits, habits);
     }
 
     public Script with(Waits other) {
-        return new Script(setup, perturbation, other);
+        return new Script(setup, perturbation, other, habits);
     }
 
     public Script withSetup(List<ListedSend> other) {
-        return new Script(other, perturbation, waits);
+        return new Script(other, perturbation, waits, habits);
+    }
+
+    public boolean stateless() {
+        return habits.stateless;
     }
 
     /** Returns all requests in order. */

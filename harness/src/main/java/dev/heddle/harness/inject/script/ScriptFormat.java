@@ -34,12 +34,23 @@ final class ScriptFormat {
     }
 
     Script read() {
+        Script.Habits habits = readHabits();
         int start = take(Keyword.WAIT).map(ScriptLine::seconds).orElse(0);
         int pace = take(Keyword.PACE).map(ScriptLine::seconds).orElse(Script.Waits.SHORTEST.pace());
         Deque<ListedSend> setup = new ArrayDeque<>(readSends());
         Perturbation perturbation = readPerturbation(setup);
         int healing = expect(Keyword.CHECK).seconds();
-        return new Script(List.copyOf(setup), perturbation, new Script.Waits(start, Math.max(1, pace), 0, healing));
+        Script.Waits waits = new Script.Waits(start, Math.max(1, pace), 0, healing);
+        return new Script(List.copyOf(setup), perturbation, waits, habits);
+    }
+
+    private Script.Habits readHabits() {
+        boolean stateless = take(Keyword.STATE).isPresent();
+        List<String> reads = new ArrayList<>();
+        while (isNext(Keyword.UNREAD)) {
+            reads.add(Escapes.unescape(unread.remove().text()));
+        }
+        return new Script.Habits(stateless, reads);
     }
 
     private List<ListedSend> readSends() {
@@ -114,6 +125,10 @@ final class ScriptFormat {
 
     static List<Event> write(Script script) {
         List<Event> lines = new ArrayList<>();
+        if (script.stateless()) {
+            lines.add(new ScriptLine(Keyword.STATE, "in rows"));
+        }
+        script.habits().unread().forEach(read -> lines.add(new ScriptLine(Keyword.UNREAD, Escapes.escape(read))));
         if (script.waits().start() > 0) {
             lines.add(new ScriptLine(Keyword.WAIT, script.waits().start() + "s"));
         }

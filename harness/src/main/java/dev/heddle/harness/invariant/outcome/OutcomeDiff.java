@@ -109,13 +109,16 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
         List<String> clauses = new ArrayList<>();
         for (FactSource source : sources()) {
             List<Fact> unmatched = new ArrayList<>(ofSource(missing, source));
+            List<String> changes = new ArrayList<>();
+            // A whole record too many or too few says more than a changed value, so it comes first.
             for (Fact fact : ofSource(extra, source)) {
                 Optional<Fact> counterpart =
                         unmatched.stream().min(Comparator.comparing(other -> differingFields(fact, other).size()));
                 counterpart.ifPresent(unmatched::remove);
-                clauses.add(counterpart.map(other -> changed(fact, other)).orElseGet(() -> added(fact)));
+                counterpart.ifPresentOrElse(other -> changes.add(changed(fact, other)), () -> clauses.add(added(fact)));
             }
             unmatched.forEach(fact -> clauses.add(lacking(fact)));
+            clauses.addAll(changes);
         }
         return clauses;
     }
@@ -137,8 +140,11 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
         }
         List<String> parts = new ArrayList<>();
         for (String field : fields) {
-            parts.add((parts.isEmpty() ? actual.source().nameOf(field) : field) + " is " + shown(actual, field)
-                    + ", not " + shown(expected, field));
+            String name = parts.isEmpty() ? actual.source().nameOf(field) : field;
+            // Secrets and long values may look alike.
+            parts.add(shown(actual, field).equals(shown(expected, field))
+                    ? name + " has another value"
+                    : name + " is " + shown(actual, field) + ", not " + shown(expected, field));
         }
         return String.join(", and ", parts.subList(0, Math.min(parts.size(), MAX_FIELDS)));
     }

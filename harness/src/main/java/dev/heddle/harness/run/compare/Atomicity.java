@@ -55,7 +55,7 @@ final class Atomicity extends SerialOrders {
         String claim = failed.send().name() + " " + exchange.result() + " when '" + call + "' fails ("
                 + failed.fault().words() + "), and " + effect;
         Transcript done = references.runs().get(references().get(references().size() - 1));
-        return run.finding(new Verdict(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), failed.send().name(),
+        return run.finding(new Verdict(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), run.kindOf(failed.send()),
                 lastDifference(done, references), sentences);
     }
 }

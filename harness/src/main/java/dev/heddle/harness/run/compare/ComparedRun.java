@@ -23,6 +23,13 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
         return list.find(send.command()).orElseThrow().semantics();
     }
 
+    /** Returns a request without its values. Requests of one kind run the same code, and so have the same bugs. */
+    String kindOf(ListedSend send) {
+        String kind = list.find(send.command()).orElseThrow().kind();
+        // Two edits of different fields can show a bug that two equal requests cannot.
+        return send.command().equals(send.name()) ? kind : kind + " of one field";
+    }
+
     /** Returns the requests that took part in the perturbation. */
     List<Exchange> compared() {
         return transcript.compared();
@@ -30,7 +37,7 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
 
     /** Returns the words of a difference, on one line. */
     static String words(OutcomeDiff difference) {
-        List<String> clauses = difference.clauses();
+        List<String> clauses = core(difference).clauses();
         String shown = String.join("; ", clauses.subList(0, Math.min(clauses.size(), MAX_CLAUSES)));
         int omitted = clauses.size() - MAX_CLAUSES;
         return omitted > 0 ? shown + "; and " + Quantity.of(omitted, "more difference") : shown;
@@ -53,7 +60,7 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
         List<String> places = core.sources().stream().map(FactSource::name).distinct().toList();
         String firstClause = core.clauses().stream().findFirst().map(": "::concat).orElse("");
         Violation violation = new Violation(verdict.check.id(), List.of(),
-                places.isEmpty() ? kind : kind + " in " + String.join(", ", places), verdict.claim + firstClause);
+                kind, verdict.claim + firstClause);
         return new Finding(violation.with(Evidence.ofDifferences(places, sentences)), verdict.weight,
                 String.join("; ", core.clauses()));
     }

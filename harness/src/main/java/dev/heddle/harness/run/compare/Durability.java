@@ -41,7 +41,8 @@ final class Durability implements Expectation {
         this.run = run;
         this.restart = restart;
         withoutCrash = run.script().with(new Restart(restart.send(), Restart.Stop.NONE, restart.later()));
-        withoutRequests = new Script(List.of(), Perturbation.NONE, run.script().waits().withHealing(0));
+        withoutRequests = run.script().withSetup(List.of()).with(Perturbation.NONE)
+                .with(run.script().waits().withHealing(0));
     }
 
     /** A way in which the run after the restart differs from the reference. */

@@ -7,6 +7,7 @@ import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.Finding.Weight;
 import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
 import dev.heddle.harness.run.compare.ComparedRun.Verdict;
 import dev.heddle.harness.run.script.Exchange;
@@ -23,6 +24,9 @@ import java.util.stream.Collectors;
  * refused requests may be left out. See ACIDRain (Warszawski and Bailis, SIGMOD 2017).
  */
 final class Isolation extends SerialOrders {
+    /** The further observations that a job may need for two requests. Each comes after twice the time of the last. */
+    private static final int BACKLOG_MOMENTS = 2;
+
     private final List<Slot> slots = new ArrayList<>();
 
     Isolation(ComparedRun run, Overlap overlap) {
@@ -109,7 +113,14 @@ final class Isolation extends SerialOrders {
 
     @Override
     public boolean isMetBy(References references) {
-        return healedAt(references).stream().anyMatch(moment -> moment <= serialLag(references));
+        return healedAt(references).stream().anyMatch(moment -> moment <= serialLag(references)
+                || moment <= serialLag(references) + BACKLOG_MOMENTS && isBacklog(moment - 1, references));
+    }
+
+    /** Returns true if more than reads differ at a moment. If that heals soon, some background job had work left. */
+    private boolean isBacklog(int moment, References references) {
+        return smallestDifferenceAt(moment, admissible(references), references).sources().stream()
+                .anyMatch(source -> source.kind() != FactSource.SourceKind.READ);
     }
 
     /** Returns the index of the moment from which on the outcome is that of a serial order, if there is one. */
@@ -145,7 +156,7 @@ final class Isolation extends SerialOrders {
                 moment, orders.isEmpty() ? List.copyOf(references.runs().values()) : orders, references);
         List<String> sentences = references.runs().keySet().stream()
                 .map(order -> sentence(order, moment, references)).toList();
-        String names = slots.stream().map(slot -> slot.send().name()).sorted().collect(Collectors.joining(" with "));
+        String names = slots.stream().map(slot -> run.kindOf(slot.send())).sorted().collect(Collectors.joining(" with "));
         if (healed.isPresent()) {
             List<Transcript.Sample> samples = run.transcript().observations();
             String claim = "for " + samples.get(moment).seconds() + " to " + samples.get(moment + 1).seconds()

@@ -62,16 +62,17 @@ final class NoEffect extends SerialOrders {
     @Override
     public Finding findingGiven(References references) {
         String name = exchange().send().name();
+        String kind = run.kindOf(exchange().send());
         OutcomeDiff difference = difference(references);
         List<String> sentences = List.of("Compared with a run without it: " + ComparedRun.words(difference) + ".");
         if (isRefused()) {
             String claim = name + " " + exchange().result() + ", but is left half done";
             return run.finding(
-                    new Verdict(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), name, difference, sentences);
+                    new Verdict(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), kind + " refused", difference, sentences);
         }
         boolean isRead = run.semanticsOf(exchange().send()) == ListedRequest.Semantics.READ;
         String claim = (isRead ? name : "repeating " + name) + " changes what is read";
         return run.finding(
-                new Verdict(SelfCheck.IDEMPOTENCE, Finding.Weight.WARNING, claim), name, difference, sentences);
+                new Verdict(SelfCheck.IDEMPOTENCE, Finding.Weight.WARNING, claim), kind, difference, sentences);
     }
 }

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 public record CallRecord(CallId id, CallSite site, String statement, boolean writesFile,
         Map<CallFault, List<String>> moves) {
 
+    private static final Pattern WRITE = Pattern.compile("insert|update|delete|merge");
     private static final Pattern HOUSEKEEPING = Pattern.compile("login|show|set|begin|start|select|empty statement");
 
     /** Returns the record of a call that has completed. */
@@ -43,6 +44,11 @@ public record CallRecord(CallId id, CallSite site, String statement, boolean wri
     /** Returns true if the call may change something at its peer. */
     public boolean changesPeer() {
         return site.consequence() != CallPurpose.Consequence.NONE;
+    }
+
+    /** Returns true for a statement that inserts, updates or deletes. */
+    public boolean writesRows() {
+        return WRITE.matcher(id.route().purpose()).lookingAt() && !statement.isEmpty();
     }
 
     /** Returns true for a call with which a driver opens, configures or tests its connection. */

@@ -20,7 +20,11 @@ import dev.heddle.harness.world.delivery.Pending;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -37,7 +41,7 @@ public final class ScriptClient {
     /** The time in which a message without a reply address is answered, if at all. */
     private static final Duration ONE_WAY_TIME = Duration.ofSeconds(1);
 
-    /** The age from which a login is repeated before a perturbation, in which it must not expire. */
+    /** The age from which a login is repeated before a perturbation, unless logins are known to last longer. */
     private static final Duration MAX_LOGIN_AGE = Duration.ofSeconds(20);
 
     private final World world;
@@ -52,10 +56,15 @@ public final class ScriptClient {
     /** The requests that have led to the current state. */
     private List<ListedSend> history = new ArrayList<>();
 
-    /** The time of the oldest login that is still in use, or {@link Long#MAX_VALUE} if there is none. */
-    private long loginNanos = Long.MAX_VALUE;
+    /** The time of each login that is in use. */
+    private Map<String, Long> loginNanos = new HashMap<>();
+    private Duration maxLoginAge = MAX_LOGIN_AGE;
+    private Duration provenLoginAge = Duration.ZERO;
 
     private boolean observesReads = true;
+    private List<String> unread = List.of();
+    /** The data of the last observation. */
+    private List<Fact> observed = List.of();
 
     ScriptClient(World world, Workload workload, ScriptClock clock) {
         this.world = world;
@@ -159,15 +168,38 @@ public final class ScriptClient {
             return Routine.of(attempt.complete(), clock.pause(pace), Routine.run(() -> {
                 attempt.capture();
                 remember(send);
-                result.accept(attempt.finish());
+                Exchange exchange = attempt.finish();
+                noteLoginAge(exchange, pace);
+                result.accept(exchange);
             }));
         });
+    }
+
+    /** Only a write shows that its login is valid, since a read may be open to all. */
+    private void noteLoginAge(Exchange exchange, Duration sinceReply) {
+        ListedRequest request = request(exchange.send());
+        if (exchange.succeeded() && !request.isRead()) {
+            request.links().logins().stream().filter(loginNanos::containsKey)
+                    .map(login -> Duration.ofNanos(clock.nowNanos() - loginNanos.get(login)).minus(sinceReply))
+                    .min(Comparator.naturalOrder()).filter(age -> age.compareTo(provenLoginAge) > 0)
+                    .ifPresent(age -> provenLoginAge = age);
+        }
+    }
+
+    /** Returns the age of the oldest login with which a write has succeeded. */
+    public Duration provenLoginAge() {
+        return provenLoginAge;
+    }
+
+    /** Lets logins grow older before they are repeated. Checking a password is slow on purpose. */
+    public void trustLoginsFor(Duration age) {
+        maxLoginAge = Collections.max(List.of(age, MAX_LOGIN_AGE));
     }
 
     void remember(ListedSend send) {
         history.add(send);
         if (logins().contains(send.name())) {
-            loginNanos = Math.min(loginNanos, clock.nowNanos());
+            loginNanos.put(send.name(), clock.nowNanos());
         }
     }
 
@@ -177,12 +209,12 @@ public final class ScriptClient {
 
     /** Returns a routine that repeats all logins so far. */
     Routine logInAgain() {
-        return Routine.of(Routine.run(() -> loginNanos = clock.nowNanos()), logIn(logins()));
+        return logIn(logins());
     }
 
     /** Returns true if a login may be about to expire. */
     public boolean hasOldLogin() {
-        return clock.nowNanos() - MAX_LOGIN_AGE.toNanos() > loginNanos;
+        return loginNanos.values().stream().anyMatch(nanos -> clock.nowNanos() - nanos > maxLoginAge.toNanos());
     }
 
     /** Returns a routine that repeats the logins if one is old. */
@@ -197,6 +229,7 @@ public final class ScriptClient {
                     return Routine.of(attempt.send(), attempt.awaitReply(), Routine.run(() -> {
                         attempt.capture();
                         attempt.finish();
+                        loginNanos.put(login.name(), clock.nowNanos());
                     }));
                 }));
     }
@@ -205,6 +238,13 @@ public final class ScriptClient {
     public void observeReads(boolean wanted) {
         observesReads = wanted;
     }
+
+    /** Makes observations leave out the reads with the given names. */
+    public void leaveOutReads(List<String> names) {
+        unread = names;
+    }
+
+    
 
     /** Returns the state that later observations are compared with. */
     public StartingState startingState() {
@@ -218,16 +258,22 @@ public final class ScriptClient {
     public Routine observe(StartingState start, long seconds, Consumer<Transcript.Sample> result) {
         return Routine.later(() -> {
             List<Fact> kept = session.keptFacts();
+            observed = kept;
             List<Fact> others = new ArrayList<>(session.actorFacts());
             List<Exchange> replies = new ArrayList<>();
-            List<ListedRequest> reads = list.requests().stream()
-                    .filter(request -> observesReads && request.isRead() && session.canSend(request.name())).toList();
+            List<ListedRequest> reads = list.requests().stream().filter(ListedRequest::isRead).filter(
+                    read -> observesReads && !unread.contains(read.name()) && session.canSend(read.name())).toList();
             return Routine.of(Routine.forEach(reads, read -> read(read, replies::add)), Routine.run(() -> {
                 replies.forEach(reply -> others.addAll(factsOfRead(reply)));
                 Observation outcome = session.withoutUniqueValues(start.observe(kept, others));
                 result.accept(new Transcript.Sample(seconds, outcome, replies));
             }));
         });
+    }
+
+    /** Returns true if the stored data, or the calls that partners got, have changed since the last observation. */
+    boolean hasDataChanged() {
+        return !session.keptFacts().equals(observed);
     }
 
     private Routine read(ListedRequest read, Consumer<Exchange> result) {
@@ -244,9 +290,9 @@ public final class ScriptClient {
     /** Saves the data and the variables. See {@link ListSession#checkpoint}. */
     public Optional<BooleanSupplier> checkpoint() {
         List<ListedSend> saved = List.copyOf(history);
-        long savedLoginNanos = loginNanos;
+        Map<String, Long> savedLoginNanos = Map.copyOf(loginNanos);
         return session.checkpoint().map(restore -> () -> {
-            loginNanos = savedLoginNanos;
+            loginNanos = new HashMap<>(savedLoginNanos);
             history = new ArrayList<>(saved);
             return restore.getAsBoolean();
         });
@@ -255,7 +301,7 @@ public final class ScriptClient {
     /** See {@link ListSession#startOver}. */
     public void startOver() {
         history = new ArrayList<>();
-        loginNanos = Long.MAX_VALUE;
+        loginNanos = new HashMap<>();
         session.startOver();
     }
 

@@ -120,7 +120,8 @@ public final class ScriptPlayer {
     public Routine perturb(
             Script script, List<Exchange> setup, Supplier<StartingState> start, Consumer<Transcript> result) {
         Routine performed = Routine.later(() -> {
-            Performance performance = new Performance(script.waits(), start.get());
+            client.leaveOutReads(script.habits().unread());
+            Performance performance = new Performance(script, start.get());
             return Routine.of(performance.of(script.perturbation()),
                     Routine.run(() -> result.accept(performance.transcript(setup))));
         });
@@ -130,14 +131,16 @@ public final class ScriptPlayer {
     /** One run of a perturbation. */
     private final class Performance {
         private final Script.Waits waits;
+        private final boolean stateless;
         private final Duration pace;
         private final StartingState start;
         private final List<Exchange> compared = new ArrayList<>();
         private final List<Transcript.Sample> samples = new ArrayList<>();
         private Supplier<Progress> progress = () -> Progress.COMPLETE;
 
-        Performance(Script.Waits waits, StartingState start) {
-            this.waits = waits;
+        Performance(Script script, StartingState start) {
+            waits = script.waits();
+            stateless = script.stateless();
             this.start = start;
             pace = Duration.ofSeconds(waits.pace());
         }
@@ -240,8 +243,16 @@ public final class ScriptPlayer {
                 }
                 long seconds = Math.min(2 * observed, waits.healing());
                 return Optional.of(Routine.of(clock.pauseUntil(repliedNanos + TimeUnit.SECONDS.toNanos(seconds)),
-                        client.observe(start, seconds, samples::add)));
+                        Routine.later(() -> observeAgain(seconds))));
             });
+        }
+
+        /** The reads of a stateless service are not worth repeating unless its data has changed. */
+        private Routine observeAgain(long seconds) {
+            Transcript.Sample last = samples.get(samples.size() - 1);
+            return stateless && !client.hasDataChanged()
+                    ? Routine.run(() -> samples.add(new Transcript.Sample(seconds, last.outcome(), List.of())))
+                    : client.observe(start, seconds, samples::add);
         }
 
         private Routine restart(Restart restart) {

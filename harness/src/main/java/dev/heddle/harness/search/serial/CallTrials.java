@@ -2,7 +2,6 @@ package dev.heddle.harness.search.serial;
 
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.inject.script.ListedSend;
-import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Perturbation.FailedCall;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.run.script.CallRecord;
@@ -42,9 +41,9 @@ record CallTrials(Matrix.Row row, List<Script> scripts) {
                 }
                 known.add(site);
                 Matrix.Stage stage = call.isOfRequest() ? Matrix.Stage.REQUEST : Matrix.Stage.POLL;
-                Script plain = survey.script(survey.before(index), Perturbation.NONE);
+                List<ListedSend> setup = survey.before(index);
                 all.add(new CallTrials(new Matrix.Row(stage, FIRST_POSITION + all.size(), site, ""),
-                        faultsAt(call, exchange.send(), enabledMoves).stream().map(plain::with).toList()));
+                        faultsAt(call, exchange.send(), enabledMoves).stream().map(fault -> survey.script(setup, fault)).toList()));
             }
         }
         return all.stream().filter(trials -> !trials.scripts.isEmpty()).toList();

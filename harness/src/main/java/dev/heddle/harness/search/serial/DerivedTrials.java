@@ -42,15 +42,15 @@ record DerivedTrials(ListPlan plan) {
         ListedSend edit = new ListedSend(original.node(), original.name() + RequestList.WITH_BODY + bodies.get(0));
         Script alone = plan.survey.script(plan.survey.before(index), new InOrder(List.of(Slot.of(edit))));
         lab.runReference(alone, transcript -> tryEdits(lab, index, bodies.subList(1, bodies.size()),
-                hasEdited(transcript) ? Stream.concat(kept.stream(), Stream.of(edit)).toList() : kept));
+                hasEdited(alone, transcript) ? Stream.concat(kept.stream(), Stream.of(edit)).toList() : kept));
     }
 
     /** Returns false if the service has refused an edit, or is seen to have ignored it. */
-    private boolean hasEdited(Transcript transcript) {
+    private boolean hasEdited(Script script, Transcript transcript) {
         if (!transcript.isComplete() || !transcript.compared().get(0).succeeded()) {
             return false;
         }
-        return plan.survey.reset() != DataReset.ROWS || plan.survey.masks().showsChange(transcript.last().outcome());
+        return !script.stateless() || plan.survey.masks().showsChange(transcript.last().outcome());
     }
 
     private void overlapEdits(TrialLab lab, int index, List<ListedSend> edits) {
@@ -67,7 +67,7 @@ record DerivedTrials(ListPlan plan) {
     }
 
     private void overlapWithPartners(TrialLab lab, List<ListedSend> setup, ListedSend send) {
-        int index = plan.footprints.indexOf(send);
+        int index = plan.survey.indexOf(send);
         plan.partnersOf(index).filter(other -> other != index)
                 .mapToObj(other -> plan.pair(setup, send, plan.survey.exchange(other).send(), false))
                 .filter(PairTrials::isPossible).forEach(pair -> pair.begin(lab, PairTrials.Share.ALL));
@@ -102,14 +102,17 @@ record DerivedTrials(ListPlan plan) {
                 probe.setup().subList(Math.max(0, probe.setup().size() - times), probe.setup().size());
         Predicate<Exchange> isLikeFirst = exchange -> exchange.status() > 0
                 || RequestKinds.of(exchange.reply()).equals(RequestKinds.of(repetitions.get(0).reply()));
-        return (int) repetitions.stream().takeWhile(exchange -> exchange.succeeded() && isLikeFirst.test(exchange))
-                .count();
+        long refused =
+                repetitions.stream().dropWhile(exchange -> exchange.succeeded() && isLikeFirst.test(exchange)).count();
+        // A restored state may include the first repetition, which the transcript then lacks.
+        return times - (int) refused;
     }
 
-    /** Returns the trial that sends a request once more. */
+    /** Returns the trial that sends a read, or sends a write once more. */
     Inquiry repetition(int index) {
-        Script script =
-                plan.survey.script(plan.survey.before(index + 1), new Repetition(plan.survey.exchange(index).send()));
+        ListedSend send = plan.survey.exchange(index).send();
+        boolean isRead = plan.list.find(send.command()).orElseThrow().isRead();
+        Script script = plan.survey.script(plan.survey.before(isRead ? index : index + 1), new Repetition(send));
         return new Inquiry(2, (lab, cells) -> lab.judge(script, "", status -> {}));
     }
 }

@@ -46,7 +46,8 @@ final class Footprints {
         Set<String> written = new HashSet<>();
         for (FactSource source : survey.effects().getOrDefault(index, Set.of())) {
             // Without state in memory, a read only repeats the rows.
-            if (survey.reset() != DataReset.ROWS || source.kind() != FactSource.SourceKind.READ) {
+            boolean isCopy = survey.reset() == DataReset.ROWS && source.kind() == FactSource.SourceKind.READ;
+            if (!isCopy || survey.reads().fromMemory().contains(source.name())) {
                 written.add(source.kind() == FactSource.SourceKind.ROW ? lastWord(source.name()) : source.name());
             }
         }
@@ -81,16 +82,16 @@ final class Footprints {
         return all.get(one).affects(all.get(other)) || all.get(other).affects(all.get(one));
     }
 
+    boolean changesReplyTo(int index, String read) {
+        return all.get(index).written.contains(read);
+    }
+
     /** Returns true if a statement names a table that the given request changes. */
     boolean isAffected(String statement, int byIndex) {
         return !Collections.disjoint(wordsOf(statement), all.get(byIndex).written);
     }
 
-    /** Returns the index of a request, or of the request that it is an edit of. */
-    int indexOf(ListedSend send) {
-        return IntStream.range(0, survey.size()).filter(i -> survey.exchange(i).send().name().equals(send.name()))
-                .findFirst().orElseThrow();
-    }
+    
 
     /**
      * Returns a script without the requests that its perturbation does not seem to need.
@@ -98,7 +99,7 @@ final class Footprints {
      * @param reads the reads that must stay possible
      */
     Script slice(Script script, RequestList list, Collection<String> reads) {
-        List<Integer> kept = new ArrayList<>(script.perturbation().sends().stream().map(this::indexOf).toList());
+        List<Integer> kept = new ArrayList<>(script.perturbation().sends().stream().map(survey::indexOf).toList());
         Set<String> needed = new HashSet<>();
         Consumer<String> addNeeds = name -> list.find(name).ifPresent(one -> needed.addAll(one.links().needs()));
         reads.forEach(addNeeds);
@@ -106,10 +107,10 @@ final class Footprints {
         Deque<ListedSend> setup = new ArrayDeque<>();
         for (int i = script.setup().size() - 1; i >= 0; i--) {
             ListedSend send = script.setup().get(i);
-            Footprint earlier = all.get(indexOf(send));
+            Footprint earlier = all.get(survey.indexOf(send));
             if (needed.contains(send.name()) || kept.stream().map(all::get).anyMatch(earlier::affects)) {
                 setup.addFirst(send);
-                kept.add(indexOf(send));
+                kept.add(survey.indexOf(send));
                 addNeeds.accept(send.name());
             }
         }

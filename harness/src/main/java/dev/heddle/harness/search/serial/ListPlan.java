@@ -30,11 +30,10 @@ final class ListPlan {
     
 
     /** The number of scripts that take as long as a start, if a cheap reset separates them. */
-    static final int RUNS_PER_START = 20;
+    static final int RUNS_PER_START = 10;
 
-    /** The estimated scripts in a batch, with a cheap reset and without. */
-    private static final int SHARED_BATCH_RUNS = 120;
-    private static final int FRESH_BATCH_RUNS = 12;
+    /** The estimated cost of a batch, in such scripts. */
+    private static final int BATCH_RUNS = 120;
 
     /** The most pairs of the same two kinds of request. A long list may have many of one kind. */
     private static final int MAX_PAIRS_OF_KINDS = 2;
@@ -68,17 +67,16 @@ final class ListPlan {
             planPairs(firstStates, otherStates);
         }
         List<Inquiry> restarts = restarts(context);
-        boolean isCheap = survey.reset() != DataReset.START;
+        
         DerivedTrials derived = new DerivedTrials(this);
 
-        addBatches(firstStates.stream().map(pair -> pair.inquiry(isCheap ? Share.ALL : Share.LIKELIEST)));
+        // Edits come first, because lost updates are the most common finding.
+        addBatches(writers().filter(index -> !firstStates.isEmpty() && hasEdits(index)).mapToObj(derived::edits));
+        addBatches(firstStates.stream().map(pair -> pair.inquiry(pair.isCheap() ? Share.ALL : Share.LIKELIEST)));
         addBatches(restarts.stream().limit(1));
+        addBatches(writers().filter(index -> !firstStates.isEmpty() && mayHaveLimit(index)).mapToObj(derived::atLimit));
         addBatches(calls.stream().filter(call -> call.row().causedByRequest()).map(CallTrials::likeliest));
-        addBatches(firstStates.stream().filter(any -> !isCheap).map(pair -> pair.inquiry(Share.REST)));
-        if (!firstStates.isEmpty()) {
-            addBatches(Stream.concat(writers().filter(this::hasEdits).mapToObj(derived::edits),
-                    writers().filter(this::mayHaveLimit).mapToObj(derived::atLimit)));
-        }
+        addBatches(firstStates.stream().filter(pair -> !pair.isCheap()).map(pair -> pair.inquiry(Share.REST)));
         addBatches(Stream.of(otherStates.stream().map(pair -> pair.inquiry(Share.ALL)),
                 succeeding().filter(index -> request(index).semantics().isHttp()).mapToObj(derived::repetition),
                 calls.stream().filter(call -> !call.row().causedByRequest()).map(CallTrials::likeliest))
@@ -114,11 +112,22 @@ final class ListPlan {
         };
     }
 
-    /** Returns the requests that are worth overlapping with one. A mere reader can only do harm through memory. */
+    /** Returns the requests that are worth overlapping with one. */
     IntStream partnersOf(int index) {
         return succeeding().filter(other -> footprints.conflict(index, other))
-                .filter(other -> survey.reset() != DataReset.ROWS
-                        || footprints.isWriter(index) && footprints.isWriter(other));
+                .filter(other -> canBeHarmedBy(index, other) && canBeHarmedBy(other, index));
+    }
+
+    /** Returns false for a mere query. It leaves nothing behind, unless it is answered from memory. */
+    private boolean canBeHarmedBy(int index, int other) {
+        if (footprints.isWriter(index) || hasEdits(index)) {
+            return true;
+        }
+        String name = request(index).name();
+        if (request(index).isRead()) {
+            return survey.reads().fromMemory().contains(name) && footprints.changesReplyTo(other, name);
+        }
+        return survey.reset() != DataReset.ROWS && ObservedPass.queriesOf(survey.exchange(index)) == 0;
     }
 
     /** Plans each pair in the state before its earlier request, and before its later one. */
@@ -203,19 +212,18 @@ final class ListPlan {
         Script script = survey.script(
                 survey.before(index), new Restart(all.get(index), stop, all.subList(index + 1, all.size())));
         Script trial = script.with(script.waits().withHealing(seconds));
-        return new Inquiry(SHARED_BATCH_RUNS, (lab, cells) -> lab.judge(trial, ListSweep.RESTART, status -> {}));
+        return new Inquiry(BATCH_RUNS, (lab, cells) -> lab.judge(trial, ListSweep.RESTART, status -> {}));
     }
 
     private void addBatches(Stream<Inquiry> inquiries) {
-        int limit = survey.reset() == DataReset.START ? FRESH_BATCH_RUNS : SHARED_BATCH_RUNS;
-        int runs = limit;
+        int runs = BATCH_RUNS;
         for (Inquiry inquiry : inquiries.toList()) {
-            if (runs >= limit) {
+            if (runs >= BATCH_RUNS) {
                 batches.add(new ArrayList<>());
                 runs = 0;
             }
             batches.get(batches.size() - 1).add(inquiry);
-            runs += inquiry.runs();
+            runs += inquiry.runs() * (survey.reset() == DataReset.START ? RUNS_PER_START : 1);
         }
     }
 }

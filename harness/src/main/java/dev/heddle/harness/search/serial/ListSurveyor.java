@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -46,6 +46,9 @@ final class ListSurveyor {
     private final ListContext context;
     private final Map<PassKind, ObservedPass> passes = new EnumMap<>(PassKind.class);
 
+    private List<String> writingReads = List.of();
+    private Duration loginAge = Duration.ZERO;
+
     private enum PassKind {
         FIRST,
         SECOND,
@@ -60,6 +63,7 @@ final class ListSurveyor {
     /** Returns the survey, or empty if the serial runs cannot serve as a specification or the search has ended. */
     Optional<ListSurvey> survey() {
         SerialRun plain = SerialRun.of(context.coordinator(), context.seed());
+        writingReads = plain.writingReads(context.list());
         if (!conclude(plain) || !observe(plain.script())) {
             return Optional.empty();
         }
@@ -75,7 +79,9 @@ final class ListSurveyor {
             masks = masks.learnFrom(first.settled.get(write).outcome(), second.settled.get(write).outcome());
         }
         SerialRun paced = atPace(plain, paceFor(masks));
-        return Optional.of(new ListSurvey(paced, masks, trustedReset(masks), effects(masks), unchecked(plain, masks)));
+        ListSurvey.Reads reads = new ListSurvey.Reads(writingReads, first.readsFromMemory(masks));
+        ListSurvey.Resetting resetting = new ListSurvey.Resetting(trustedReset(masks), loginAge);
+        return Optional.of(new ListSurvey(paced, masks, resetting, reads, effects(masks), unchecked(plain, masks)));
     }
 
     /** Reports the plain run, which was the last execution. Returns true if it has sent all requests. */
@@ -122,9 +128,10 @@ final class ListSurveyor {
             ObservedPass first = new ObservedPass(player);
             return Routine.of(pass(first, sends, AT_ONCE, PassKind.FIRST), Routine.later(() -> {
                 player.client().startOver();
-                return pass(new ObservedPass(player), sends, AT_ONCE, PassKind.WITH_NEW_VALUES);
+                return pass(new ObservedPass(player).following(first), sends, AT_ONCE, PassKind.WITH_NEW_VALUES);
             }), Routine.later(
-                    () -> first.repeatAfterRestoring(sends, again -> passes.put(PassKind.AFTER_RESTORING, again))));
+                    () -> first.repeatAfterRestoring(sends, again -> passes.put(PassKind.AFTER_RESTORING, again))),
+                    Routine.run(() -> loginAge = player.client().provenLoginAge()));
         });
         if (context.listener().wantsMore()) {
             run(plain.waits().withStart(plain.waits().start() + SHIFT_SECONDS),
@@ -138,13 +145,20 @@ final class ListSurveyor {
     }
 
     private Routine pass(ObservedPass pass, List<ListedSend> sends, Duration earlyTime, PassKind kind) {
-        return Routine.of(pass.over(sends, send -> context.request(send).isRead(), earlyTime),
+        return Routine.of(pass.over(sends, this::isPureRead, earlyTime),
                 Routine.run(() -> passes.put(kind, pass)));
+    }
+
+    private boolean isPureRead(ListedSend send) {
+        return context.request(send).isRead() && !writingReads.contains(send.name());
     }
 
     /** Runs an execution whose violations are ignored: a reset may cause them, and no schedule could repeat them. */
     private void run(Script.Waits waits, Function<ScriptPlayer, Routine> program) {
-        context.improvise(player -> player.afterStartup(waits, () -> program.apply(player)));
+        context.improvise(player -> {
+            player.client().leaveOutReads(writingReads);
+            return player.afterStartup(waits, () -> program.apply(player));
+        });
         context.discardRemarks();
     }
 
@@ -169,11 +183,17 @@ final class ListSurveyor {
 
     private DataReset trustedReset(Masks masks) {
         ObservedPass first = passes.get(PassKind.FIRST);
-        Predicate<PassKind> repeats = kind -> passes.containsKey(kind) && first.isRepeatedBy(passes.get(kind), masks);
-        if (repeats.test(PassKind.AFTER_RESTORING) && !first.readsFromMemory(masks)) {
+        Set<String> fromMemory = first.readsFromMemory(masks);
+        BiPredicate<PassKind, Set<String>> repeats =
+                (kind, ignored) -> passes.containsKey(kind) && first.isRepeatedBy(passes.get(kind), masks, ignored);
+        boolean restores = repeats.test(PassKind.AFTER_RESTORING, fromMemory);
+        if (restores && fromMemory.isEmpty()) {
             return DataReset.ROWS;
         }
-        return repeats.test(PassKind.WITH_NEW_VALUES) ? DataReset.NEW_VALUES : DataReset.START;
+        if (repeats.test(PassKind.WITH_NEW_VALUES, Set.of())) {
+            return DataReset.NEW_VALUES;
+        }
+        return restores ? DataReset.ROWS : DataReset.START;
     }
 
     private Map<Integer, Set<FactSource>> effects(Masks masks) {
@@ -188,11 +208,13 @@ final class ListSurveyor {
     private List<String> unchecked(SerialRun plain, Masks masks) {
         ObservedPass first = passes.get(PassKind.FIRST);
         List<String> sentences = new ArrayList<>();
+        writingReads.forEach(read -> sentences.add("the reply to " + read + ", which writes"));
         effects(masks).forEach((index, changed) -> {
             Exchange write = plain.exchanges().get(index);
             ListedRequest request = context.request(write.send());
             // A login or a query may rightly change nothing.
-            boolean shouldChange = write.succeeded() && request.semantics().isHttp() && !context.isLogin(request);
+            boolean shouldChange = write.succeeded() && request.semantics().isHttp() && !context.isLogin(request)
+                    && !request.isRead();
             if (changed.isEmpty() && shouldChange) {
                 boolean isMasked = !first.settled.get(index).outcome().counts().equals(first.before(index).counts());
                 sentences.add("the effect of " + request.name()

@@ -81,7 +81,7 @@ public final class ListSweep {
     }
 
     private void run(ListPlan plan, int number) {
-        TrialLab lab = new TrialLab(context, number, plan);
+        TrialLab lab = new TrialLab(context, number, plan, shared);
         List<Matrix.Cell> cells = new ArrayList<>();
         plan.batches.get(number).forEach(inquiry -> inquiry.begin().accept(lab, cells::add));
         boolean isDone = lab.drain(() -> {

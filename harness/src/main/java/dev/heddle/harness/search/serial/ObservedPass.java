@@ -15,14 +15,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** One pass through the listed requests that observes the outcome twice after each write: early, and once settled. */
 final class ObservedPass {
@@ -42,6 +44,8 @@ final class ObservedPass {
     private final ScriptClient client;
     private final StartingState start;
     private final List<Sample> initial = new ArrayList<>();
+    /** The requests of the pass that this one is to repeat, or none. */
+    private List<Exchange> expected = List.of();
 
     ObservedPass(ScriptPlayer player) {
         this(player, player.client().startingState());
@@ -53,11 +57,20 @@ final class ObservedPass {
         client = player.client();
     }
 
+    /** Makes this pass end as soon as a request ends otherwise than in another. Returns this pass. */
+    ObservedPass following(ObservedPass other) {
+        expected = other.exchanges;
+        return this;
+    }
+
     /** Returns the routine of this pass. The first observation follows each reply after the given time. */
     Routine over(List<ListedSend> sends, Predicate<ListedSend> isRead, Duration earlyTime) {
         return Routine.of(client.observe(start, 0, initial::add),
                 Routine.forEach(IntStream.range(0, sends.size()).boxed().toList(), index -> {
                     ListedSend send = sends.get(index);
+                    if (Comparison.disagreement(expected, exchanges).isPresent()) {
+                        return Routine.NOTHING;
+                    }
                     if (isRead.test(send)) {
                         return client.send(send, Duration.ZERO, exchanges::add);
                     }
@@ -85,8 +98,8 @@ final class ObservedPass {
         return (earlier.isEmpty() ? initial.get(0) : earlier.get(earlier.lastKey())).outcome();
     }
 
-    /** Returns true if another pass has had the same outcome after each write. */
-    boolean isRepeatedBy(ObservedPass other, Masks masks) {
+    /** Returns true if another pass has had the same outcome after each write, apart from the named reads. */
+    boolean isRepeatedBy(ObservedPass other, Masks masks, Set<String> ignored) {
         List<Exchange> writes = settled.keySet().stream().map(exchanges::get).toList();
         List<Exchange> repeated = other.exchanges.stream()
                 .filter(exchange -> writes.stream().anyMatch(write -> write.send().equals(exchange.send()))).toList();
@@ -94,7 +107,8 @@ final class ObservedPass {
             return false;
         }
         return settled.keySet().stream().allMatch(
-                index -> masks.difference(settled.get(index).outcome(), other.settled.get(index).outcome()).isEmpty());
+                index -> masks.difference(settled.get(index).outcome(), other.settled.get(index).outcome()).sources().stream()
+                        .allMatch(source -> ignored.contains(source.name())));
     }
 
     /** Returns true if an outcome has still changed after its early observation. */
@@ -104,25 +118,33 @@ final class ObservedPass {
                         index -> !masks.difference(early.get(index).outcome(), settled.get(index).outcome()).isEmpty());
     }
 
-    /** Returns true if some read is answered from memory: its reply changes, and yet at times it runs no query. */
-    boolean readsFromMemory(Masks masks) {
+    /**
+     * Returns the names of the reads that are answered from memory: the reply changes, and yet at times no query runs,
+     * or the same read of the same data runs fewer queries.
+     */
+    Set<String> readsFromMemory(Masks masks) {
         Set<String> changing = new HashSet<>();
         settled.forEach((index, sample) -> masks.difference(sample.outcome(), before(index)).sources()
                 .forEach(source -> changing.add(source.name())));
-        Stream<Exchange> reads = Stream.concat(early.values().stream(), settled.values().stream())
-                .flatMap(sample -> sample.reads().stream());
-        boolean skipsQueries = reads.filter(read -> read.succeeded() && changing.contains(read.send().name()))
-                .anyMatch(read -> queriesOf(read) == 0);
-        return skipsQueries || settled.keySet().stream()
-                .anyMatch(index -> !queriesIn(early.get(index)).equals(queriesIn(settled.get(index))));
+        Set<String> names = new TreeSet<>();
+        for (int index : settled.keySet()) {
+            Map<String, Long> first = queriesIn(early.get(index));
+            queriesIn(settled.get(index)).forEach((name, queries) -> {
+                if (queries == 0 && changing.contains(name) || !queries.equals(first.getOrDefault(name, queries))) {
+                    names.add(name);
+                }
+            });
+        }
+        return names;
     }
 
-    private static List<Long> queriesIn(Sample sample) {
-        return sample.reads().stream().map(ObservedPass::queriesOf).toList();
+    private static Map<String, Long> queriesIn(Sample sample) {
+        return sample.reads().stream().filter(Exchange::succeeded)
+                .collect(Collectors.toMap(read -> read.send().name(), ObservedPass::queriesOf));
     }
 
     /** Leaves out the statements without a table, with which a pool tests its connections. */
-    private static long queriesOf(Exchange read) {
+    static long queriesOf(Exchange read) {
         return read.details().calls().stream()
                 .filter(call -> call.isOfRequest() && call.id().route().purpose().contains(" from ")).count();
     }

@@ -43,7 +43,13 @@ record PairTrials(ListPlan plan, List<ListedSend> setup, Overlap pair) {
 
     Inquiry inquiry(Share share) {
         int runs = 2 + (share == Share.LIKELIEST ? 1 : directions().size() * TYPICAL_HOLDS);
-        return new Inquiry(runs, (lab, cells) -> begin(lab, share));
+        boolean isDearerThanOthers = !isCheap() && plan.survey.reset() == DataReset.ROWS;
+        return new Inquiry(isDearerThanOthers ? runs * ListPlan.RUNS_PER_START : runs, (lab, cells) -> begin(lab, share));
+    }
+
+    /** Returns true unless each trial needs a start. */
+    boolean isCheap() {
+        return plan.survey.reset() == DataReset.NEW_VALUES || plan.survey.script(setup, pair).stateless();
     }
 
     void begin(TrialLab lab, Share share) {
@@ -88,7 +94,7 @@ record PairTrials(ListPlan plan, List<ListedSend> setup, Overlap pair) {
 
     private List<HoldPoint> points(Exchange.Details held, ListedSend other) {
         List<CallRecord> calls = held.calls().stream().filter(CallRecord::isOfRequest).toList();
-        int otherIndex = plan.footprints.indexOf(other);
+        int otherIndex = plan.survey.indexOf(other);
         // Most races lie between a statement that the other request affects, and a later change.
         Predicate<HoldPoint> opensWindow = point -> point instanceof HoldPoint.AtCall at && at.isReply()
                 && calls.stream().dropWhile(call -> !call.id().equals(at.call())).skip(1)
@@ -96,7 +102,7 @@ record PairTrials(ListPlan plan, List<ListedSend> setup, Overlap pair) {
                 && calls.stream().filter(call -> call.id().equals(at.call()))
                         .anyMatch(
                                 call -> call.changesPeer() || plan.footprints.isAffected(call.statement(), otherIndex));
-        if (plan.survey.reset() == DataReset.ROWS) {
+        if (plan.survey.script(setup, pair).stateless()) {
             // Without state in memory, any other point is equivalent to one of these, or to a serial order.
             return held.points().stream().filter(opensWindow).limit(MAX_POINTS).toList();
         }

@@ -1,8 +1,8 @@
 package dev.heddle.harness.search.serial;
 
 import dev.heddle.harness.inject.command.RequestCatalog;
+import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.script.ListedSend;
-import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
@@ -31,7 +31,7 @@ public record SerialRun(Script script, Outcome outcome, List<Exchange> exchanges
     public static SerialRun of(Coordinator coordinator, long seed) {
         List<ListedSend> sends = coordinator.target().workload().requestList().requests().stream()
                 .map(request -> new ListedSend(request.receivers().get(0), request.name())).toList();
-        Script prompt = new Script(sends, Perturbation.NONE, Script.Waits.SHORTEST);
+        Script prompt = Script.serial(sends, Script.Waits.SHORTEST);
         SerialRun first = of(coordinator, seed, prompt);
         RequestCatalog catalog = coordinator.target().workload().catalog();
         if (first.exchanges.stream().allMatch(exchange -> isAsIntended(exchange, coordinator, catalog))) {
@@ -57,6 +57,14 @@ public record SerialRun(Script script, Outcome outcome, List<Exchange> exchanges
         String kind =
                 coordinator.target().workload().requestList().find(exchange.send().command()).orElseThrow().kind();
         return exchange.succeeded() || catalog.declares(kind, exchange.status());
+    }
+
+    /** Returns the names of the GET requests that have written rows. */
+    List<String> writingReads(RequestList list) {
+        return exchanges.stream().filter(exchange -> list.find(exchange.send().command()).orElseThrow().isRead())
+                .filter(exchange -> exchange.details().calls().stream()
+                        .anyMatch(call -> call.isOfRequest() && call.writesRows()))
+                .map(exchange -> exchange.send().name()).toList();
     }
 
     long successes() {

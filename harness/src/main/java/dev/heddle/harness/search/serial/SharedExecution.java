@@ -9,6 +9,7 @@ import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Routine;
 import dev.heddle.harness.run.script.ScriptPlayer;
 import dev.heddle.harness.run.script.Transcript;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +53,11 @@ final class SharedExecution {
             runs++;
             receiver.accept(transcript);
         };
-        return context.improvise(player -> player.afterStartup(survey.run().script().waits(), () -> Routine.of(
+        Script.Waits waits = survey.run().script().waits();
+        // A script sends its second request, or repeats its first, up to a minute after the check of its login.
+        Duration loginAge = survey.resetting().loginAge().minusMinutes(1).minusSeconds(waits.pace());
+        return context.improvise(player -> player.afterStartup(waits, () -> Routine.of(
+                Routine.run(() -> player.client().trustLoginsFor(loginAge)),
                 reset == DataReset.ROWS ? saveEachState(player) : Routine.NOTHING,
                 Routine.whileAny(() -> failedToRestore || player.hasGivenUp() ? Optional.empty()
                         : scripts.get().map(script -> play(player, script, counting))),

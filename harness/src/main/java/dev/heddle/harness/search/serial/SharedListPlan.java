@@ -1,6 +1,9 @@
 package dev.heddle.harness.search.serial;
 
+import dev.heddle.harness.search.sweep.Matrix.CellStatus;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The plan that the workers in a process share, to avoid repeating the survey. Thread-safe. */
@@ -12,11 +15,31 @@ public final class SharedListPlan {
 
     final AtomicInteger batchesDone = new AtomicInteger();
 
+    /** The alarms that a fresh start has confirmed, by their kinds. */
+    private final Map<String, CellStatus> confirmed = new ConcurrentHashMap<>();
     private final boolean hasList;
+    private final boolean dependsOnTime;
 
-    /** @param hasList false if the search has no listed requests, and so needs no plan */
-    public SharedListPlan(boolean hasList) {
+    
+
+    /**
+     * @param hasList false if the search has no listed requests, and so needs no plan
+     * @param dependsOnTime true if time limits the search, so that a batch may use what others have found so far
+     */
+    public SharedListPlan(boolean hasList, boolean dependsOnTime) {
         this.hasList = hasList;
+        this.dependsOnTime = dependsOnTime;
+    }
+
+    void confirm(String kind, CellStatus status) {
+        if (dependsOnTime) {
+            confirmed.putIfAbsent(kind, status);
+        }
+    }
+
+    /** Returns the result of an alarm of the same kind in any batch, if there is one that may be used. */
+    Optional<CellStatus> resultOf(String kind) {
+        return Optional.ofNullable(confirmed.get(kind));
     }
 
     public boolean hasList() {

@@ -16,10 +16,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -42,6 +44,7 @@ final class TrialLab {
     private final ListContext context;
     private final long batch;
     private final ListPlan plan;
+    private final SharedListPlan otherBatches;
     private final Deque<Order> shared = new ArrayDeque<>();
 
     /** The work that needs executions of its own. */
@@ -52,6 +55,8 @@ final class TrialLab {
     /** The results of the alarms that have been confirmed, by their kinds or, if accepted, their exact signatures. */
     private final Map<String, CellStatus> confirmed = new HashMap<>();
 
+    /** The kinds of alarm whose scripts have been reduced. */
+    private final Set<String> reduced = new HashSet<>();
     private DataReset reset;
     private int falseAlarms;
 
@@ -60,7 +65,8 @@ final class TrialLab {
 
     private record Order(Script script, Consumer<Transcript> receiver) {}
 
-    TrialLab(ListContext context, long batch, ListPlan plan) {
+    TrialLab(ListContext context, long batch, ListPlan plan, SharedListPlan otherBatches) {
+        this.otherBatches = otherBatches;
         this.context = context;
         this.batch = batch;
         this.plan = plan;
@@ -107,6 +113,7 @@ final class TrialLab {
 
         /** The findings of the last run from a fresh start. */
         private List<Finding> findings = List.of();
+        private boolean comparesOutcome = true;
 
         Case(Script trial, String subject, Consumer<CellStatus> result) {
             this.trial = trial;
@@ -116,12 +123,8 @@ final class TrialLab {
 
         void ran(Transcript transcript) {
             if (transcript.isComplete()) {
-                // A mask that the survey has learned could hide the effect of a repeated read.
-                boolean isRepetition = trial.perturbation() instanceof Perturbation.Repetition;
-                Masks masks = isRepetition ? Masks.BUILT_IN : plan.survey.masks();
-                compare(new Comparison(trial, transcript, new Comparison.Known(context.list(), masks), references),
-                        transcript);
-            } else if (reset != DataReset.START && trial.perturbation() instanceof Perturbation.FailedCall) {
+                compare(trial, transcript, comparison -> conclude(comparison, transcript));
+            } else if (canShare(trial) && trial.perturbation() instanceof Perturbation.FailedCall) {
                 // The call may happen only after a start, as the opening of a connection does.
                 alone.add(() -> result.accept(runAlone(trial.with(trial.waits().withHealing(HEALING_SECONDS)))));
             } else {
@@ -129,27 +132,20 @@ final class TrialLab {
             }
         }
 
-        private void compare(Comparison comparison, Transcript transcript) {
-            Optional<Script> missing = comparison.nextReference();
-            if (missing.isPresent()) {
-                runReference(missing.get(), reference -> compare(comparison, transcript));
-                return;
-            }
+        private void conclude(Comparison comparison, Transcript transcript) {
             noteMasks(comparison);
-            Optional<Finding> alarm = comparison.finding().filter(this::isEnabled);
+            Optional<Finding> alarm = comparison.finding().filter(context.checks()::isEnabled);
             if (alarm.isPresent()) {
                 raise(alarm.get(), HEALING_SECONDS, comparison.differingReads());
             } else if (comparison.obstacle().isPresent()) {
                 alone.add(() -> result.accept(runAlone(trial.with(trial.waits().withHealing(HEALING_SECONDS)))));
             } else {
-                serverError(transcript).filter(this::isEnabled)
+                serverError(transcript).filter(context.checks()::isEnabled)
                         .ifPresentOrElse(error -> raise(error, 0, List.of()), () -> result.accept(CellStatus.PASSED));
             }
         }
 
-        private boolean isEnabled(Finding finding) {
-            return context.checks().isEnabled(finding.violation().invariant());
-        }
+        
 
         private Optional<Finding> serverError(Transcript transcript) {
             if (trial.perturbation() instanceof Perturbation.FailedCall) {
@@ -163,23 +159,28 @@ final class TrialLab {
 
         private void raise(Finding alarm, int healingSeconds, List<String> reads) {
             spoiled |= reset == DataReset.NEW_VALUES;
-            alone.add(
-                    () -> result.accept(confirm(alarm, trial.with(trial.waits().withHealing(healingSeconds)), reads)));
+            Script sliced = plan.footprints.slice(trial, context.list(), reads);
+            Consumer<Script> confirming = shortest -> alone.add(() -> result.accept(
+                    resultOf(alarm).orElseGet(() -> confirm(alarm, shortest, healingSeconds))));
+            boolean isNew = resultOf(alarm).isEmpty() && reduced.add(kindOf(alarm));
+            if (trial.stateless() && healingSeconds > 0 && isNew) {
+                reduce(alarm, trial, Stream.of(sliced).filter(other -> !other.equals(trial)).toList(), confirming);
+            } else {
+                confirming.accept(sliced);
+            }
         }
 
-        private CellStatus confirm(Finding alarm, Script whole, List<String> reads) {
-            String kind = alarm.weight() + " " + alarm.violation().signature();
-            Optional<CellStatus> known =
-                    Stream.of(kind, alarm.signature()).map(confirmed::get).filter(Objects::nonNull).findFirst();
-            if (known.isPresent()) {
-                return known.get();
-            }
-            Script sliced = plan.footprints.slice(whole, context.list(), reads);
-            boolean sliceSuffices = !sliced.equals(whole) && shows(sliced, alarm);
-            CellStatus status = sliceSuffices ? report(sliced) : runAlone(whole);
+        private CellStatus confirm(Finding alarm, Script shortest, int healingSeconds) {
+            // The outcome of a trial with a server error has been compared already.
+            comparesOutcome = healingSeconds > 0;
+            Script.Waits waits = trial.waits().withHealing(healingSeconds);
+            boolean suffices = !shortest.equals(trial) && shows(shortest.with(waits), alarm);
+            CellStatus status = suffices ? report(shortest.with(waits)) : runAlone(trial.with(waits));
             boolean isOpen = findings.stream().anyMatch(finding -> !context.listener().accepts(finding));
-            confirmed.put(isOpen ? kind : alarm.signature(), status);
-            if (status == CellStatus.PASSED) {
+            confirmed.put(isOpen ? kindOf(alarm) : alarm.signature(), status);
+            if (isOpen) {
+                otherBatches.confirm(kindOf(alarm), status);
+            } else if (status == CellStatus.PASSED) {
                 distrust();
             }
             return status;
@@ -187,7 +188,7 @@ final class TrialLab {
 
         /** Returns true if a script has a finding of the alarm's check, from a fresh start. */
         private boolean shows(Script script, Finding alarm) {
-            findings = context.play(script) instanceof Outcome.Passed ? context.checks().findings() : List.of();
+            findings = context.play(script) instanceof Outcome.Passed ? lastFindings() : List.of();
             String check = alarm.violation().invariant();
             return findings.stream().anyMatch(finding -> finding.violation().invariant().equals(check));
         }
@@ -198,13 +199,17 @@ final class TrialLab {
             if (!context.concludeExecution(batch, context.play(script), TrialWords.of(script))) {
                 return CellStatus.FAILED;
             }
-            findings = context.checks().findings();
+            findings = lastFindings();
             return report(script);
+        }
+
+        private List<Finding> lastFindings() {
+            return comparesOutcome ? context.checks().findings() : context.checks().healthFindings();
         }
 
         private CellStatus report(Script script) {
             findings.forEach(finding -> context.listener().found(batch, finding, TrialWords.of(script)));
-            Optional<Comparison> comparison = context.checks().comparison();
+            Optional<Comparison> comparison = comparesOutcome ? context.checks().comparison() : Optional.empty();
             comparison.ifPresent(TrialLab.this::noteMasks);
             Optional<String> obstacle = comparison.flatMap(Comparison::obstacle);
             obstacle.ifPresent(reason -> context.cannotCompare(subject, reason));
@@ -216,6 +221,56 @@ final class TrialLab {
             }
             return statusOf(context.checks().transcript().orElse(Transcript.UNFINISHED).progress());
         }
+    }
+
+    private static String kindOf(Finding alarm) {
+        return alarm.weight() + " " + alarm.violation().signature();
+    }
+
+    private Optional<CellStatus> resultOf(Finding alarm) {
+        return Stream.of(kindOf(alarm), alarm.signature()).map(confirmed::get).filter(Objects::nonNull).findFirst()
+                .or(() -> otherBatches.resultOf(kindOf(alarm)));
+    }
+
+    /** Runs the references that a complete run needs, and hands on the decided comparison. */
+    private void compare(Script script, Transcript transcript, Consumer<Comparison> receiver) {
+        // A mask that the survey has learned could hide the effect of a repeated read.
+        Masks masks = script.perturbation() instanceof Perturbation.Repetition ? Masks.BUILT_IN : plan.survey.masks();
+        Comparison comparison =
+                new Comparison(script, transcript, new Comparison.Known(context.list(), masks), references);
+        comparison.nextReference().ifPresentOrElse(
+                missing -> runReference(missing, reference -> compare(script, transcript, receiver)),
+                () -> receiver.accept(comparison));
+    }
+
+    /**
+     * Leaves out the requests that an alarm does not need. With restored rows, this takes a fraction of the time that
+     * the minimizer would need.
+     *
+     * @param first the candidates to try before the removals of single requests
+     */
+    private void reduce(Finding alarm, Script best, List<Script> first, Consumer<Script> receiver) {
+        List<Script> candidates = Stream.concat(first.stream(), best.reductions().stream())
+                .filter(script -> script.firstImpossible(context.list()).isEmpty()).toList();
+        tryInTurn(alarm, candidates, () -> receiver.accept(best),
+                smaller -> reduce(alarm, smaller, List.of(), receiver));
+    }
+
+    private void tryInTurn(Finding alarm, List<Script> candidates, Runnable otherwise, Consumer<Script> receiver) {
+        if (candidates.isEmpty() || reset != DataReset.ROWS) {
+            otherwise.run();
+            return;
+        }
+        Script candidate = candidates.get(0);
+        Runnable next = () -> tryInTurn(alarm, candidates.subList(1, candidates.size()), otherwise, receiver);
+        shared.addFirst(new Order(candidate, transcript -> {
+            if (!transcript.isComplete()) {
+                next.run();
+                return;
+            }
+            compare(candidate, transcript, comparison -> comparison.finding().map(TrialLab::kindOf)
+                    .filter(kindOf(alarm)::equals).ifPresentOrElse(same -> receiver.accept(candidate), next));
+        }));
     }
 
     private static CellStatus statusOf(Transcript.Progress progress) {
@@ -255,7 +310,7 @@ final class TrialLab {
         while (!(shared.isEmpty() && alone.isEmpty()) && context.listener().wantsMore()) {
             if (!alone.isEmpty()) {
                 alone.remove().run();
-            } else if (reset == DataReset.START) {
+            } else if (!canShare(shared.element().script)) {
                 playAlone(shared.remove());
             } else {
                 playTogether();
@@ -263,6 +318,10 @@ final class TrialLab {
             afterExecution.run();
         }
         return shared.isEmpty() && alone.isEmpty();
+    }
+
+    private boolean canShare(Script script) {
+        return reset == DataReset.NEW_VALUES || reset == DataReset.ROWS && script.stateless();
     }
 
     private void playAlone(Order order) {
@@ -286,11 +345,15 @@ final class TrialLab {
         List<Script> withFaults = new ArrayList<>();
         spoiled = false;
         Outcome outcome = execution.run(() -> {
-            if (spoiled || shared.isEmpty() || execution.runs() == MAX_SHARED_RUNS || !context.listener().wantsMore()) {
+            if (spoiled || execution.runs() == MAX_SHARED_RUNS || !context.listener().wantsMore()) {
                 return Optional.empty();
             }
-            running.add(shared.remove());
-            return Optional.of(running.element().script);
+            Optional<Order> next = shared.stream().filter(order -> canShare(order.script)).findFirst();
+            next.ifPresent(order -> {
+                shared.remove(order);
+                running.add(order);
+            });
+            return next.map(Order::script);
         }, transcript -> {
             Order done = running.remove();
             spoiled |= transcript.progress() == Transcript.Progress.NO_EFFECT;

@@ -4,8 +4,10 @@ import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.error.HookError;
+import dev.heddle.jdbc.H2Contents;
 import dev.heddle.jdbc.H2Server;
 import dev.heddle.system.property.ReadStates;
+import dev.heddle.system.service.ServiceCalls;
 import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -66,6 +68,7 @@ public final class H2Database implements Service.Embedded<Map<String, List<List<
     public void start(ServiceContext context) {
         try {
             connection = new H2Server(url, context).admin;
+            ServiceCalls.addToOutcome(context, new H2Contents(connection));
             schemaVersion = null;
             try (Statement statement = connection.createStatement()) {
                 statement.execute(schema);

@@ -16,6 +16,7 @@ import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.system.definition.ProgramPaths;
 import dev.heddle.system.property.ReadStates;
+import dev.heddle.system.service.ServiceCalls;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -208,6 +209,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
         var layout = new KafkaBrokers.Layout(
                 IntStream.range(0, count).mapToObj(this::advertised).toList(), topics, overrides, tlsHosts());
         brokers = load(program, layout);
+        ServiceCalls.addToOutcome(context, new TopicContents(brokers));
     }
 
     private List<String> tlsHosts() {

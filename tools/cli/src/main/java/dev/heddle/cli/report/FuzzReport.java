@@ -181,7 +181,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                             "search profile: " + failing.found().profile()));
         }
         lines.addAll(result.reach());
-        result.failures().stream().filter(failing -> failing.minimized().isPresent())
+        result.failures().stream().filter(failing -> failing.minimized().isPresent() && !isFurtherFinding(failing))
                 .forEach(failing -> lines.addAll(minimizedLines(failing)));
         result.failures().stream().map(failing -> failing.found().schedule())
                 .filter(found -> found.verification().status() == Verification.Status.CONFIRMED)
@@ -190,6 +190,11 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
         lines.addAll(signatures());
         result.report().ifPresent(page -> lines.add("report: " + page));
         return lines;
+    }
+
+    /** Returns true for a finding that is not the first. There may be many, and the summary page lists them. */
+    private boolean isFurtherFinding(FailureSummary failing) {
+        return failing.isFinding() && failing.replayable() && failing != result.primary().orElseThrow();
     }
 
     private String conclusion() {

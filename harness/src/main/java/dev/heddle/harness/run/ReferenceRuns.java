@@ -1,0 +1,77 @@
+package dev.heddle.harness.run;
+
+import dev.heddle.harness.inject.command.RequestList;
+import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.outcome.Masks;
+import dev.heddle.harness.run.compare.Comparison;
+import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.run.script.Routine;
+import dev.heddle.harness.run.script.ScriptPlayer;
+import dev.heddle.harness.run.script.Transcript;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The serial runs with which an execution is compared. They happen in a second world, so that the execution itself can
+ * still be read.
+ *
+ * @param fresh the runs from a fresh start so far, which depend only on their scripts and the seed
+ */
+record ReferenceRuns(Coordinator coordinator, Map<Script, Transcript> fresh) {
+
+    /** Returns the decided comparison of a complete run. */
+    Comparison compare(Script script, Transcript trial) {
+        boolean hasOneSetup = script.stateless() && !(script.perturbation() instanceof Perturbation.Restart);
+        return (hasOneSetup ? afterOneStart(script, trial) : Optional.<Comparison>empty())
+                .orElseGet(() -> afterFreshStarts(script, trial));
+    }
+
+    private Comparison comparison(Script script, Transcript trial, Map<Script, Transcript> runs) {
+        RequestList list = coordinator.target().workload().requestList();
+        return new Comparison(script, trial, new Comparison.Known(list, Masks.BUILT_IN), runs);
+    }
+
+    private Comparison afterFreshStarts(Script script, Transcript trial) {
+        Comparison comparison = comparison(script, trial, fresh);
+        for (Optional<Script> next = comparison.nextReference(); next.isPresent(); next = comparison.nextReference()) {
+            SelfCheckRunner second = coordinator.forReferences().selfChecks();
+            second.play(coordinator.world().seed(), next.get(), StepListener.NONE);
+            fresh.put(next.get(), second.transcript().orElse(Transcript.UNFINISHED));
+        }
+        return comparison;
+    }
+
+    /**
+     * Runs all references after one start, and restores the rows between them. If the service has gained state in
+     * memory since the script was written, its repeated runs differ. That must not mask a bug, so the result is then
+     * empty, unless it is a finding in the other fields.
+     */
+    private Optional<Comparison> afterOneStart(Script script, Transcript trial) {
+        Map<Script, Transcript> runs = new HashMap<>();
+        Comparison comparison = comparison(script, trial, runs);
+        if (comparison.nextReference().isPresent()) {
+            coordinator.forReferences().selfChecks().improvise(coordinator.world().seed(),
+                    player -> player.afterStartup(script.waits(), () -> playAll(player, script, comparison, runs)));
+        }
+        return Optional.of(comparison).filter(any -> comparison.nextReference().isEmpty())
+                .filter(any -> comparison.finding().isPresent()
+                        || comparison.obstacle().isEmpty() && comparison.masks().names().isEmpty());
+    }
+
+    private static Routine playAll(
+            ScriptPlayer player, Script script, Comparison comparison, Map<Script, Transcript> runs) {
+        List<Exchange> setup = new ArrayList<>();
+        return Routine.of(player.setUp(script.setup(), script.waits(), setup::add), Routine.later(() -> {
+            BooleanSupplier restore = player.client().checkpoint().orElse(() -> false);
+            return Routine.whileAny(() -> comparison.nextReference()
+                    .filter(next -> runs.isEmpty() || restore.getAsBoolean())
+                    .map(next -> player.perturb(
+                            next, setup, player.client()::startingState, run -> runs.put(next, run))));
+        }));
+    }
+}

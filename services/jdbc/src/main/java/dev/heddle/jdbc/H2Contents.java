@@ -1,0 +1,63 @@
+package dev.heddle.jdbc;
+
+import dev.heddle.harness.invariant.outcome.Fact;
+import java.sql.Connection;
+import dev.heddle.system.outcome.OutcomeSource;
+import dev.heddle.system.outcome.StoredPayloads;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The committed rows of an embedded H2 database, as the outcome of requests. */
+public record H2Contents(Connection admin) implements OutcomeSource {
+
+    private static final String COLUMNS = "SELECT C.TABLE_NAME, COLUMN_NAME, IS_IDENTITY FROM"
+            + " INFORMATION_SCHEMA.COLUMNS C JOIN INFORMATION_SCHEMA.TABLES T ON C.TABLE_NAME = T.TABLE_NAME AND"
+            + " C.TABLE_SCHEMA = T.TABLE_SCHEMA WHERE C.TABLE_SCHEMA = CURRENT_SCHEMA AND TABLE_TYPE = 'BASE TABLE'"
+            + " ORDER BY C.TABLE_NAME, ORDINAL_POSITION";
+
+    private record Column(String name, boolean generated) {}
+
+    @Override
+    public List<Fact> facts(StoredPayloads payloads) {
+        Map<String, List<Column>> tables = new TreeMap<>();
+        for (List<Object> row : H2Server.rows(admin, COLUMNS)) {
+            tables.computeIfAbsent(row.get(0).toString(), first -> new ArrayList<>())
+                    .add(new Column(row.get(1).toString().toLowerCase(Locale.ROOT), row.get(2).equals("YES")));
+        }
+        return tables.keySet().stream().flatMap(table -> factsOf(table, tables.get(table), payloads)).toList();
+    }
+
+    private Stream<Fact> factsOf(String table, List<Column> columns, StoredPayloads payloads) {
+        Set<String> generated =
+                columns.stream().filter(Column::generated).map(Column::name).collect(Collectors.toSet());
+        return H2Server.rows(admin, "SELECT * FROM \"" + table + '"').stream().flatMap(row -> {
+            Map<String, Object> document = new TreeMap<>();
+            for (int i = 0; i < columns.size(); i++) {
+                document.put(columns.get(i).name, plain(row.get(i)));
+            }
+            return payloads.ofRow(table.toLowerCase(Locale.ROOT), document, generated).stream();
+        });
+    }
+
+    /** Returns a value in the form that it has in PostgreSQL's JSON. */
+    private static Object plain(Object value) {
+        if (value instanceof byte[] bytes) {
+            return "\\x" + HexFormat.of().formatHex(bytes);
+        }
+        return value == null || value instanceof Number || value instanceof Boolean ? value : value.toString();
+    }
+
+    @Override
+    public Optional<BooleanSupplier> checkpoint() {
+        return Optional.empty();
+    }
+}
