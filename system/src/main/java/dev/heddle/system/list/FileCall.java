@@ -2,6 +2,7 @@ package dev.heddle.system.list;
 
 import dev.heddle.system.http.HttpMessage;
 import dev.heddle.system.httpfile.ResolvedRequest;
+import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -9,7 +10,7 @@ import java.util.function.Consumer;
  * A request of a file on its way to a process.
  *
  * @param request empty if it needs a value that no reply has supplied
- * @param port the port that the file names, or 0
+ * @param address the host and the port that the file names; they may be empty and 0
  * @param replied receives the final response
  */
-public record FileCall(Optional<ResolvedRequest> request, int port, Consumer<HttpMessage> replied) {}
+public record FileCall(Optional<ResolvedRequest> request, InetSocketAddress address, Consumer<HttpMessage> replied) {}

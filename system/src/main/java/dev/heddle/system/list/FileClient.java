@@ -7,6 +7,7 @@ import dev.heddle.system.http.HttpMessage;
 import dev.heddle.system.httpfile.ClientVariables;
 import dev.heddle.system.httpfile.FileRequest;
 import dev.heddle.system.httpfile.ResolvedRequest;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -84,13 +85,13 @@ public final class FileClient {
             long seed = Mix64.mix(scripted.orElse(operation), generation);
             if (!(knowledge.variables.resolve(request, seed,
                     start.plus(elapsed)) instanceof ResolvedRequest resolved)) {
-                return new FileCall(Optional.empty(), 0, response -> {});
+                return new FileCall(Optional.empty(), addressOf(request), response -> {});
             }
             Sent own = new Sent(request, completed(resolved, command));
             sent.put(operation, own);
             resolved.uniqueValues().stream().filter(value -> value.length() >= MIN_UNIQUE_LENGTH)
                     .forEach(uniqueValues::add);
-            return new FileCall(Optional.of(own.resolved), request.port(), response -> {
+            return new FileCall(Optional.of(own.resolved), addressOf(request), response -> {
                 own.reply = Optional.of(
                         new HttpReply(Integer.parseInt(response.word(1)), response.text(), response.headers()));
                 if (scripted.isEmpty()) {
@@ -157,5 +158,9 @@ public final class FileClient {
     /** Returns the unique values that have been sent since the client last started over. */
     Set<String> uniqueValues() {
         return Collections.unmodifiableSet(uniqueValues);
+    }
+
+    private static InetSocketAddress addressOf(FileRequest request) {
+        return InetSocketAddress.createUnresolved(request.host(), request.port());
     }
 }

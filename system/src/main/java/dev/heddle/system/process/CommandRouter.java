@@ -125,7 +125,7 @@ final class CommandRouter {
     }
 
     private void request(ArrivedCommand command, FileCall call) {
-        Optional<InetSocketAddress> server = fileRequests.serverFor(call.port());
+        Optional<InetSocketAddress> server = fileRequests.serverFor(call.address());
         if (call.request().isEmpty()) {
             reply(command.arrived(), new HttpReply(FAILED_DEPENDENCY, "not sent: no reply has supplied its variables"));
         } else if (server.isEmpty()) {

@@ -24,10 +24,17 @@ record FileRequestSender(SimulatedProcess process, ApplicationPorts ports, World
     private static final Pattern TO_LOGIN = Pattern.compile("(?i).*(log-?in|sign-?in|auth|error|denied).*");
 
     /**
-     * Returns the server for a request: this process if it listens on the file's port, or else another one that does.
-     * If none does, the file's port is that of the user's machine, and any port will do.
+     * Returns the server for a request. That is the fake service with the file's host, such as an issuer of tokens, or
+     * this process if it listens on the file's port, or else another one that does. If none does, the file's port is
+     * that of the user's machine, and any port will do.
      */
-    Optional<InetSocketAddress> serverFor(int port) {
+    Optional<InetSocketAddress> serverFor(InetSocketAddress named) {
+        int port = named.getPort();
+        Node service = world.node(named.getHostString());
+        if (service != null && service.isService()) {
+            return process.jvm().tcp().portsOf(service).stream().findFirst()
+                    .map(open -> InetSocketAddress.createUnresolved(service.name(), open));
+        }
         String own = process.node().name();
         List<InetSocketAddress> open = ports.open().stream()
                 .sorted(Comparator.comparing(server -> !server.getHostString().equals(own))).toList();

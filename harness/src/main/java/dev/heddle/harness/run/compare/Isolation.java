@@ -155,6 +155,8 @@ final class Isolation extends SerialOrders {
         OutcomeDiff difference = smallestDifferenceAt(
                 moment, orders.isEmpty() ? List.copyOf(references.runs().values()) : orders, references);
         List<String> sentences = references.runs().keySet().stream()
+                .filter(order -> slots.stream()
+                        .allMatch(slot -> slotsOf(order).contains(slot) || isRefused(exchangeOf(slot), references)))
                 .map(order -> sentence(order, moment, references)).toList();
         String names = slots.stream().map(slot -> run.kindOf(slot.send())).sorted().collect(Collectors.joining(" with "));
         if (healed.isPresent()) {

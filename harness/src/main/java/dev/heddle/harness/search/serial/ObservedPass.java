@@ -106,7 +106,10 @@ final class ObservedPass {
         if (!other.settled.keySet().equals(settled.keySet()) || Comparison.disagreement(writes, repeated).isPresent()) {
             return false;
         }
-        return settled.keySet().stream().allMatch(
+        // Equal outcomes prove nothing if the requests merely found their effects in place.
+        boolean beginsAlike = other.initial.stream()
+                .allMatch(sample -> masks.difference(initial.get(0).outcome(), sample.outcome()).isEmpty());
+        return beginsAlike && settled.keySet().stream().allMatch(
                 index -> masks.difference(settled.get(index).outcome(), other.settled.get(index).outcome()).sources().stream()
                         .allMatch(source -> ignored.contains(source.name())));
     }
