@@ -227,8 +227,6 @@ public final class SelfCheckRunner {
         return references.computeIfAbsent(coordinator.world().seed(), first -> new HashMap<>());
     }
 
-    
-
     private Optional<Finding> judge(ErrorReply error) {
         if (coordinator.script().isPresent()) {
             return judgeInScript(error, coordinator.script().get());

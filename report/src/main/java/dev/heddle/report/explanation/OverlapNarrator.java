@@ -30,7 +30,8 @@ final class OverlapNarrator {
     private static final int MAX_REPLY_LENGTH = 80;
     /** Matches the parts of a statement that take much room, and say nothing about an overlap. */
     private static final Pattern TIMESTAMP = Pattern.compile("'\\d{4}-\\d\\d-\\d\\d[ T][\\d:.+]*'");
-    private static final Pattern END_OF_UUID = Pattern.compile("(?<=\\p{XDigit}{8})(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final Pattern END_OF_UUID =
+            Pattern.compile("(?<=\\p{XDigit}{8})(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     /** The kinds of step that a request has, the most telling first. */
     private enum Role {
@@ -165,6 +166,7 @@ final class OverlapNarrator {
     }
 
     private static String words(Reply reply) {
-        return "gets " + (reply.status() > 0 ? reply.status() : Excerpt.of(Secrets.mask(reply.text()), MAX_REPLY_LENGTH));
+        return "gets "
+                + (reply.status() > 0 ? reply.status() : Excerpt.of(Secrets.mask(reply.text()), MAX_REPLY_LENGTH));
     }
 }

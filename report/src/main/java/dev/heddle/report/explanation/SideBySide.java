@@ -1,6 +1,5 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.report.text.TextLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,22 +15,42 @@ public record SideBySide(String setup, String first, String second, List<Integer
 
     /** The width of a column. Both fit into a terminal of 100 characters, with an indent and the step numbers. */
     private static final int WIDTH = 44;
+    private static final int MARGIN_GAP = 2;
     private static final String GAP = " | ";
 
     /** Returns the rows of text for the told steps. */
     List<String> rows(List<Explanation.Line> told) {
         int numberWidth = (told.get(told.size() - 1).step() + ". ").length();
         List<String> rows = new ArrayList<>(setup.isEmpty() ? List.of() : List.of(setup));
-        rows.addAll(row(" ".repeat(numberWidth), TextLayout.column(first, "", WIDTH),
-                TextLayout.column(second, "", WIDTH)));
+        rows.addAll(row(" ".repeat(numberWidth), column(first, ""),
+                column(second, "")));
         for (Explanation.Line line : told) {
             String number = String.format(Locale.ROOT, "%" + numberWidth + "s", line.step() + ". ");
-            List<String> cell = TextLayout.column(line.text(), line.margin(), WIDTH);
+            List<String> cell = column(line.text(), line.margin());
             rows.addAll(stepsOfSecond.contains(line.step())
                     ? row(number, List.of(), cell)
                     : row(number, cell, List.of()));
         }
         return rows;
+    }
+
+    /** Wraps a text into a column, and breaks words that are too long. The margin is aligned to the right. */
+    private static List<String> column(String text, String margin) {
+        List<String> lines = new ArrayList<>();
+        String rest = text.replaceAll("\\s+", " ").strip();
+        while (rest.length() > WIDTH) {
+            int space = rest.lastIndexOf(' ', WIDTH);
+            int end = space > WIDTH / 2 ? space : WIDTH;
+            lines.add(rest.substring(0, end));
+            rest = "  " + rest.substring(end).strip();
+        }
+        String shown = margin.substring(Math.max(0, margin.length() - WIDTH));
+        if (!shown.isEmpty() && rest.length() + MARGIN_GAP + shown.length() > WIDTH) {
+            lines.add(rest);
+            rest = "";
+        }
+        lines.add((rest + " ".repeat(WIDTH - rest.length() - shown.length()) + shown).stripTrailing());
+        return lines;
     }
 
     private static List<String> row(String number, List<String> left, List<String> right) {

@@ -80,25 +80,6 @@ public final class TextLayout {
         return Stream.concat(ofBuild().wrap(lines.subList(0, end)).stream(), lines.stream().skip(end)).toList();
     }
 
-    /** Wraps a text into a narrow column, and breaks words that are too long. The margin is aligned to the right. */
-    public static List<String> column(String text, String margin, int width) {
-        List<String> lines = new ArrayList<>();
-        String rest = text.replaceAll("\\s+", " ").strip();
-        while (rest.length() > width) {
-            int space = rest.lastIndexOf(' ', width);
-            int end = space > width / 2 ? space : width;
-            lines.add(rest.substring(0, end));
-            rest = "  " + rest.substring(end).strip();
-        }
-        String shown = margin.substring(Math.max(0, margin.length() - width));
-        if (!shown.isEmpty() && rest.length() + COLUMN_GAP + shown.length() > width) {
-            lines.add(rest);
-            rest = "";
-        }
-        lines.add((rest + " ".repeat(width - rest.length() - shown.length()) + shown).stripTrailing());
-        return lines;
-    }
-
     /** Returns the first valid width among {@code COLUMNS}, the terminal's, and the default. */
     public static int width(String ofTerminal) {
         return Stream.of(System.getenv("COLUMNS"), ofTerminal)

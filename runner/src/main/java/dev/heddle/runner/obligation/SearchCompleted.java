@@ -21,7 +21,8 @@ record SearchCompleted(Optional<String> lost) implements Obligation {
         }
         if (observed.executions() == 0) {
             return Assessment.missing(this, "the time ran out before the first random execution had ended; increase"
-                    + " the time limit" + CallSwept.allOf(observed).stream().map(CallSwept::estimate).findFirst().orElse(""));
+                    + " the time limit"
+                    + CallSwept.allOf(observed).stream().map(CallSwept::estimate).findFirst().orElse(""));
         }
         // Any violation that did not end the search was accepted.
         if (observed.count(ExecutionEnd.FAILURE) == observed.executions()) {

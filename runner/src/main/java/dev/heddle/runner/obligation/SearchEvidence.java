@@ -16,7 +16,6 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
     /** The obligations that an execution without faults is the most likely to meet. */
     private static final Set<ObligationType> WITHOUT_FAULTS = EnumSet.of(ObligationType.STARTED,
             ObligationType.SESSIONS, ObligationType.SERVED, ObligationType.CONNECTED, ObligationType.DECIDED);
-    
 
     /** The time after which a default search stops waiting for the comparisons that no pass needs. */
     private static final long MAX_COMPARING_NANOS = TimeUnit.SECONDS.toNanos(210);

@@ -24,7 +24,8 @@ record SystemExercised(ScenarioFacts scenario) implements Obligation {
                     this, problem + "; send commands with clientsSend, and run long enough to deliver them");
         }
         // Each property has an obligation of its own.
-        if (properties.isEmpty() && !scenario.demands().hasList() && checks(observed).allMatch(PropertyChecks::neverRan)) {
+        if (properties.isEmpty() && !scenario.demands().hasList()
+                && checks(observed).allMatch(PropertyChecks::neverRan)) {
             return Assessment.missing(this, problem);
         }
         return Assessment.met(this);

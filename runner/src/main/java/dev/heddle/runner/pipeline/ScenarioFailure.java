@@ -100,7 +100,8 @@ final class ScenarioFailure implements Counterexample {
     public void save() {
         if (replayable()) {
             page = explainer.savePage(isPrimary() ? Explainer.PAGE : RunFiles.name("found", all.indexOf(this), ".html"),
-                    shown(), explanation(), all.size() > 1 || run.plan().options().keepGoing() ? RunSummary.SUMMARY : null);
+                    shown(), explanation(),
+                    all.size() > 1 || run.plan().options().keepGoing() ? RunSummary.SUMMARY : null);
         }
     }
 

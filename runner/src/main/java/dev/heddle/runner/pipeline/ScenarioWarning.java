@@ -56,7 +56,8 @@ final class ScenarioWarning implements Counterexample {
                 Collectors.partitioningBy(warning -> warning.saved.failing().cost() > Tuning.EXPENSIVE_STEPS));
         Comparator<ScenarioWarning> errorsLast =
                 Comparator.comparing(warning -> warning.violation.invariant().equals(SelfCheck.NO_SERVER_ERROR.id()));
-        return Stream.concat(byCost.get(false).stream(), byCost.get(true).stream().sorted(errorsLast).limit(MAX_EXPENSIVE));
+        return Stream.concat(byCost.get(false).stream(),
+                byCost.get(true).stream().sorted(errorsLast).limit(MAX_EXPENSIVE));
     }
 
     @Override

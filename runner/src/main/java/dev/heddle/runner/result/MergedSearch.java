@@ -98,7 +98,8 @@ public final class MergedSearch {
         SearchEvidence evidence =
                 new SearchEvidence(first.evidence().scenario(), total,
                         new SearchEvidence.Completeness(1, 1, lost));
-        SearchSummary sum = new SearchSummary(first.setup(), evidence, failures, earliestOfEachKind(SearchSummary::warnings), coverage());
+        SearchSummary sum = new SearchSummary(first.setup(), evidence, failures,
+                earliestOfEachKind(SearchSummary::warnings), coverage());
 
         SearchSetup.Subject subject = first.setup().subject();
         Header header = Header.of(subject.target(), subject.nodes(), subject.seed()).withBugs(subject.bugs());

@@ -55,7 +55,8 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
 
     SearchSummary withPage(Optional<Path> page) {
         return new SearchSummary(
-                setup, evidence, failures, warnings, new Coverage(coverage.seconds, coverage.lines, coverage.remarks, page));
+                setup, evidence, failures, warnings,
+                new Coverage(coverage.seconds, coverage.lines, coverage.remarks, page));
     }
 
     public Tally tally() {

@@ -117,7 +117,7 @@ public final class ScenarioSearch {
         if (nanosToFailure == 0 && !failures.isEmpty()) {
             nanosToFailure = tally.nanos();
         }
-        
+
         sampleBranches(tally);
         List<String> lines = new ArrayList<>(distribution.processes(tally));
         lines.add(line.of(search.progress(), tally));

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ class SearchEvidenceTest {
     private List<String> faults = List.of("crash");
     private List<String> upgraded = List.of();
     private Waivers waivers = Waivers.NONE;
+    private boolean hasList;
     private int shard = 1;
     private long executions = EXECUTIONS;
 
@@ -51,7 +53,7 @@ class SearchEvidenceTest {
         ScenarioFacts scenario = new ScenarioFacts(
                 List.of(new ScenarioFacts.Check("balanced", "a recovery phase", false, false, false, true)),
                 new ScenarioFacts.Demands(new Declarations(List.of("n1"), upgraded, List.of(), List.of()),
-                        List.of("GET /health", TRANSFER), faults, false),
+                        List.of("GET /health", TRANSFER), faults, hasList),
                 new ScenarioFacts.Activity(1, true, true, true), waivers);
         RequestResults requests = new RequestResults(new TreeMap<>(Map.of(
                 "GET /health", new RequestResults.Best(RequestResults.RequestOutcome.SUCCEEDED, ""),
@@ -115,6 +117,29 @@ class SearchEvidenceTest {
         trial = status;
 
         assertEquals(passes, unmet().isEmpty());
+    }
+
+    @Test
+    void listedRequestsOweTheirSerialRunsAndEachPlannedComparison() {
+        hasList = true;
+        assertEquals(List.of(ObligationType.COMPARED), unmet());
+
+        Stream.of(new Remark(Remark.Topic.LIST_SURVEYED, "starting again"),
+                new Remark(Remark.Topic.OWED_COMPARISON, "restart"),
+                Remark.ofBatch(Remark.Topic.AWAITED_LIST_BATCH, 0)).forEach(remark -> remarks.put(remark, 1L));
+        assertEquals(List.of("compared:restart"), evidence().unmet().stream().map(Assessment::name).toList());
+
+        remarks.put(new Remark(Remark.Topic.COMPARED, "restart"), 1L);
+        assertEquals(List.of(), unmet());
+    }
+
+    @Test
+    void aProcessThatCanStartIsGivenMoreExecutionsAfterAFailedStart() {
+        executions = 1;
+        remarks.put(new Remark(Remark.Topic.CAME_UP, "n1", ""), 0L);
+        remarks.put(new Remark(Remark.Topic.NOT_UP, "n1", "its database was down"), 1L);
+
+        assertTrue(evidence().missing().awaited().contains("started:n1"));
     }
 
     @Test

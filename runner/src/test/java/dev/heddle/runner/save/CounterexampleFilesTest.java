@@ -34,7 +34,8 @@ class CounterexampleFilesTest {
 
     @Test
     void lowerNumberedFindReplacesAHigherOne() throws IOException {
-        CounterexampleFiles finds = new CounterexampleFiles(RunFiles.below(out.toString(), HEADER, note -> {}), "found");
+        CounterexampleFiles finds =
+                new CounterexampleFiles(RunFiles.below(out.toString(), HEADER, note -> {}), "found");
         FailingExecution late = find("sane", 9);
         FailingExecution early = find("fair", 3);
         finds.save(List.of(late));

@@ -1,9 +1,9 @@
 package dev.heddle.jdbc;
 
 import dev.heddle.harness.invariant.outcome.Fact;
-import java.sql.Connection;
 import dev.heddle.system.outcome.OutcomeSource;
 import dev.heddle.system.outcome.StoredPayloads;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;

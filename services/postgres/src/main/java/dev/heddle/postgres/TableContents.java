@@ -25,17 +25,20 @@ import java.util.stream.Collectors;
  */
 final class TableContents {
     /** Selects each table's quoted and plain name, its writable columns, and the columns that the server assigns. */
-    private static final String TABLES =
-            """
-                    SELECT format('%I.%I', nspname, relname), CASE nspname WHEN 'public' THEN '' ELSE nspname || '.' END || relname,
-                      string_agg(quote_ident(attname), ', ' ORDER BY attnum) FILTER (WHERE attgenerated = ''),
-                      coalesce(string_agg(attname, ',') FILTER (WHERE attidentity <> ''
-                        OR pg_get_expr(adbin, adrelid) LIKE 'nextval(%'), '')
-                    FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
-                      JOIN pg_attribute ON attrelid = c.oid AND attnum > 0 AND NOT attisdropped
-                      LEFT JOIN pg_attrdef ON adrelid = c.oid AND adnum = attnum
-                    WHERE relkind IN ('r', 'p') AND NOT relispartition AND nspname !~ '^(pg_|information_schema$)'
-                    GROUP BY nspname, relname ORDER BY 1""";
+    private static final String TABLES = """
+            SELECT format('%I.%I', nspname, relname),
+                CASE nspname WHEN 'public' THEN '' ELSE nspname || '.' END || relname,
+                string_agg(quote_ident(attname), ', ' ORDER BY attnum) FILTER (WHERE attgenerated = ''),
+                coalesce(string_agg(attname, ',') FILTER (WHERE attidentity <> ''
+                    OR pg_get_expr(adbin, adrelid) LIKE 'nextval(%'), '')
+            FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+                JOIN pg_attribute ON attrelid = c.oid AND attnum > 0 AND NOT attisdropped
+                LEFT JOIN pg_attrdef ON adrelid = c.oid AND adnum = attnum
+            WHERE relkind IN ('r', 'p') AND NOT relispartition AND nspname !~ '^(pg_|information_schema$)'
+            GROUP BY nspname, relname ORDER BY 1""";
+    /** Replaces all rows of a table, given its name, its columns and the literals of the rows. */
+    private static final String REPLACEMENT = " DELETE FROM %1$s; INSERT INTO %1$s (%2$s) OVERRIDING SYSTEM VALUE"
+            + " SELECT %2$s FROM unnest(ARRAY[%3$s]::%1$s[]);";
 
     private static final String SEQUENCES = """
             SELECT format('SELECT setval(%L, %s, %L);', format('%I.%I', schemaname, sequencename),
@@ -112,8 +115,7 @@ final class TableContents {
     private static String replacement(Table table, List<String> rows) {
         String literals =
                 rows.stream().map(row -> "'" + row.replace("'", "''") + "'").collect(Collectors.joining(", "));
-        return " DELETE FROM %1$s; INSERT INTO %1$s (%2$s) OVERRIDING SYSTEM VALUE SELECT %2$s FROM unnest(ARRAY[%3$s]::%1$s[]);"
-                .formatted(table.quoted, table.columns, literals);
+        return REPLACEMENT.formatted(table.quoted, table.columns, literals);
     }
 
     private boolean tryRefresh() {

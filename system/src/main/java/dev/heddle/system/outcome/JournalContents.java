@@ -16,7 +16,7 @@ public record JournalContents(Database journal) implements OutcomeSource {
         return facts;
     }
 
-    /** Nothing can be restored, since persistent actors would keep their state. So this works only while it is empty. */
+    /** Works only while the journal is empty, since persistent actors would keep their state. */
     @Override
     public Optional<BooleanSupplier> checkpoint() {
         return Optional.of(this::isEmpty);

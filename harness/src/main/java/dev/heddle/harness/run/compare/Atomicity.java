@@ -32,7 +32,7 @@ final class Atomicity extends SerialOrders {
         return exchange.fate() == Exchange.Fate.ACKNOWLEDGED ? List.of(done) : List.of(inOrder(List.of()), done);
     }
 
-    /** A restart also loses what is only in memory. That is the subject of {@link Durability}. */
+    /** A restart also loses what is only in memory. That is the subject of {@link SurvivesRestart}. */
     @Override
     protected boolean compares(FactSource source) {
         return !failed.fault().restartsNode() || source.kind().isStored()

@@ -17,7 +17,7 @@ interface Expectation {
         } else if (perturbation instanceof Perturbation.FailedCall failed) {
             return new Atomicity(run, failed);
         } else if (perturbation instanceof Perturbation.Restart restart) {
-            return new Durability(run, restart);
+            return new SurvivesRestart(run, restart);
         }
         return new NoEffect(run);
     }

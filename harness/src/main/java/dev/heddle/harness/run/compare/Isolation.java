@@ -158,7 +158,8 @@ final class Isolation extends SerialOrders {
                 .filter(order -> slots.stream()
                         .allMatch(slot -> slotsOf(order).contains(slot) || isRefused(exchangeOf(slot), references)))
                 .map(order -> sentence(order, moment, references)).toList();
-        String names = slots.stream().map(slot -> run.kindOf(slot.send())).sorted().collect(Collectors.joining(" with "));
+        String names =
+                slots.stream().map(slot -> run.kindOf(slot.send())).sorted().collect(Collectors.joining(" with "));
         if (healed.isPresent()) {
             List<Transcript.Sample> samples = run.transcript().observations();
             String claim = "for " + samples.get(moment).seconds() + " to " + samples.get(moment + 1).seconds()

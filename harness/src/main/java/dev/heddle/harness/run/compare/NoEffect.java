@@ -68,7 +68,8 @@ final class NoEffect extends SerialOrders {
         if (isRefused()) {
             String claim = name + " " + exchange().result() + ", but is left half done";
             return run.finding(
-                    new Verdict(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), kind + " refused", difference, sentences);
+                    new Verdict(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), kind + " refused", difference,
+                    sentences);
         }
         boolean isRead = run.semanticsOf(exchange().send()) == ListedRequest.Semantics.READ;
         String claim = (isRead ? name : "repeating " + name) + " changes what is read";

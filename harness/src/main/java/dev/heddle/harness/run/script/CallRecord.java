@@ -46,6 +46,11 @@ public record CallRecord(CallId id, CallSite site, String statement, boolean wri
         return site.consequence() != CallPurpose.Consequence.NONE;
     }
 
+    /** Returns true for a statement that reads a table, unlike those with which a pool tests its connections. */
+    public boolean readsTable() {
+        return id.route().purpose().contains(" from ");
+    }
+
     /** Returns true for a statement that inserts, updates or deletes. */
     public boolean writesRows() {
         return WRITE.matcher(id.route().purpose()).lookingAt() && !statement.isEmpty();

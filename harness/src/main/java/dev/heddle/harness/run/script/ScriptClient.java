@@ -244,8 +244,6 @@ public final class ScriptClient {
         unread = names;
     }
 
-    
-
     /** Returns the state that later observations are compared with. */
     public StartingState startingState() {
         return new StartingState(session.keptFacts());

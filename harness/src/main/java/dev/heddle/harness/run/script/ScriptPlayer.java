@@ -70,7 +70,7 @@ public final class ScriptPlayer {
         return action;
     }
 
-    /** Returns a routine that starts the system, and then runs another one. It ends early if the system never starts. */
+    /** Returns a routine that starts the system, and then runs another one unless the start fails. */
     public Routine afterStartup(Script.Waits waits, Supplier<Routine> requests) {
         Routine boots = Routine.forEach(world.nodes(), node -> Routine.once(() -> new Boot(node.name())));
         Routine calm = clock.pause(AFTER_STARTUP.plusSeconds(waits.start()));
@@ -220,7 +220,7 @@ public final class ScriptPlayer {
             });
         }
 
-        /** Returns a routine that lets the requests settle, and observes their outcome until it has had time to heal. */
+        /** Returns a routine that lets the requests settle, and observes the outcome while it may heal. */
         private Routine conclude(List<Slot> slots, List<Attempt> attempts) {
             // The replies are captured in the same order in every run, or the reads would ask for different ids.
             Comparator<Slot> order =

@@ -43,7 +43,8 @@ record CallTrials(Matrix.Row row, List<Script> scripts) {
                 Matrix.Stage stage = call.isOfRequest() ? Matrix.Stage.REQUEST : Matrix.Stage.POLL;
                 List<ListedSend> setup = survey.before(index);
                 all.add(new CallTrials(new Matrix.Row(stage, FIRST_POSITION + all.size(), site, ""),
-                        faultsAt(call, exchange.send(), enabledMoves).stream().map(fault -> survey.script(setup, fault)).toList()));
+                        faultsAt(call, exchange.send(), enabledMoves).stream().map(fault -> survey.script(setup, fault))
+                                .toList()));
             }
         }
         return all.stream().filter(trials -> !trials.scripts.isEmpty()).toList();

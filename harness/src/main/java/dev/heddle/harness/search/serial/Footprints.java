@@ -91,8 +91,6 @@ final class Footprints {
         return !Collections.disjoint(wordsOf(statement), all.get(byIndex).written);
     }
 
-    
-
     /**
      * Returns a script without the requests that its perturbation does not seem to need.
      *

@@ -27,7 +27,6 @@ import java.util.stream.Stream;
 
 /** The trials of a list of requests, in batches. A plan does not change, so workers share it. */
 final class ListPlan {
-    
 
     /** The number of scripts that take as long as a start, if a cheap reset separates them. */
     static final int RUNS_PER_START = 10;
@@ -67,7 +66,7 @@ final class ListPlan {
             planPairs(firstStates, otherStates);
         }
         List<Inquiry> restarts = restarts(context);
-        
+
         DerivedTrials derived = new DerivedTrials(this);
 
         // Edits come first, because lost updates are the most common finding.

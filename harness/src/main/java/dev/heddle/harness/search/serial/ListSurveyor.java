@@ -28,8 +28,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The executions that make a {@link ListSurvey}. A plain run shows the statuses and the calls. Two more runs observe the
- * outcome after each write. They show what differs by chance, how long effects take, and which reset can be trusted.
+ * The executions that make a {@link ListSurvey}. A plain run shows the statuses and the calls. Two more runs observe
+ * the outcome after each write. They show what differs by chance, how long effects take, and which reset can be
+ * trusted.
  */
 final class ListSurveyor {
     /** The times of the early observations in the first and in the second run. */

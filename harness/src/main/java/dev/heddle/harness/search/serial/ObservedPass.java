@@ -110,7 +110,8 @@ final class ObservedPass {
         boolean beginsAlike = other.initial.stream()
                 .allMatch(sample -> masks.difference(initial.get(0).outcome(), sample.outcome()).isEmpty());
         return beginsAlike && settled.keySet().stream().allMatch(
-                index -> masks.difference(settled.get(index).outcome(), other.settled.get(index).outcome()).sources().stream()
+                index -> masks.difference(settled.get(index).outcome(), other.settled.get(index).outcome()).sources()
+                        .stream()
                         .allMatch(source -> ignored.contains(source.name())));
     }
 
@@ -146,9 +147,8 @@ final class ObservedPass {
                 .collect(Collectors.toMap(read -> read.send().name(), ObservedPass::queriesOf));
     }
 
-    /** Leaves out the statements without a table, with which a pool tests its connections. */
     static long queriesOf(Exchange read) {
         return read.details().calls().stream()
-                .filter(call -> call.isOfRequest() && call.id().route().purpose().contains(" from ")).count();
+                .filter(call -> call.isOfRequest() && call.readsTable()).count();
     }
 }

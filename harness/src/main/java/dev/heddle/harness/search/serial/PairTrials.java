@@ -25,7 +25,7 @@ record PairTrials(ListPlan plan, List<ListedSend> setup, Overlap pair) {
     /** The estimated number of holds of one request. */
     private static final int TYPICAL_HOLDS = 4;
 
-    /** The part of the overlaps that an inquiry covers. If each needs a start, all pairs get one before any gets more. */
+    /** The overlaps that an inquiry covers. If each needs a start, all pairs get one before any gets more. */
     enum Share {
         ALL,
         LIKELIEST,
@@ -44,7 +44,8 @@ record PairTrials(ListPlan plan, List<ListedSend> setup, Overlap pair) {
     Inquiry inquiry(Share share) {
         int runs = 2 + (share == Share.LIKELIEST ? 1 : directions().size() * TYPICAL_HOLDS);
         boolean isDearerThanOthers = !isCheap() && plan.survey.reset() == DataReset.ROWS;
-        return new Inquiry(isDearerThanOthers ? runs * ListPlan.RUNS_PER_START : runs, (lab, cells) -> begin(lab, share));
+        return new Inquiry(isDearerThanOthers ? runs * ListPlan.RUNS_PER_START : runs,
+                (lab, cells) -> begin(lab, share));
     }
 
     /** Returns true unless each trial needs a start. */

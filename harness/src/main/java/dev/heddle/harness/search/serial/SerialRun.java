@@ -25,7 +25,7 @@ public record SerialRun(Script script, Outcome outcome, List<Exchange> exchanges
     private static final int SLOW_PACE_SECONDS = 10;
 
     /**
-     * Runs the list of a coordinator's target. If a request fails, this is repeated after a longer wait and more slowly,
+     * Runs the list of a coordinator's target. If a request fails, this is repeated later and more slowly,
      * as the service may not have been ready. The coordinator's last execution is that of the result.
      */
     public static SerialRun of(Coordinator coordinator, long seed) {

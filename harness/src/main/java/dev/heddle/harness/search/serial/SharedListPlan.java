@@ -20,8 +20,6 @@ public final class SharedListPlan {
     private final boolean hasList;
     private final boolean dependsOnTime;
 
-    
-
     /**
      * @param hasList false if the search has no listed requests, and so needs no plan
      * @param dependsOnTime true if time limits the search, so that a batch may use what others have found so far

@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The runner of one batch's scripts. It plays as many as it can in one execution, with a cheap {@link DataReset} between
- * them. That is only a filter: every alarm is confirmed from a fresh start, with references from fresh starts.
+ * The runner of one batch's scripts. It plays as many as it can in one execution, with a cheap {@link DataReset}
+ * between them. That is only a filter: every alarm is confirmed from a fresh start, just as a replay would judge it.
  *
  * <p>Scripts are queued with the code that receives their transcripts, because an execution cannot wait for its caller.
  */
@@ -137,7 +137,7 @@ final class TrialLab {
             Optional<Finding> alarm = comparison.finding().filter(context.checks()::isEnabled);
             if (alarm.isPresent()) {
                 raise(alarm.get(), HEALING_SECONDS, comparison.differingReads());
-            } else if (comparison.obstacle().isPresent()) {
+            } else if (comparison.obstacle().isPresent() || canShare(trial) && masksOwnReply(comparison)) {
                 alone.add(() -> result.accept(runAlone(trial.with(trial.waits().withHealing(HEALING_SECONDS)))));
             } else {
                 serverError(transcript).filter(context.checks()::isEnabled)
@@ -145,7 +145,11 @@ final class TrialLab {
             }
         }
 
-        
+        /** Returns true if a read differs each time. It may count its own calls, which no reset undoes. */
+        private boolean masksOwnReply(Comparison comparison) {
+            return trial.perturbation() instanceof Perturbation.Repetition repetition && comparison.masks().fields()
+                    .stream().anyMatch(path -> path.source().name().equals(repetition.send().name()));
+        }
 
         private Optional<Finding> serverError(Transcript transcript) {
             if (trial.perturbation() instanceof Perturbation.FailedCall) {

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * they would have. The reference is the run without the crash, at the same simulated time. State that the service never
  * stores is lost by design, so that only gets a warning.
  */
-final class Durability implements Expectation {
+final class SurvivesRestart implements Expectation {
     /** The length from which a value in a read is taken to come from a column with the same value. */
     private static final int TELLING_LENGTH = 2;
 
@@ -37,7 +37,7 @@ final class Durability implements Expectation {
     private final Script withoutCrash;
     private final Script withoutRequests;
 
-    Durability(ComparedRun run, Restart restart) {
+    SurvivesRestart(ComparedRun run, Restart restart) {
         this.run = run;
         this.restart = restart;
         withoutCrash = run.script().with(new Restart(restart.send(), Restart.Stop.NONE, restart.later()));
