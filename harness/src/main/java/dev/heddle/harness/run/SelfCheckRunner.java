@@ -251,9 +251,12 @@ public final class SelfCheckRunner {
         if (!ScriptClient.OF_PAIR.contains(client)) {
             return Optional.empty();
         }
-        boolean overlaps = script.perturbation() instanceof Perturbation.Overlap;
-        return Optional.of(error.finding(
-                Weight.WARNING, overlaps ? "when requests overlap, without any fault" : "when it is sent again"));
+        if (!(script.perturbation() instanceof Perturbation.Overlap overlap)) {
+            return Optional.of(error.finding(Weight.WARNING, "when it is sent again"));
+        }
+        ListedSend other = client.equals(ScriptClient.OF_PAIR.get(0)) ? overlap.second() : overlap.first();
+        String partner = overlap.first().name().equals(overlap.second().name()) ? "itself" : other.name();
+        return Optional.of(error.finding(Weight.WARNING, "when it overlaps with " + partner));
     }
 
     /** Returns true if the error also occurs if the whole execution happens later. */

@@ -118,8 +118,9 @@ public final class ScheduleFormat {
             }
         }
         if (timed && (events.isEmpty() || !events.get(events.size() - 1).last())) {
+            String end = events.stream().anyMatch(ScriptLine.class::isInstance) ? "check for 60s" : "at 10s end";
             throw new ScheduleException(
-                    file, lines.size(), "the schedule has no end event; add a final line such as 'at 10s end'");
+                    file, lines.size(), "the schedule has no end event; add a final line such as '" + end + "'");
         }
         return events;
     }

@@ -1,6 +1,7 @@
 package dev.heddle.runner.obligation;
 
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.SelfCheck;
 import java.util.stream.Stream;
 
 /**
@@ -8,8 +9,9 @@ import java.util.stream.Stream;
  * the outcome was compared with serial runs.
  *
  * @param subject the pair or the restart; empty for the serial runs from which the other subjects follow
+ * @param needsWrites true if the search checks nothing unless some listed request changes something
  */
-record Compared(String subject) implements Obligation {
+record Compared(String subject, boolean needsWrites) implements Obligation {
 
     @Override
     public ObligationType type() {
@@ -19,8 +21,14 @@ record Compared(String subject) implements Obligation {
     @Override
     public Assessment assess(Observed observed) {
         // If the serial runs are no specification, Repeatable says so.
-        if (observed.text(Remark.Topic.NOT_COMPARABLE, subject).isPresent() || isDone(observed)) {
+        if (observed.text(Remark.Topic.NOT_COMPARABLE, subject).isPresent()) {
             return Assessment.met(this);
+        }
+        if (isDone(observed)) {
+            return needsWrites && observed.texts(Remark.Topic.OWED_COMPARISON).isEmpty()
+                    ? Assessment.refuted(this, Observed.NOTHING + "no listed request changes anything; add the"
+                            + " requests that write")
+                    : Assessment.met(this);
         }
         if (subject.isEmpty()) {
             return Assessment.missing(
@@ -40,7 +48,10 @@ record Compared(String subject) implements Obligation {
                 : observed.has(new Remark(Remark.Topic.COMPARED, subject));
     }
 
-    static Stream<Compared> allOf(Observed observed) {
-        return Stream.concat(Stream.of(""), observed.texts(Remark.Topic.OWED_COMPARISON).stream()).map(Compared::new);
+    static Stream<Compared> allOf(Observed observed, ScenarioFacts scenario) {
+        boolean checksIsolation =
+                scenario.selected().stream().anyMatch(check -> check.id().equals(SelfCheck.ISOLATION.id()));
+        return Stream.concat(Stream.of(new Compared("", checksIsolation && scenario.properties().isEmpty())),
+                observed.texts(Remark.Topic.OWED_COMPARISON).stream().map(subject -> new Compared(subject, false)));
     }
 }

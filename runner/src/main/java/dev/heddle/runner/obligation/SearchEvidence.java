@@ -47,7 +47,7 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         scenario.properties().stream().map(PropertyDecided::new).forEach(all::add);
         if (demands.hasList()) {
             Repeatable.allOf(observed).forEach(all::add);
-            Compared.allOf(observed).forEach(all::add);
+            Compared.allOf(observed, scenario).forEach(all::add);
         }
         if (!demands.faults().isEmpty()) {
             all.add(new FaultActed(demands.faults()));
@@ -102,7 +102,7 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
     /** Returns true if the listed requests have trials left that are likely to show a bug, and time for them. */
     private boolean isComparing() {
         Observed observed = new Observed(tally);
-        boolean isPlanned = new Compared("").assess(observed).state() == Assessment.State.MET;
+        boolean isPlanned = new Compared("", false).assess(observed).state() == Assessment.State.MET;
         return scenario.demands().hasList() && tally.nanos() < MAX_COMPARING_NANOS
                 && !(isPlanned && ranOwnBatches(Remark.Topic.AWAITED_LIST_BATCH, Remark.Topic.DONE_LIST_BATCH));
     }

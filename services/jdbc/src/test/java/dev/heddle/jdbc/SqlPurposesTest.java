@@ -2,7 +2,6 @@ package dev.heddle.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.world.call.CallPurpose;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -10,9 +9,9 @@ import org.junit.jupiter.api.Test;
 class SqlPurposesTest {
     @Test
     void statementsDifferInTheirTextAndTransactionButNotInTheirValues() {
-        List<CallPurpose> purposes = Stream.of("select * from a where id in (1)", "select * from a where id in (2, 3)",
+        List<String> purposes = Stream.of("select * from a where id in (1)", "select * from a where id in (2, 3)",
                 "select * from a where name = ?", "begin", "select * from a where name = ?")
-                .map(new SqlPurposes()::purposeOf).toList();
+                .map(new SqlPurposes()::purposeOf).map(one -> one.text() + " " + one.fingerprint()).toList();
         assertEquals(List.of(0, 0, 2, 3, 4), purposes.stream().map(purposes::indexOf).toList());
     }
 

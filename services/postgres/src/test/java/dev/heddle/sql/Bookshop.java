@@ -23,11 +23,10 @@ import java.util.concurrent.Executors;
 final class Bookshop {
 
     private static final String URL = "jdbc:postgresql://db/shop?user=shop";
-    private static final String SCHEMA =
-            """
-                    CREATE TABLE books (id serial PRIMARY KEY, title text, author text, stock int, salt text, at timestamptz);
-                    CREATE TABLE sales (id serial, book int);
-                    CREATE TABLE visits (book int PRIMARY KEY)""";
+    private static final String SCHEMA = """
+            CREATE TABLE books (id serial PRIMARY KEY, title text, author text, stock int, salt text, at timestamp);
+            CREATE TABLE sales (id serial, book int);
+            CREATE TABLE visits (book int PRIMARY KEY)""";
 
     /** The mistakes that only a derived request, a derived state, a fault or a read can show. */
     enum Mistake {
@@ -35,11 +34,14 @@ final class Bookshop {
         EDIT_WRITES_ALL_FIELDS,
         SALE_TAKES_NO_LOCK,
         SALE_HAS_NO_TRANSACTION,
-        CACHE_TAKES_NO_LOCK
+        CACHE_TAKES_NO_LOCK,
+        NEVER_RECONNECTS
     }
 
     private final Mistake mistake;
     private final Map<String, String> cache = new ConcurrentHashMap<>();
+
+    private volatile boolean disconnected;
 
     private Bookshop(Mistake mistake) {
         this.mistake = mistake;
@@ -56,8 +58,9 @@ final class Bookshop {
         server.createContext("/", exchange -> {
             Object result;
             try (Connection connection = DriverManager.getConnection(URL)) {
-                result = handle(exchange, connection);
+                result = disconnected ? 500 : handle(exchange, connection);
             } catch (SQLException e) {
+                disconnected = mistake == Mistake.NEVER_RECONNECTS;
                 result = 500;
             }
             byte[] body = (result instanceof String text ? text : "{}").getBytes(UTF_8);
@@ -78,6 +81,7 @@ final class Bookshop {
             case "PATCH books" -> edit(connection, id, new String(request.getRequestBody().readAllBytes(), UTF_8));
             case "POST sales" -> sell(connection, id);
             case "GET titles" -> title(connection, id);
+            case "GET sales" -> first(connection, "SELECT count(*) FROM sales");
             default -> {
                 run(connection, "INSERT INTO visits VALUES (" + id + ") ON CONFLICT DO NOTHING");
                 yield book(connection, id);

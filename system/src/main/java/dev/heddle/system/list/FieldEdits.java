@@ -66,10 +66,19 @@ final class FieldEdits {
             if (sent.get(name) instanceof Map<?, ?> nested) {
                 collect(path, nested, received.get(name) instanceof Map<?, ?> echoed ? echoed : Map.of(), edits);
             } else {
+                ownValue(sent.get(name)).ifPresent(json -> edits.add(new Edit(path, json)));
                 otherValue(name, sent.containsKey(name) ? sent.get(name) : received.get(name))
                         .ifPresent(json -> edits.add(new Edit(path, json)));
             }
         }
+    }
+
+    /** Returns a flag or a constant as JSON. The request probably sends it because the resource has another. */
+    private static Optional<String> ownValue(Object sent) {
+        if (sent instanceof String text && CONSTANT.matcher(text).matches()) {
+            return Optional.of('"' + text + '"');
+        }
+        return sent instanceof Boolean flag ? Optional.of(flag.toString()) : Optional.empty();
     }
 
     /** Returns a value of the same form as JSON, or empty if no other value is likely to be valid. */

@@ -14,11 +14,19 @@ public final class StartingState {
     private final Set<String> ids = new HashSet<>();
     private final Set<List<Object>> keys = new HashSet<>();
 
+    /** The elements of the lists that reads showed in this state, if they are known. */
+    private final Map<Fact, Integer> listed = new LinkedHashMap<>();
+
     public StartingState(List<Fact> facts) {
         for (Fact fact : facts) {
             counts.merge(fact, 1, Integer::sum);
             fact.fields().forEach((field, value) -> addIds(fact, field, IdsAndTimes.unquoted(value)));
         }
+    }
+
+    /** Makes later observations leave out the list elements of an observation of this state. */
+    public void leaveOutElementsOf(Observation initial) {
+        initial.only(source -> !source.part().isEmpty()).counts().forEach(listed::put);
     }
 
     private void addIds(Fact fact, String field, String value) {
@@ -43,6 +51,8 @@ public final class StartingState {
         Set<String> newIds = new HashSet<>();
         changes.keySet().forEach(fact -> newIds.addAll(newKeysOf(fact)));
         others.forEach(fact -> changes.merge(fact, 1, Integer::sum));
+        listed.forEach((fact, count) -> changes.merge(fact, -count, Integer::sum));
+        changes.values().removeIf(count -> count == 0);
         return new Observation(changes, ids, newIds);
     }
 

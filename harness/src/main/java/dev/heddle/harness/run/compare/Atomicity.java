@@ -5,18 +5,25 @@ import dev.heddle.harness.inject.script.Perturbation.Slot;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.run.compare.ComparedRun.Verdict;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The rule for a request with one fault: in the end it is done, or else it has not been acknowledged and has done
- * nothing. Outboxes, sagas and audit logs have a third outcome on purpose, so this rule only warns.
+ * nothing. Outboxes, sagas and audit logs have a third outcome on purpose, so this rule only warns, unless
+ * the service never works again.
  */
 final class Atomicity extends SerialOrders {
+    /** The time after which a service that has not recovered from a fault is taken to be broken for good. */
+    private static final int OUTAGE_SECONDS = 300;
+
     private final FailedCall failed;
     private final Exchange exchange;
 
@@ -44,16 +51,47 @@ final class Atomicity extends SerialOrders {
         return references.runs().values().stream().anyMatch(serial -> lastDifference(serial, references).isEmpty());
     }
 
+    private String effect(References references) {
+        if (!exchange.succeeded()) {
+            return "and it is half done";
+        }
+        Observation kept = run.transcript().last().outcome()
+                .only(source -> source.kind().isStored() || source.kind() == FactSource.SourceKind.CALL);
+        return references.masks().showsChange(kept)
+                ? "but its outcome differs from that without the fault"
+                : "but nothing is stored";
+    }
+
+    /** Returns a read that has failed ever since the fault, although it succeeds in each serial run. */
+    private Optional<Exchange> lastingError(References references) {
+        if (failed.fault().restartsNode() || run.transcript().last().seconds() < OUTAGE_SECONDS) {
+            return Optional.empty();
+        }
+        return run.transcript().last().reads().stream()
+                .filter(read -> run.transcript().observations().stream().allMatch(sample -> sample.fails(read.send())))
+                .filter(read -> references.runs().values().stream()
+                        .noneMatch(serial -> serial.last().fails(read.send())))
+                .findFirst();
+    }
+
     @Override
     public Finding findingGiven(References references) {
+        String call = failed.call().withoutRequest(failed.call().occurrence()).words();
+        Optional<Exchange> broken = lastingError(references);
+        if (broken.isPresent()) {
+            String detail = broken.get().send().name() + " " + broken.get().result() + " for the next "
+                    + run.transcript().last().seconds() + " seconds after '" + call + "' fails once ("
+                    + failed.fault().words() + ") during " + failed.send().name();
+            return new Finding(new Violation(SelfCheck.NO_SERVER_ERROR.id(), List.of(), "long after a fault", detail),
+                    Finding.Weight.FAILURE, run.kindOf(broken.get().send()));
+        }
         List<String> sentences = new ArrayList<>();
         references.runs().forEach((order, serial) -> sentences.add("Compared with "
                 + (slotsOf(order).isEmpty() ? "no request" : "the request without the fault") + ": "
                 + ComparedRun.words(lastDifference(serial, references)) + "."));
-        String call = failed.call().withoutRequest(failed.call().occurrence()).words();
-        String effect = exchange.succeeded() ? "its outcome differs from that without the fault" : "it is half done";
+
         String claim = failed.send().name() + " " + exchange.result() + " when '" + call + "' fails ("
-                + failed.fault().words() + "), and " + effect;
+                + failed.fault().words() + "), " + effect(references);
         Transcript done = references.runs().get(references().get(references().size() - 1));
         return run.finding(new Verdict(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), run.kindOf(failed.send()),
                 lastDifference(done, references), sentences);

@@ -81,7 +81,7 @@ public record ErrorReply(String request, String kind, int status, String cause, 
                 .filter(logged -> logged.moment().clientEvents() > begin && logged.moment().clientEvents() <= end + 1)
                 .max(Comparator.comparing(logged -> logged.moment().forRequest()))
                 .map(logged -> "; it logs " + logged.quote())
-                .orElse(": " + Excerpt.of(replied.text(), MAX_REPLY_LENGTH));
+                .orElse("; its reply is " + Excerpt.of(replied.text(), MAX_REPLY_LENGTH));
     }
 
     /** Returns the finding for this error. Only an error in a run of the user's own serial requests is a failure. */

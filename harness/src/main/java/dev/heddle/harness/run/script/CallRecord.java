@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 public record CallRecord(CallId id, CallSite site, String statement, boolean writesFile,
         Map<CallFault, List<String>> moves) {
 
+    private static final Pattern QUERY = Pattern.compile(" from (?!pg_|information_schema)");
     private static final Pattern WRITE = Pattern.compile("insert|update|delete|merge");
     private static final Pattern HOUSEKEEPING = Pattern.compile("login|show|set|begin|start|select|empty statement");
 
@@ -46,9 +47,9 @@ public record CallRecord(CallId id, CallSite site, String statement, boolean wri
         return site.consequence() != CallPurpose.Consequence.NONE;
     }
 
-    /** Returns true for a statement that reads a table, unlike those with which a pool tests its connections. */
+    /** Returns true for a query of the application's tables, unlike those of a pool or a driver. */
     public boolean readsTable() {
-        return id.route().purpose().contains(" from ");
+        return QUERY.matcher(id.route().purpose()).find();
     }
 
     /** Returns true for a statement that inserts, updates or deletes. */

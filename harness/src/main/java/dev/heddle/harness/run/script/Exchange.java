@@ -45,6 +45,10 @@ public record Exchange(ListedSend send, Fate fate, int status, String reply, Det
         return fate == Fate.ACKNOWLEDGED || fate == Fate.ONE_WAY;
     }
 
+    boolean isBroken() {
+        return fate == Fate.FAILED || fate == Fate.UNANSWERED;
+    }
+
     /** Returns true if both requests have ended in the same way, whatever the bodies of their replies. */
     public boolean endsLike(Exchange other) {
         return fate == other.fate && status == other.status;

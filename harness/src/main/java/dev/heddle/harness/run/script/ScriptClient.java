@@ -61,7 +61,7 @@ public final class ScriptClient {
     private Duration maxLoginAge = MAX_LOGIN_AGE;
     private Duration provenLoginAge = Duration.ZERO;
 
-    private boolean observesReads = true;
+    private int maxReads = Integer.MAX_VALUE;
     private List<String> unread = List.of();
     /** The data of the last observation. */
     private List<Fact> observed = List.of();
@@ -234,9 +234,9 @@ public final class ScriptClient {
                 }));
     }
 
-    /** Sets whether observations send the reads, as they do by default. */
-    public void observeReads(boolean wanted) {
-        observesReads = wanted;
+    /** Makes observations send only the first few reads. */
+    public void limitReads(int count) {
+        maxReads = count;
     }
 
     /** Makes observations leave out the reads with the given names. */
@@ -247,6 +247,11 @@ public final class ScriptClient {
     /** Returns the state that later observations are compared with. */
     public StartingState startingState() {
         return new StartingState(session.keptFacts());
+    }
+
+    /** Returns a routine that reads what the lists hold in a starting state, so that only their changes count. */
+    public Routine readLists(StartingState start) {
+        return observe(start, 0, sample -> start.leaveOutElementsOf(sample.outcome()));
     }
 
     /**
@@ -260,7 +265,7 @@ public final class ScriptClient {
             List<Fact> others = new ArrayList<>(session.actorFacts());
             List<Exchange> replies = new ArrayList<>();
             List<ListedRequest> reads = list.requests().stream().filter(ListedRequest::isRead).filter(
-                    read -> observesReads && !unread.contains(read.name()) && session.canSend(read.name())).toList();
+                    read -> !unread.contains(read.name()) && session.canSend(read.name())).limit(maxReads).toList();
             return Routine.of(Routine.forEach(reads, read -> read(read, replies::add)), Routine.run(() -> {
                 replies.forEach(reply -> others.addAll(factsOfRead(reply)));
                 Observation outcome = session.withoutUniqueValues(start.observe(kept, others));

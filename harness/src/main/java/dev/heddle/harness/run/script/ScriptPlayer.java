@@ -250,8 +250,8 @@ public final class ScriptPlayer {
         /** The reads of a stateless service are not worth repeating unless its data has changed. */
         private Routine observeAgain(long seconds) {
             Transcript.Sample last = samples.get(samples.size() - 1);
-            return stateless && !client.hasDataChanged()
-                    ? Routine.run(() -> samples.add(new Transcript.Sample(seconds, last.outcome(), List.of())))
+            return stateless && !last.hasBrokenRead() && !client.hasDataChanged()
+                    ? Routine.run(() -> samples.add(new Transcript.Sample(seconds, last.outcome(), last.reads())))
                     : client.observe(start, seconds, samples::add);
         }
 

@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.script;
 
+import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.invariant.outcome.Observation;
 import java.util.List;
@@ -31,7 +32,17 @@ public record Transcript(List<Exchange> setup, List<Exchange> compared, List<Sam
      * @param seconds the time since the last reply
      * @param reads the requests that were sent to observe it
      */
-    public record Sample(long seconds, Observation outcome, List<Exchange> reads) {}
+    public record Sample(long seconds, Observation outcome, List<Exchange> reads) {
+
+        /** Returns true if the given read has got a server error, or no reply. */
+        public boolean fails(ListedSend read) {
+            return reads.stream().anyMatch(exchange -> exchange.send().equals(read) && exchange.isBroken());
+        }
+
+        public boolean hasBrokenRead() {
+            return reads.stream().anyMatch(Exchange::isBroken);
+        }
+    }
 
     public boolean isComplete() {
         return progress == Progress.COMPLETE;

@@ -65,7 +65,7 @@ final class ObservedPass {
 
     /** Returns the routine of this pass. The first observation follows each reply after the given time. */
     Routine over(List<ListedSend> sends, Predicate<ListedSend> isRead, Duration earlyTime) {
-        return Routine.of(client.observe(start, 0, initial::add),
+        return Routine.of(client.readLists(start), client.observe(start, 0, initial::add),
                 Routine.forEach(IntStream.range(0, sends.size()).boxed().toList(), index -> {
                     ListedSend send = sends.get(index);
                     if (Comparison.disagreement(expected, exchanges).isPresent()) {

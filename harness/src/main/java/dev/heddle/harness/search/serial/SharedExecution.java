@@ -22,6 +22,8 @@ import java.util.stream.IntStream;
 
 /** An execution that starts the system once, and plays many scripts with a cheap reset between them. */
 final class SharedExecution {
+    private static final int READS_AFTER_FAULT = 3;
+
     private final ListContext context;
     private final ListSurvey survey;
     private final DataReset reset;
@@ -73,6 +75,17 @@ final class SharedExecution {
                         Routine.run(() -> save(player, survey.before(index + 1))))));
     }
 
+    /**
+     * Without state in memory, the reads only repeat the rows. But HTTP's own promises are about reads, and after a
+     * fault, a few of them show whether the service still works.
+     */
+    private static int usefulReads(Perturbation perturbation) {
+        if (perturbation instanceof Perturbation.Repetition || perturbation.equals(Perturbation.NONE)) {
+            return Integer.MAX_VALUE;
+        }
+        return perturbation instanceof Perturbation.FailedCall ? READS_AFTER_FAULT : 0;
+    }
+
     private void save(ScriptPlayer player, List<ListedSend> setup) {
         checkpoints.put(setup, player.client().checkpoint().orElse(() -> false));
     }
@@ -82,7 +95,9 @@ final class SharedExecution {
         if (reset == DataReset.NEW_VALUES) {
             player.client().startOver();
             StartingState start = player.client().startingState();
-            return Routine.of(player.setUp(script.setup(), script.waits(), setup::add),
+            player.client().leaveOutReads(script.habits().unread());
+            return Routine.of(player.client().readLists(start),
+                    player.setUp(script.setup(), script.waits(), setup::add),
                     player.perturb(script, setup, () -> start, receiver));
         }
         int saved = script.setup().size();
@@ -93,9 +108,7 @@ final class SharedExecution {
         if (failedToRestore) {
             return Routine.NOTHING;
         }
-        // Without state in memory, the reads only repeat the rows. But HTTP's own promises are about reads.
-        player.client().observeReads(script.perturbation() instanceof Perturbation.Repetition
-                || script.perturbation().equals(Perturbation.NONE));
+        player.client().limitReads(usefulReads(script.perturbation()));
         List<ListedSend> rest = script.setup().subList(saved, script.setup().size());
         boolean changesState = !rest.isEmpty() || player.client().hasOldLogin();
         return Routine.of(player.setUp(rest, script.waits(), setup::add), player.client().renewLogins(),

@@ -122,9 +122,14 @@ final class TrialLab {
         }
 
         void ran(Transcript transcript) {
-            if (transcript.isComplete()) {
+            boolean hasFault = trial.perturbation() instanceof Perturbation.FailedCall;
+            if (transcript.isComplete() && hasFault && transcript.last().hasBrokenRead()) {
+                spoiled = true;
+                Violation outage = new Violation(SelfCheck.NO_SERVER_ERROR.id(), List.of(), "outage", "");
+                raise(new Finding(outage, Finding.Weight.FAILURE, ""), HEALING_SECONDS, List.of());
+            } else if (transcript.isComplete()) {
                 compare(trial, transcript, comparison -> conclude(comparison, transcript));
-            } else if (canShare(trial) && trial.perturbation() instanceof Perturbation.FailedCall) {
+            } else if (canShare(trial) && hasFault) {
                 // The call may happen only after a start, as the opening of a connection does.
                 alone.add(() -> result.accept(runAlone(trial.with(trial.waits().withHealing(HEALING_SECONDS)))));
             } else {
@@ -167,7 +172,7 @@ final class TrialLab {
             Consumer<Script> confirming = shortest -> alone.add(() -> result.accept(
                     resultOf(alarm).orElseGet(() -> confirm(alarm, shortest, healingSeconds))));
             boolean isNew = resultOf(alarm).isEmpty() && reduced.add(kindOf(alarm));
-            if (trial.stateless() && healingSeconds > 0 && isNew) {
+            if (trial.stateless() && healingSeconds > 0 && isNew && !spoiled) {
                 reduce(alarm, trial, Stream.of(sliced).filter(other -> !other.equals(trial)).toList(), confirming);
             } else {
                 confirming.accept(sliced);

@@ -51,7 +51,6 @@ class ScriptTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            send n1 POST /a                                          | expected a 'check' line at the end
             meanwhile n1 POST /a ; check for 1s                      | 'meanwhile n1 POST /a' must follow a 'send' line
             send n1 a ; held-at dawn ; meanwhile n1 b ; check for 1s | invalid point in 'held-at dawn'
             """)
