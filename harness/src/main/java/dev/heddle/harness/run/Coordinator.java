@@ -43,7 +43,7 @@ public final class Coordinator implements AutoCloseable {
     private final PhaseDriver driver;
     private final List<Invariant> invariants;
     private final SelfCheckRunner selfChecks;
-    private final Pulse pulse;
+    private final StepCounter stepCounter;
 
     /** The coordinator that runs references, once one has been needed. */
     private volatile Optional<Coordinator> second = Optional.empty();
@@ -58,7 +58,7 @@ public final class Coordinator implements AutoCloseable {
     private ExecutionEnd end;
 
     /** The number of the running step. A coordinator shares it with the one that runs its references. */
-    private static final class Pulse {
+    private static final class StepCounter {
         private final AtomicLong step = new AtomicLong();
         private long total;
 
@@ -73,12 +73,12 @@ public final class Coordinator implements AutoCloseable {
 
     /** @param invariants the target's invariants to check */
     public Coordinator(Target target, List<Invariant> invariants, RunOptions options) {
-        this(target, invariants, options, new Pulse());
+        this(target, invariants, options, new StepCounter());
     }
 
-    private Coordinator(Target target, List<Invariant> invariants, RunOptions options, Pulse pulse) {
+    private Coordinator(Target target, List<Invariant> invariants, RunOptions options, StepCounter stepCounter) {
         this.invariants = List.copyOf(invariants);
-        this.pulse = pulse;
+        this.stepCounter = stepCounter;
         this.target = target;
         this.options = options;
         world = new World(new WorldOptions(target.nodes(), options.network(), options.timing(),
@@ -110,7 +110,7 @@ public final class Coordinator implements AutoCloseable {
     /** Runs one execution at the given position in a search. */
     public Outcome run(long seed, Strategy strategy, StepListener listener, SearchPosition position) {
         // Stopping the nodes of the previous execution can hang as well, so it counts as a step.
-        pulse.beat();
+        stepCounter.beat();
         end = ExecutionEnd.FAILURE;
         try {
             UncontrolledBehavior beforeStopping = world.uncontrolled();
@@ -126,7 +126,7 @@ public final class Coordinator implements AutoCloseable {
             return new Execution(listener).run();
         } finally {
             world.log().notes().begin(false, "");
-            pulse.rest();
+            stepCounter.rest();
         }
     }
 
@@ -213,7 +213,7 @@ public final class Coordinator implements AutoCloseable {
 
         private void apply(Action action) {
             steps++;
-            pulse.beat();
+            stepCounter.beat();
             world.apply(action);
         }
 
@@ -268,7 +268,8 @@ public final class Coordinator implements AutoCloseable {
     /** Returns a coordinator of the same target with a world of its own. */
     Coordinator forReferences() {
         if (second.isEmpty()) {
-            second = Optional.of(new Coordinator(target, invariants, options.withMaxDeliveries(Long.MAX_VALUE), pulse));
+            second = Optional
+                    .of(new Coordinator(target, invariants, options.withMaxDeliveries(Long.MAX_VALUE), stepCounter));
             second.get().cancelIf(() -> cancellation.getAsBoolean());
         }
         return second.get();
@@ -310,13 +311,13 @@ public final class Coordinator implements AutoCloseable {
 
     /** Runs code that formats the messages of the current execution; see {@link #events}. */
     public <T> T observe(Supplier<T> code) {
-        pulse.beat();
+        stepCounter.beat();
         try {
             List<T> result = new ArrayList<>();
             system.observe(() -> result.add(code.get()));
             return result.get(0);
         } finally {
-            pulse.rest();
+            stepCounter.rest();
         }
     }
 
@@ -372,7 +373,7 @@ public final class Coordinator implements AutoCloseable {
      * changing if a handler hangs.
      */
     public long heartbeat() {
-        long step = pulse.step.getOpaque();
+        long step = stepCounter.step.getOpaque();
         long visits = world.threads().visits() + second.map(other -> other.world.threads().visits()).orElse(0L);
         // Stopping a node with thousands of threads takes seconds, so each thread counts as a step.
         return step == 0 ? 0 : step + visits;
@@ -404,12 +405,12 @@ public final class Coordinator implements AutoCloseable {
     @Override
     public void close() {
         second.ifPresent(Coordinator::close);
-        pulse.beat();
+        stepCounter.beat();
         try {
             stopNodes();
             system.close();
         } finally {
-            pulse.rest();
+            stepCounter.rest();
         }
     }
 }

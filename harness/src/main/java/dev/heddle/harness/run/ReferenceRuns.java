@@ -47,15 +47,15 @@ record ReferenceRuns(Coordinator coordinator, Map<Script, Transcript> fresh) {
     }
 
     /**
-     * Runs all references after one start, and restores the rows between them. If the service has gained state in
-     * memory since the script was written, its repeated runs differ. That must not mask a bug, so the result is then
-     * empty, unless it is a finding in the other fields.
+     * Runs all references after one start, and restores the rows between them. Returns empty if that would accept the
+     * trial only with learned masks: the service may have gained state in memory since the script was written, and
+     * fresh starts must decide.
      */
     private Optional<Comparison> afterOneStart(Script script, Transcript trial) {
         Map<Script, Transcript> runs = new HashMap<>();
         Comparison comparison = comparison(script, trial, runs);
         if (comparison.nextReference().isPresent()) {
-            coordinator.forReferences().selfChecks().improvise(coordinator.world().seed(),
+            coordinator.forReferences().selfChecks().runWithoutSchedule(coordinator.world().seed(),
                     player -> player.afterStartup(script.waits(), () -> playAll(player, script, comparison, runs)));
         }
         return Optional.of(comparison).filter(any -> comparison.nextReference().isEmpty())
@@ -68,10 +68,15 @@ record ReferenceRuns(Coordinator coordinator, Map<Script, Transcript> fresh) {
         List<Exchange> setup = new ArrayList<>();
         return Routine.of(player.setUp(script.setup(), script.waits(), setup::add), Routine.later(() -> {
             BooleanSupplier restore = player.client().checkpoint().orElse(() -> false);
-            return Routine.whileAny(() -> comparison.nextReference()
-                    .filter(next -> runs.isEmpty() || restore.getAsBoolean())
-                    .map(next -> player.perturb(
-                            next, setup, player.client()::startingState, run -> runs.put(next, run))));
+            return Routine.whileAny(() -> {
+                Optional<Script> next = comparison.nextReference();
+                if (next.isEmpty()) {
+                    return Optional.empty();
+                }
+                boolean isRestored = runs.isEmpty() || restore.getAsBoolean();
+                return next.filter(any -> isRestored).map(reference -> player.perturb(
+                        reference, setup, player.client()::startingState, run -> runs.put(reference, run)));
+            });
         }));
     }
 }

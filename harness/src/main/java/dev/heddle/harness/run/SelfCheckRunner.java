@@ -94,7 +94,7 @@ public final class SelfCheckRunner {
     }
 
     /** Runs an execution that may play any number of scripts, and so has no schedule. */
-    public Outcome improvise(long seed, Function<ScriptPlayer, Routine> program) {
+    public Outcome runWithoutSchedule(long seed, Function<ScriptPlayer, Routine> program) {
         return coordinator.run(seed, new ScriptStrategy(workload, Optional.empty(), program), StepListener.NONE);
     }
 
@@ -153,7 +153,7 @@ public final class SelfCheckRunner {
         if (mustSucceed && transcript.get().compared().stream().noneMatch(Exchange::succeeded)) {
             return Optional.of("it " + transcript.get().compared().get(0).result());
         }
-        return Optional.empty();
+        return decided.flatMap(Comparison::obstacle).map("the serial runs are no specification: "::concat);
     }
 
     private static String lastCommandOf(Script script) {
@@ -281,8 +281,9 @@ public final class SelfCheckRunner {
         }
         Script script = coordinator.script().get();
         Coordinator second = coordinator.forReferences();
-        second.selfChecks().play(coordinator.world().seed(),
-                Script.serial(script.sends(), script.waits()), StepListener.NONE);
+        // The trial has also waited for retries or for a restart.
+        Script.Waits waits = script.waits().withHealing(script.waits().healing() + 2 * READY_SECONDS);
+        second.selfChecks().play(coordinator.world().seed(), Script.serial(script.sends(), waits), StepListener.NONE);
         return second;
     }
 

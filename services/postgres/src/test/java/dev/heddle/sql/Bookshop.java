@@ -48,8 +48,13 @@ final class Bookshop {
     }
 
     static Scenario scenario(Mistake mistake) {
+        String requests = switch (mistake) {
+            case NONE -> "bookshop";
+            case EDIT_WRITES_ALL_FIELDS, CACHE_TAKES_NO_LOCK -> "edits";
+            case SALE_TAKES_NO_LOCK, SALE_HAS_NO_TRANSACTION, NEVER_RECONNECTS -> "sales";
+        };
         return Scenario.processes(1, () -> new Bookshop(mistake).serve()).uses(Postgres.at(URL).sql(SCHEMA))
-                .requests("requests/bookshop.http").tolerates(Fault.SERVICE);
+                .requests("requests/" + requests + ".http").tolerates(Fault.SERVICE);
     }
 
     private void serve() throws IOException {
@@ -113,7 +118,8 @@ final class Bookshop {
     private String title(Connection connection, String id) throws SQLException {
         synchronized (cacheLock()) {
             if (!cache.containsKey(id)) {
-                cache.put(id, first(connection, "SELECT to_json(title) FROM books WHERE id = " + id));
+                cache.put(id,
+                        first(connection, "SELECT json_build_object('title', title) FROM books WHERE id = " + id));
             }
             return cache.getOrDefault(id, "null");
         }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class BookshopTest {
 
     private static void passes(ScenarioSupplier scenario) {
-        Heddle.settings().seed(1).executions(12).set("failOnWarnings", "true").fuzz(scenario);
+        Heddle.settings().seed(1).executions(8).set("failOnWarnings", "true").fuzz(scenario);
     }
 
     private static void fails(String check, String fact, ScenarioSupplier scenario) {

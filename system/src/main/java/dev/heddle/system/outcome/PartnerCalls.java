@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.support.text.RequestKinds;
 import dev.heddle.system.http.HttpMessage;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +33,12 @@ public final class PartnerCalls implements OutcomeSource {
         }
     }
 
-    /** Adds an HTTP request, unless it only reads. */
-    public void add(String host, HttpMessage request) {
+    /** Adds an HTTP request, unless it only reads, asks for an OAuth token, or was refused with the given status. */
+    public void add(String host, HttpMessage request, int status) {
         String method = request.word(0);
-        if (Set.of("GET", "HEAD", "OPTIONS").contains(method)) {
+        boolean isRefused =
+                status >= HttpURLConnection.HTTP_BAD_REQUEST && status < HttpURLConnection.HTTP_INTERNAL_ERROR;
+        if (isRefused || Set.of("GET", "HEAD", "OPTIONS").contains(method) || request.text().contains("grant_type")) {
             return;
         }
         Map<String, Object> document = new TreeMap<>();

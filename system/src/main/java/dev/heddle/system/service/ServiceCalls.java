@@ -99,12 +99,13 @@ public final class ServiceCalls implements ServiceContext {
         if (caller != null && caller.owner() != null) {
             jvm.port().contacts().usesEmbeddedService(caller.owner().node());
         }
-        if (comparesOutcomes && caller != null) {
-            SimulatedJvm.runOutside(() -> recordCall(service + "." + method.getName(), arguments));
-        }
         Object result = caller == null
                 ? Internals.call(method, service.state(), arguments)
                 : callAtomically(caller, service, method, arguments);
+        // A call that throws or returns false was refused. Correct code repeats those, as with compare-and-set.
+        if (comparesOutcomes && caller != null && !Boolean.FALSE.equals(result)) {
+            SimulatedJvm.runOutside(() -> recordCall(service + "." + method.getName(), arguments));
+        }
         if (result == null || !(result instanceof CompletionStage<?> || Scala.isFuture(result))) {
             return result;
         }

@@ -25,6 +25,7 @@ import java.util.Base64;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Small services with a list of requests, and without properties. The bug {@code mistake} breaks some of them. */
 public final class ListedServices {
@@ -104,6 +105,94 @@ public final class ListedServices {
         } catch (IOException lost) {
             return false;
         }
+    }
+
+    /** Works on a task for 400 ms, and rightly counts a task that arrives meanwhile as queued. */
+    public static Scenario queueing() {
+        return service(COUNTER, () -> {
+            AtomicLong busyUntil = new AtomicLong();
+            AtomicInteger queued = new AtomicInteger();
+            return request -> {
+                long now = System.currentTimeMillis();
+                if (isPost(request) && busyUntil.getAndSet(now + 400) > now) {
+                    queued.incrementAndGet();
+                }
+                return "{\"queued\": " + queued + "}";
+            };
+        });
+    }
+
+    /** Shows the time between its last two writes, which no overlap has in common with a serial run. */
+    public static Scenario stopwatch() {
+        return service(COUNTER, () -> {
+            long[] lastAndLap = new long[2];
+            return request -> {
+                synchronized (lastAndLap) {
+                    if (isPost(request)) {
+                        long now = System.nanoTime();
+                        lastAndLap[1] = lastAndLap[0] == 0 ? 0 : now - lastAndLap[0];
+                        lastAndLap[0] = now;
+                    }
+                    return "{\"lap\": " + lastAndLap[1] + "}";
+                }
+            };
+        });
+    }
+
+    /** Leaves the second of two overlapping writes waiting for ever. */
+    public static Scenario hanging() {
+        return service(COUNTER, () -> {
+            AtomicInteger inside = new AtomicInteger();
+            AtomicInteger count = new AtomicInteger();
+            return request -> {
+                if (isPost(request)) {
+                    if (inside.incrementAndGet() > 1) {
+                        Thread.sleep(Long.MAX_VALUE);
+                    }
+                    count.incrementAndGet();
+                    inside.decrementAndGet();
+                }
+                return "{\"count\": " + count + "}";
+            };
+        });
+    }
+
+    /** A store that refuses a stale write. */
+    public interface Register {
+        int get();
+
+        boolean putIfEqual(int expected, int value);
+    }
+
+    private static final class FakeRegister implements Register {
+        private int stored;
+
+        @Override
+        public int get() {
+            return stored;
+        }
+
+        @Override
+        public boolean putIfEqual(int expected, int value) {
+            boolean isCurrent = stored == expected;
+            stored = isCurrent ? value : stored;
+            return isCurrent;
+        }
+    }
+
+    /** Repeats a write to a fake until that accepts it. */
+    public static Scenario retrying() {
+        var register = Scenario.fake(Register.class, FakeRegister::new);
+        return service(COUNTER, () -> request -> {
+            Register store = register.client();
+            boolean isDone = !isPost(request);
+            while (!isDone) {
+                int old = store.get();
+                Thread.sleep(1);
+                isDone = store.putIfEqual(old, old + 1);
+            }
+            return "{\"count\": " + store.get() + "}";
+        }).uses(register);
     }
 
     /** Has a bug in its only read. */

@@ -24,6 +24,15 @@ public record RequestList(List<ListedRequest> requests) {
         return requests.stream().filter(request -> request.name().equals(name)).findFirst();
     }
 
+    /**
+     * Like {@link #find}, for a command that is known to be listed.
+     *
+     * @throws java.util.NoSuchElementException if it is not
+     */
+    public ListedRequest get(String command) {
+        return find(command).orElseThrow();
+    }
+
     /** Returns the body that a command names in place of its request's own. */
     public static Optional<String> bodyIn(String command) {
         int body = command.indexOf(WITH_BODY);

@@ -2,6 +2,7 @@ package dev.heddle.harness.inject.script;
 
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.schedule.event.CallId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,8 +38,17 @@ public sealed interface Perturbation {
         }
     }
 
-    /** Requests one after another. Schedules can express only the forms of {@link Slot#ofPair}. */
-    record InOrder(List<Slot> slots) implements Perturbation {
+    /**
+     * Requests one after another. Schedules can express only the forms of {@link Slot#ofPair}, without a gap.
+     *
+     * @param gap the time from a reply to the next request, in place of the script's pace. Messages and calls that are
+     *     under way still finish first.
+     */
+    record InOrder(List<Slot> slots, Optional<Duration> gap) implements Perturbation {
+
+        public InOrder(List<Slot> slots) {
+            this(slots, Optional.empty());
+        }
         @Override
         public List<ListedSend> sends() {
             return slots.stream().map(Slot::send).toList();

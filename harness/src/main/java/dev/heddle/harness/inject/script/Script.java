@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param setup the requests that lead to the state in which the perturbation happens
  */
-public record Script(List<ListedSend> setup, Perturbation perturbation, Waits waits, Habits habits) {
+public record Script(List<ListedSend> setup, Perturbation perturbation, Waits waits, ServiceTraits traits) {
 
     /**
      * The facts about the service that its serial runs have shown.
@@ -26,8 +26,8 @@ public record Script(List<ListedSend> setup, Perturbation perturbation, Waits wa
      * @param unread the names of the reads that cannot be used to observe an outcome, because they write, or are
      *     answered from memory that no reset clears
      */
-    public record Habits(boolean stateless, List<String> unread) {
-        public static final Habits UNKNOWN = new Habits(false, List.of());
+    public record ServiceTraits(boolean stateless, List<String> unread) {
+        public static final ServiceTraits UNKNOWN = new ServiceTraits(false, List.of());
     }
     /**
      * The times for which a script waits, in seconds.
@@ -39,6 +39,9 @@ public record Script(List<ListedSend> setup, Perturbation perturbation, Waits wa
      */
     public record Waits(int start, int pace, int shift, int healing) {
         public static final Waits SHORTEST = new Waits(0, 1, 0, 0);
+
+        /** The delay of a repeated serial run. It changes the seconds and the minutes of every time. */
+        public static final int SHIFT_SECONDS = 61;
 
         public Waits withStart(int seconds) {
             return new Waits(seconds, pace, shift, healing);
@@ -63,7 +66,7 @@ public record Script(List<ListedSend> setup, Perturbation perturbation, Waits wa
 
     /** Returns a plain serial run. */
     public static Script serial(List<ListedSend> sends, Waits waits) {
-        return new Script(sends, Perturbation.NONE, waits, Habits.UNKNOWN);
+        return new Script(sends, Perturbation.NONE, waits, ServiceTraits.UNKNOWN);
     }
 
     /** Returns true if a schedule is a script. */
@@ -86,19 +89,19 @@ public record Script(List<ListedSend> setup, Perturbation perturbation, Waits wa
     }
 
     public Script with(Perturbation other) {
-        return new Script(setup, other, waits, habits);
+        return new Script(setup, other, waits, traits);
     }
 
     public Script with(Waits other) {
-        return new Script(setup, perturbation, other, habits);
+        return new Script(setup, perturbation, other, traits);
     }
 
     public Script withSetup(List<ListedSend> other) {
-        return new Script(other, perturbation, waits, habits);
+        return new Script(other, perturbation, waits, traits);
     }
 
     public boolean stateless() {
-        return habits.stateless;
+        return traits.stateless;
     }
 
     /** Returns all requests in order. */

@@ -34,23 +34,23 @@ final class ScriptFormat {
     }
 
     Script read() {
-        Script.Habits habits = readHabits();
+        Script.ServiceTraits traits = readTraits();
         int start = take(Keyword.WAIT).map(ScriptLine::seconds).orElse(0);
         int pace = take(Keyword.PACE).map(ScriptLine::seconds).orElse(Script.Waits.SHORTEST.pace());
         Deque<ListedSend> setup = new ArrayDeque<>(readSends());
         Perturbation perturbation = readPerturbation(setup);
         int healing = expect(Keyword.CHECK).seconds();
         Script.Waits waits = new Script.Waits(start, Math.max(1, pace), 0, healing);
-        return new Script(List.copyOf(setup), perturbation, waits, habits);
+        return new Script(List.copyOf(setup), perturbation, waits, traits);
     }
 
-    private Script.Habits readHabits() {
+    private Script.ServiceTraits readTraits() {
         boolean stateless = take(Keyword.STATE).isPresent();
         List<String> reads = new ArrayList<>();
         while (isNext(Keyword.UNREAD)) {
             reads.add(Escapes.unescape(unread.remove().text()));
         }
-        return new Script.Habits(stateless, reads);
+        return new Script.ServiceTraits(stateless, reads);
     }
 
     private List<ListedSend> readSends() {
@@ -128,7 +128,7 @@ final class ScriptFormat {
         if (script.stateless()) {
             lines.add(new ScriptLine(Keyword.STATE, "in rows"));
         }
-        script.habits().unread().forEach(read -> lines.add(new ScriptLine(Keyword.UNREAD, Escapes.escape(read))));
+        script.traits().unread().forEach(read -> lines.add(new ScriptLine(Keyword.UNREAD, Escapes.escape(read))));
         if (script.waits().start() > 0) {
             lines.add(new ScriptLine(Keyword.WAIT, script.waits().start() + "s"));
         }

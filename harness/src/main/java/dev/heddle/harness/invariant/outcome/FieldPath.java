@@ -1,9 +1,17 @@
 package dev.heddle.harness.invariant.outcome;
 
 import java.util.Locale;
+import java.util.Set;
 
 /** A column, or a path in a document. */
 public record FieldPath(FactSource source, String field) implements Comparable<FieldPath> {
+    private static final Set<String> WRITE_COUNTERS = Set.of("version", "revision", "rev", "etag");
+
+    /** Returns true for a field that changes with every write by design. */
+    public boolean countsWrites() {
+        return WRITE_COUNTERS.contains(plainName());
+    }
+
     /** Returns a name such as {@code wallets.cents}. */
     public String words() {
         return source.nameOf(field);

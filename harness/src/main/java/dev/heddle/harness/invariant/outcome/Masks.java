@@ -24,12 +24,17 @@ public record Masks(SortedSet<FieldPath> fields, SortedSet<FactSource> sources) 
 
     /** Returns these masks, and those that make two runs of the same requests equal. */
     public Masks learnFrom(Observation run, Observation repetition) {
-        SortedSet<FieldPath> varying = new TreeSet<>(fields);
-        varying.addAll(difference(run, repetition).changedValues());
-        Masks ofFields = new Masks(varying, sources);
+        Masks ofFields = learnFieldsFrom(run, repetition);
         SortedSet<FactSource> unstable = new TreeSet<>(sources);
         unstable.addAll(ofFields.difference(run, repetition).sources());
-        return new Masks(varying, unstable);
+        return new Masks(ofFields.fields, unstable);
+    }
+
+    /** Returns these masks, and those for the fields that have other values in two runs. */
+    public Masks learnFieldsFrom(Observation run, Observation other) {
+        SortedSet<FieldPath> varying = new TreeSet<>(fields);
+        varying.addAll(difference(run, other).changedValues());
+        return new Masks(varying, sources);
     }
 
     /** Returns the names of the masks that have been learned. */
@@ -41,7 +46,12 @@ public record Masks(SortedSet<FieldPath> fields, SortedSet<FactSource> sources) 
 
     /** Returns true if something that is not masked has changed since the starting state. */
     public boolean showsChange(Observation outcome) {
-        return !difference(outcome, outcome.only(any -> false)).isEmpty();
+        return !change(outcome).isEmpty();
+    }
+
+    /** Returns the difference between an outcome and its starting state. */
+    public OutcomeDiff change(Observation outcome) {
+        return difference(outcome, outcome.only(any -> false));
     }
 
     /** Returns the facts in which an outcome differs from a reference, with their masks. */

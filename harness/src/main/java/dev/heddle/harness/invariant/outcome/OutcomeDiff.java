@@ -68,6 +68,13 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
         return changed;
     }
 
+    /** Returns those {@link #changedValues} that are numbers. */
+    public List<FieldPath> changedAmounts() {
+        SortedMap<FieldPath, List<String>> old = missingValues();
+        return changedValues().stream()
+                .filter(path -> old.get(path).stream().anyMatch(value -> value.matches("-?\\d[\\d.]*"))).toList();
+    }
+
     /** Returns the fields whose values differ in any way. */
     public SortedSet<FieldPath> fields() {
         SortedSet<FieldPath> all = new TreeSet<>(valuesOnlyIn(extra, missing).keySet());

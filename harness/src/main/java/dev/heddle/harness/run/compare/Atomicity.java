@@ -8,7 +8,7 @@ import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Observation;
-import dev.heddle.harness.run.compare.ComparedRun.Verdict;
+import dev.heddle.harness.run.compare.ComparedRun.Claim;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ final class Atomicity extends SerialOrders {
         String claim = failed.send().name() + " " + exchange.result() + " when '" + call + "' fails ("
                 + failed.fault().words() + "), " + effect(references);
         Transcript done = references.runs().get(references().get(references().size() - 1));
-        return run.finding(new Verdict(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), run.kindOf(failed.send()),
+        return run.finding(new Claim(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), run.kindOf(failed.send()),
                 lastDifference(done, references), sentences);
     }
 }

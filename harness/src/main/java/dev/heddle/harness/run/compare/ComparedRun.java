@@ -20,12 +20,12 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
     private static final int MAX_CLAUSES = 4;
 
     ListedRequest.Semantics semanticsOf(ListedSend send) {
-        return list.find(send.command()).orElseThrow().semantics();
+        return list.get(send.command()).semantics();
     }
 
     /** Returns a request without its values. Requests of one kind run the same code, and so have the same bugs. */
     String kindOf(ListedSend send) {
-        String kind = list.find(send.command()).orElseThrow().kind();
+        String kind = list.get(send.command()).kind();
         // Two edits of different fields can show a bug that two equal requests cannot.
         return send.command().equals(send.name()) ? kind : kind + " of one field";
     }
@@ -55,16 +55,16 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
      * @param kind the requests and the effect, which tell this bug from others
      * @param sentences a sentence for each reference
      */
-    Finding finding(Verdict verdict, String kind, OutcomeDiff difference, List<String> sentences) {
+    Finding finding(Claim claim, String kind, OutcomeDiff difference, List<String> sentences) {
         OutcomeDiff core = core(difference);
         List<String> places = core.sources().stream().map(FactSource::name).distinct().toList();
         String firstClause = core.clauses().stream().findFirst().map(": "::concat).orElse("");
-        Violation violation = new Violation(verdict.check.id(), List.of(),
-                kind, verdict.claim + firstClause);
-        return new Finding(violation.with(Evidence.ofDifferences(places, sentences)), verdict.weight,
+        Violation violation = new Violation(claim.check.id(), List.of(),
+                kind, claim.text + firstClause);
+        return new Finding(violation.with(Evidence.ofDifferences(places, sentences)), claim.weight,
                 String.join("; ", core.clauses()));
     }
 
-    /** @param claim the beginning of the violation's description, which the first difference completes */
-    record Verdict(SelfCheck check, Finding.Weight weight, String claim) {}
+    /** @param text the beginning of the violation's description, which the first difference completes */
+    record Claim(SelfCheck check, Finding.Weight weight, String text) {}
 }

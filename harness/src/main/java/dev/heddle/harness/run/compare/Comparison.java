@@ -1,6 +1,7 @@
 package dev.heddle.harness.run.compare;
 
 import dev.heddle.harness.inject.command.RequestList;
+import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.outcome.FactSource;
@@ -20,8 +21,6 @@ import java.util.stream.Stream;
  * may share these between comparisons.
  */
 public final class Comparison {
-    /** The delay of a repeated reference. It changes the seconds and the minutes of every time. */
-    private static final int SHIFT_SECONDS = 61;
 
     private final Expectation expectation;
     private final Transcript trial;
@@ -49,11 +48,12 @@ public final class Comparison {
             return Optional.empty();
         }
         needed.addAll(expectation.references().stream().map(Comparison::repetitionOf).toList());
+        needed.addAll(expectation.retimedReferences());
         return needed.stream().filter(reference -> !runs.containsKey(reference)).findFirst();
     }
 
     private static Script repetitionOf(Script reference) {
-        return reference.with(reference.waits().withShift(SHIFT_SECONDS));
+        return reference.with(reference.waits().withShift(Script.Waits.SHIFT_SECONDS));
     }
 
     private boolean anyReferenceFailed() {
@@ -73,7 +73,31 @@ public final class Comparison {
                         expectation.outcomeOf(complete.get(reference)), expectation.outcomeOf(repetition.get()));
             }
         }
-        return new References(complete, masks);
+        Map<Script, Transcript> retimed = new LinkedHashMap<>();
+        expectation.retimedReferences()
+                .forEach(reference -> completeRun(reference).ifPresent(run -> retimed.put(reference, run)));
+        return new References(complete, retimed, withDurations(masks, retimed));
+    }
+
+    /** Adds masks for the fields that depend on the time between two requests, such as the length of a rental. */
+    private Masks withDurations(Masks masks, Map<Script, Transcript> retimed) {
+        Masks all = masks;
+        for (Map.Entry<Script, Transcript> run : retimed.entrySet()) {
+            Script paced = run.getKey().with(new Perturbation.InOrder(SerialOrders.slotsOf(run.getKey())));
+            Optional<Transcript> other = completeRun(paced)
+                    .filter(serial -> disagreement(serial.compared(), run.getValue().compared()).isEmpty());
+            if (other.isPresent()) {
+                all = all.learnFieldsFrom(expectation.outcomeOf(other.get()), expectation.outcomeOf(run.getValue()));
+            }
+        }
+        return all;
+    }
+
+    /** Returns true if the trial has tested nothing, because its requests fail even one after another. */
+    public boolean isVacuous() {
+        Stream<Transcript> serial = expectation.references().stream().flatMap(script -> completeRun(script).stream());
+        return expectation instanceof Isolation && Stream.concat(Stream.of(trial), serial)
+                .flatMap(run -> run.compared().stream()).noneMatch(Exchange::succeeded);
     }
 
     private Optional<Transcript> completeRun(Script script) {

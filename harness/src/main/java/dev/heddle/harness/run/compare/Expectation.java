@@ -25,6 +25,11 @@ interface Expectation {
     /** Returns the serial runs that the outcome may be compared with, the likeliest first. */
     List<Script> references();
 
+    /** Returns references that differ from the others only in their timing. They are tried last, and only once. */
+    default List<Script> retimedReferences() {
+        return List.of();
+    }
+
     /** Returns the last outcome of a run, as far as this rule compares it. */
     Observation outcomeOf(Transcript run);
 

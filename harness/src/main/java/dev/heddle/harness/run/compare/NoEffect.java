@@ -7,18 +7,15 @@ import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
-import dev.heddle.harness.run.compare.ComparedRun.Verdict;
+import dev.heddle.harness.run.compare.ComparedRun.Claim;
 import dev.heddle.harness.run.script.Exchange;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The rule for a request that should change nothing. A refused request leaves no trace. A GET, and the second of two
  * equal PUTs, change nothing that is read (RFC 9110, section 9.2).
  */
 final class NoEffect extends SerialOrders {
-    /** The fields that count writes by design. */
-    private static final Set<String> COUNTERS = Set.of("version", "revision", "rev", "etag");
 
     NoEffect(ComparedRun run) {
         super(run);
@@ -56,7 +53,7 @@ final class NoEffect extends SerialOrders {
 
     private OutcomeDiff difference(References references) {
         return lastDifference(references.runs().values().iterator().next(), references)
-                .ignoring(path -> !isRefused() && COUNTERS.contains(path.plainName()));
+                .ignoring(path -> !isRefused() && path.countsWrites());
     }
 
     @Override
@@ -68,12 +65,12 @@ final class NoEffect extends SerialOrders {
         if (isRefused()) {
             String claim = name + " " + exchange().result() + ", but is left half done";
             return run.finding(
-                    new Verdict(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), kind + " refused", difference,
+                    new Claim(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), kind + " refused", difference,
                     sentences);
         }
         boolean isRead = run.semanticsOf(exchange().send()) == ListedRequest.Semantics.READ;
         String claim = (isRead ? name : "repeating " + name) + " changes what is read";
         return run.finding(
-                new Verdict(SelfCheck.IDEMPOTENCE, Finding.Weight.WARNING, claim), kind, difference, sentences);
+                new Claim(SelfCheck.IDEMPOTENCE, Finding.Weight.WARNING, claim), kind, difference, sentences);
     }
 }

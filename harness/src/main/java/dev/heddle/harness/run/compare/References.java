@@ -5,5 +5,10 @@ import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.Map;
 
-/** The references that have run completely, and the masks under which outcomes are compared with them. */
-record References(Map<Script, Transcript> runs, Masks masks) {}
+/**
+ * The references that have run completely.
+ *
+ * @param retimed those of {@link Expectation#retimedReferences}, which are not among the other runs
+ * @param masks the masks under which outcomes are compared with them
+ */
+record References(Map<Script, Transcript> runs, Map<Script, Transcript> retimed, Masks masks) {}

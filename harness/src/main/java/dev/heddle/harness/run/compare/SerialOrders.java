@@ -14,8 +14,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The rule that an outcome is that of one of several serial orders. It is checked at each moment of observation. */
+/** The base of the rules that accept the outcome of any one of several serial orders. */
 abstract class SerialOrders implements Expectation {
     protected final ComparedRun run;
 
@@ -38,7 +39,7 @@ abstract class SerialOrders implements Expectation {
         return run.script().with(new InOrder(slots));
     }
 
-    protected static List<Slot> slotsOf(Script reference) {
+    static List<Slot> slotsOf(Script reference) {
         return ((InOrder) reference.perturbation()).slots();
     }
 
@@ -54,7 +55,8 @@ abstract class SerialOrders implements Expectation {
 
     /** Returns the number of moments at which the trial and all references were observed. */
     protected final int moments(References references) {
-        return references.runs().values().stream().mapToInt(reference -> reference.observations().size())
+        return Stream.concat(references.runs().values().stream(), references.retimed().values().stream())
+                .mapToInt(reference -> reference.observations().size())
                 .reduce(run.transcript().observations().size(), Math::min);
     }
 

@@ -12,7 +12,7 @@ import dev.heddle.harness.invariant.outcome.FieldPath;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
 import dev.heddle.harness.invariant.outcome.ReadFacts;
-import dev.heddle.harness.run.compare.ComparedRun.Verdict;
+import dev.heddle.harness.run.compare.ComparedRun.Claim;
 import dev.heddle.harness.run.script.CallRecord;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -29,8 +30,8 @@ import java.util.stream.Stream;
  * stores is lost by design, so that only gets a warning.
  */
 final class SurvivesRestart implements Expectation {
-    /** The length from which a value in a read is taken to come from a column with the same value. */
-    private static final int TELLING_LENGTH = 2;
+    /** Matches the values that may be equal by chance. Any other is taken to come from a column that has it too. */
+    private static final Pattern COMMON_VALUE = Pattern.compile("null|true|false|\"?.?\"?|-?\\d{1,3}(\\.0+)?");
 
     private final ComparedRun run;
     private final Restart restart;
@@ -122,7 +123,7 @@ final class SurvivesRestart implements Expectation {
         Observation stored = storedAt(moment, reference);
         // Events and files cannot be searched for a value, because the service computes its state from them.
         boolean hasEvents = stored.sources().stream().anyMatch(source -> source.kind() == FactSource.SourceKind.EVENT);
-        if (hasEvents || writesFiles(reference)) {
+        if (hasEvents && !isFromPlainMemory(difference, moment, reference) || writesFiles(reference)) {
             return true;
         }
         if (!references.masks().difference(storedAt(moment, run.transcript()), stored).missing().isEmpty()) {
@@ -132,12 +133,20 @@ final class SurvivesRestart implements Expectation {
                 lost -> lost.getValue().stream().anyMatch(value -> isAmong(stored, lost.getKey(), value)));
     }
 
+    /** Returns true if the differing reads ask no actor and make no call, as with the counters of a web server. */
+    private static boolean isFromPlainMemory(OutcomeDiff difference, int moment, Transcript reference) {
+        List<String> names = difference.sources().stream().map(FactSource::name).toList();
+        List<Exchange> reads = reference.observations().get(moment).reads().stream()
+                .filter(read -> names.contains(read.send().name())).toList();
+        return !reads.isEmpty() && reads.stream().allMatch(read -> read.details().points().isEmpty());
+    }
+
     private static Observation storedAt(int moment, Transcript transcript) {
         return transcript.observations().get(moment).outcome().only(source -> source.kind().isStored());
     }
 
     private static boolean isAmong(Observation stored, FieldPath read, String value) {
-        boolean isTelling = value.length() >= TELLING_LENGTH && !value.matches("null|true|false|200");
+        boolean isTelling = !COMMON_VALUE.matcher(value).matches();
         for (Fact row : stored.counts().keySet()) {
             for (Map.Entry<String, String> column : row.fields().entrySet()) {
                 boolean sameName = new FieldPath(row.source(), column.getKey()).plainName().equals(read.plainName());
@@ -163,9 +172,9 @@ final class SurvivesRestart implements Expectation {
         Loss loss = loss(references).orElseThrow();
         List<String> sentences = loss.difference.isEmpty() ? List.of()
                 : List.of("Compared with a run without the crash: " + ComparedRun.words(loss.difference) + ".");
-        Verdict verdict =
-                new Verdict(SelfCheck.SURVIVES_RESTART, loss.isFailure ? Weight.FAILURE : Weight.WARNING, loss.claim);
+        Claim claim =
+                new Claim(SelfCheck.SURVIVES_RESTART, loss.isFailure ? Weight.FAILURE : Weight.WARNING, loss.claim);
         String kind = loss.difference.isEmpty() ? "later request" : "state";
-        return run.finding(verdict, loss.isFailure ? kind : kind + " kept in memory", loss.difference, sentences);
+        return run.finding(claim, loss.isFailure ? kind : kind + " kept in memory", loss.difference, sentences);
     }
 }

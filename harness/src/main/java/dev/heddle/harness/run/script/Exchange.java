@@ -35,9 +35,11 @@ public record Exchange(ListedSend send, Fate fate, int status, String reply, Det
      * The contents of a reply, and the work that led to it.
      *
      * @param edits the bodies that change one field each of what the request has edited
+     * @param replyNanos the simulated time of the reply, or of the request if it has none
      */
-    public record Details(List<Fact> replyFacts, List<CallRecord> calls, List<HoldPoint> points, List<String> edits) {
-        static final Details NONE = new Details(List.of(), List.of(), List.of(), List.of());
+    public record Details(List<Fact> replyFacts, List<CallRecord> calls, List<HoldPoint> points, List<String> edits,
+            long replyNanos) {
+        static final Details NONE = new Details(List.of(), List.of(), List.of(), List.of(), 0);
     }
 
     /** Returns true unless the client has a reason to believe that the request had no effect. */

@@ -311,11 +311,11 @@ public final class ScriptClient {
     /** Lets each followed request record the point that the next step passes. */
     void beforeStep(Action next) {
         if (next instanceof Pending step) {
-            followed.forEach(request -> request.pointBefore(step));
+            followed.forEach(request -> request.beforeStep(step));
         }
     }
 
     ListedRequest request(ListedSend send) {
-        return list.find(send.command()).orElseThrow();
+        return list.get(send.command());
     }
 }

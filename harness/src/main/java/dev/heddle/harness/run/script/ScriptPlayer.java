@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -120,16 +121,16 @@ public final class ScriptPlayer {
     public Routine perturb(
             Script script, List<Exchange> setup, Supplier<StartingState> start, Consumer<Transcript> result) {
         Routine performed = Routine.later(() -> {
-            client.leaveOutReads(script.habits().unread());
-            Performance performance = new Performance(script, start.get());
-            return Routine.of(performance.of(script.perturbation()),
-                    Routine.run(() -> result.accept(performance.transcript(setup))));
+            client.leaveOutReads(script.traits().unread());
+            PerturbationRun run = new PerturbationRun(script, start.get());
+            return Routine.of(run.of(script.perturbation()),
+                    Routine.run(() -> result.accept(run.transcript(setup))));
         });
         return Routine.of(clock.pause(Duration.ofSeconds(script.waits().shift())), client.renewLogins(), performed);
     }
 
     /** One run of a perturbation. */
-    private final class Performance {
+    private final class PerturbationRun {
         private final Script.Waits waits;
         private final boolean stateless;
         private final Duration pace;
@@ -138,7 +139,7 @@ public final class ScriptPlayer {
         private final List<Transcript.Sample> samples = new ArrayList<>();
         private Supplier<Progress> progress = () -> Progress.COMPLETE;
 
-        Performance(Script script, StartingState start) {
+        PerturbationRun(Script script, StartingState start) {
             waits = script.waits();
             stateless = script.stateless();
             this.start = start;
@@ -152,7 +153,7 @@ public final class ScriptPlayer {
 
         Routine of(Perturbation perturbation) {
             if (perturbation instanceof InOrder order) {
-                return inOrder(order.slots());
+                return inOrder(order);
             } else if (perturbation instanceof Overlap overlap) {
                 return overlap(overlap);
             } else if (perturbation instanceof FailedCall failed) {
@@ -170,12 +171,18 @@ public final class ScriptPlayer {
                     .mapToObj(i -> client.attempt(slots.get(i), ScriptClient.OF_PAIR.get(i))).toList();
         }
 
-        private Routine inOrder(List<Slot> slots) {
-            List<Attempt> attempts = attempts(slots);
+        private Routine inOrder(InOrder order) {
+            List<Attempt> attempts = attempts(order.slots());
             Routine requests = Routine.forEach(attempts, attempt -> Routine.of(
-                    attempt == attempts.get(0) ? Routine.NOTHING : clock.pause(pace),
+                    attempt == attempts.get(0) ? Routine.NOTHING : awaitTurn(order),
                     attempt.send(), Routine.run(() -> watchLines(attempt, never -> false)), attempt.awaitReply()));
-            return Routine.of(requests, conclude(slots, attempts));
+            return Routine.of(requests, conclude(order.slots(), attempts));
+        }
+
+        private Routine awaitTurn(InOrder order) {
+            BooleanSupplier onlyTimersAreLeft = () -> world.ready().isEmpty() && world.network().messageCount() == 0;
+            return order.gap().map(gap -> Routine.of(clock.pause(gap), clock.await(onlyTimersAreLeft, pace)))
+                    .orElseGet(() -> clock.pause(pace));
         }
 
         /** Lets a request record its synchronizing lines, and returns the hold that waits for one of its points. */

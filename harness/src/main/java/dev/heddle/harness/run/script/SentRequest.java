@@ -43,6 +43,7 @@ final class SentRequest {
 
     private int clientEventsRead;
     private Optional<Reply> reply = Optional.empty();
+    private long replyNanos;
 
     /** Follows the command that was sent in the last step. */
     SentRequest(World world, ListedSend send, ListedRequest listed) {
@@ -52,6 +53,7 @@ final class SentRequest {
         clientEventsRead = world.clients().size();
         operation = world.clients().get(clientEventsRead - 1).operation();
         cause = world.port().calls().latestRequest();
+        replyNanos = world.nowNanos();
     }
 
     int operation() {
@@ -71,6 +73,12 @@ final class SentRequest {
 
     List<Call> calls() {
         return calls;
+    }
+
+    /** Notes a reply that the last step has brought, and the point that the next one passes. */
+    void beforeStep(Pending next) {
+        reply();
+        pointBefore(next);
     }
 
     /** Records and returns the point that the next step would pass, if it is one of this request's. */
@@ -134,6 +142,7 @@ final class SentRequest {
         for (; reply.isEmpty() && clientEventsRead < events.size(); clientEventsRead++) {
             if (events.get(clientEventsRead) instanceof ClientEvent.Replied own && own.operation() == operation) {
                 reply = Optional.of(own.reply());
+                replyNanos = world.nowNanos();
             }
         }
         return reply;
@@ -152,7 +161,8 @@ final class SentRequest {
         List<Fact> facts = reply().map(got -> session.factsOf(send.command(), got)).orElse(List.of());
         List<String> edits = fate() == Exchange.Fate.ACKNOWLEDGED ? session.singleFieldEdits(operation) : List.of();
         Exchange.Details details = new Exchange.Details(facts,
-                calls.stream().map(call -> CallRecord.of(call, world)).toList(), List.copyOf(points), edits);
+                calls.stream().map(call -> CallRecord.of(call, world)).toList(), List.copyOf(points), edits,
+                replyNanos);
         return new Exchange(send, fate(), reply().map(Reply::status).orElse(Reply.NO_STATUS),
                 reply().map(Reply::text).map(Secrets::mask).orElse(""), details);
     }

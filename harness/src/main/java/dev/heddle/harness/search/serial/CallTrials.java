@@ -50,7 +50,7 @@ record CallTrials(Matrix.Row row, List<Script> scripts) {
         return all.stream().filter(trials -> !trials.scripts.isEmpty()).toList();
     }
 
-    /** Of the calls that merely follow a request, only changes count. The sweep of the idle system has the polls. */
+    /** A background call gets a row only if it changes something, because the idle system's sweep covers polls. */
     private static boolean deservesRow(CallRecord call) {
         if (!call.isOfRequest()) {
             return call.changesPeer();
@@ -91,31 +91,31 @@ record CallTrials(Matrix.Row row, List<Script> scripts) {
                 .toList();
     }
 
-    Inquiry likeliest() {
-        return new Inquiry(first().size() + 1, (lab, cells) -> {
-            first().stream().skip(1).forEach(script -> judge(lab, script, cells));
-            judgeUntilDecided(lab, 0, cells);
+    TrialGroup likeliest() {
+        return new TrialGroup(first().size() + 1, (runner, cells) -> {
+            first().stream().skip(1).forEach(script -> judge(runner, script, cells));
+            judgeUntilDecided(runner, 0, cells);
         });
     }
 
     /** Tries the next fault whenever one has missed, because a pass needs a result at this call. */
-    private void judgeUntilDecided(TrialLab lab, int next, Consumer<Cell> cells) {
-        lab.judge(scripts.get(next), "", status -> {
+    private void judgeUntilDecided(TrialRunner runner, int next, Consumer<Cell> cells) {
+        runner.judge(scripts.get(next), "", status -> {
             cells.accept(cell(scripts.get(next), status));
             if (!status.isDecided() && next + 1 < scripts.size() && row.causedByRequest()) {
-                judgeUntilDecided(lab, next + 1, cells);
+                judgeUntilDecided(runner, next + 1, cells);
             }
         });
     }
 
     /** Returns the other trials whose faults have the given rank. */
-    Stream<Inquiry> others(int rank) {
+    Stream<TrialGroup> others(int rank) {
         return scripts.stream().filter(script -> !first().contains(script) && faultOf(script).fault().rank() == rank)
-                .map(script -> new Inquiry(faultOf(script).fault().restartsNode() ? ListPlan.RUNS_PER_START : 2,
-                        (lab, cells) -> judge(lab, script, cells)));
+                .map(script -> new TrialGroup(faultOf(script).fault().restartsNode() ? ListPlan.RUNS_PER_START : 2,
+                        (runner, cells) -> judge(runner, script, cells)));
     }
 
-    private void judge(TrialLab lab, Script script, Consumer<Cell> cells) {
-        lab.judge(script, "", status -> cells.accept(cell(script, status)));
+    private void judge(TrialRunner runner, Script script, Consumer<Cell> cells) {
+        runner.judge(script, "", status -> cells.accept(cell(script, status)));
     }
 }

@@ -1,6 +1,6 @@
 package dev.heddle.harness.search.serial;
 
-/** The ways to return to a state between two trials. A cheap one is only a filter; see {@link TrialLab}. */
+/** The ways to return to a state between two trials. A cheap one is only a filter; see {@link TrialRunner}. */
 enum DataReset {
     /** The rows are restored. Requests that involve state in memory still need a start. */
     ROWS("restoring the rows"),

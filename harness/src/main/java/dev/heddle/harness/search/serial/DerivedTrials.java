@@ -27,21 +27,21 @@ record DerivedTrials(ListPlan plan) {
     private static final int TYPICAL_PAIR_RUNS = 8;
 
     /** Returns the overlaps of edits of different fields. Two equal edits could not show a lost update. */
-    Inquiry edits(int index) {
+    TrialGroup edits(int index) {
         List<String> bodies = plan.survey.exchange(index).details().edits();
-        return new Inquiry(bodies.size() + MAX_EDITS * TYPICAL_PAIR_RUNS,
-                (lab, cells) -> tryEdits(lab, index, bodies, List.of()));
+        return new TrialGroup(bodies.size() + MAX_EDITS * TYPICAL_PAIR_RUNS,
+                (runner, cells) -> tryEdits(runner, index, bodies, List.of()));
     }
 
-    private void tryEdits(TrialLab lab, int index, List<String> bodies, List<ListedSend> kept) {
+    private void tryEdits(TrialRunner runner, int index, List<String> bodies, List<ListedSend> kept) {
         if (bodies.isEmpty() || kept.size() == MAX_EDITS) {
-            overlapEdits(lab, index, kept);
+            overlapEdits(runner, index, kept);
             return;
         }
         ListedSend original = plan.survey.exchange(index).send();
         ListedSend edit = new ListedSend(original.node(), original.name() + RequestList.WITH_BODY + bodies.get(0));
         Script alone = plan.survey.script(plan.survey.before(index), new InOrder(List.of(Slot.of(edit))));
-        lab.runReference(alone, transcript -> tryEdits(lab, index, bodies.subList(1, bodies.size()),
+        runner.runReference(alone, transcript -> tryEdits(runner, index, bodies.subList(1, bodies.size()),
                 hasEdited(alone, transcript) ? Stream.concat(kept.stream(), Stream.of(edit)).toList() : kept));
     }
 
@@ -53,39 +53,39 @@ record DerivedTrials(ListPlan plan) {
         return !script.stateless() || plan.survey.masks().showsChange(transcript.last().outcome());
     }
 
-    private void overlapEdits(TrialLab lab, int index, List<ListedSend> edits) {
+    private void overlapEdits(TrialRunner runner, int index, List<ListedSend> edits) {
         List<ListedSend> setup = plan.survey.before(index);
         for (int i = 0; i < edits.size(); i++) {
             for (ListedSend other : edits.subList(i + 1, edits.size())) {
-                plan.pair(setup, edits.get(i), other, false).begin(lab, PairTrials.Share.ALL);
+                plan.pair(setup, edits.get(i), other, false).begin(runner, PairTrials.Selection.ALL);
             }
         }
         // If the request itself only sets the values that are there, an edit must take its place in the other pairs.
         if (!edits.isEmpty() && plan.survey.effects().get(index).isEmpty()) {
-            overlapWithPartners(lab, setup, edits.get(0));
+            overlapWithPartners(runner, setup, edits.get(0));
         }
     }
 
-    private void overlapWithPartners(TrialLab lab, List<ListedSend> setup, ListedSend send) {
+    private void overlapWithPartners(TrialRunner runner, List<ListedSend> setup, ListedSend send) {
         int index = plan.survey.indexOf(send);
         plan.partnersOf(index).filter(other -> other != index)
                 .mapToObj(other -> plan.pair(setup, send, plan.survey.exchange(other).send(), false))
-                .filter(PairTrials::isPossible).forEach(pair -> pair.begin(lab, PairTrials.Share.ALL));
+                .filter(PairTrials::isPossible).forEach(pair -> pair.begin(runner, PairTrials.Selection.ALL));
     }
 
     /** Returns the trials in the state just before a repeated request is refused, such as at the last seat. */
-    Inquiry atLimit(int index) {
+    TrialGroup atLimit(int index) {
         ListedSend send = plan.survey.exchange(index).send();
         boolean isSlow = plan.survey.run().script().waits().pace() > Script.Waits.SHORTEST.pace();
         int times = isSlow ? MAX_SLOW_REPETITIONS : MAX_REPETITIONS;
         Script probe = plan.survey.script(repeated(index, times), new InOrder(List.of(Slot.of(send))));
-        return new Inquiry(2 * TYPICAL_PAIR_RUNS, (lab, cells) -> lab.runReference(probe, transcript -> {
+        return new TrialGroup(2 * TYPICAL_PAIR_RUNS, (runner, cells) -> runner.runReference(probe, transcript -> {
             int successes = transcript.isComplete() ? successes(transcript, times) : times;
             if (successes > 1 && successes < times) {
                 List<ListedSend> lastState = repeated(index, successes - 1);
-                plan.pair(lastState, send, send, false).begin(lab, PairTrials.Share.ALL);
-                overlapWithPartners(lab, lastState, send);
-                lab.judge(plan.survey.script(repeated(index, successes), new Repetition(send)), "", status -> {});
+                plan.pair(lastState, send, send, false).begin(runner, PairTrials.Selection.ALL);
+                overlapWithPartners(runner, lastState, send);
+                runner.judge(plan.survey.script(repeated(index, successes), new Repetition(send)), "", status -> {});
             }
         }));
     }
@@ -109,10 +109,10 @@ record DerivedTrials(ListPlan plan) {
     }
 
     /** Returns the trial that sends a read, or sends a write once more. */
-    Inquiry repetition(int index) {
+    TrialGroup repetition(int index) {
         ListedSend send = plan.survey.exchange(index).send();
-        boolean isRead = plan.list.find(send.command()).orElseThrow().isRead();
+        boolean isRead = plan.list.get(send.command()).isRead();
         Script script = plan.survey.script(plan.survey.before(isRead ? index : index + 1), new Repetition(send));
-        return new Inquiry(2, (lab, cells) -> lab.judge(script, "", status -> {}));
+        return new TrialGroup(2, (runner, cells) -> runner.judge(script, "", status -> {}));
     }
 }

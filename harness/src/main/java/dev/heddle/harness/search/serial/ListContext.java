@@ -43,7 +43,7 @@ record ListContext(SweepContext sweep, ListSweep.Observer listener) {
     }
 
     ListedRequest request(ListedSend send) {
-        return list().find(send.command()).orElseThrow();
+        return list().get(send.command());
     }
 
     boolean isLogin(ListedRequest request) {
@@ -54,8 +54,8 @@ record ListContext(SweepContext sweep, ListSweep.Observer listener) {
         return orMistake(() -> checks().play(seed(), script, StepListener.NONE));
     }
 
-    Outcome improvise(Function<ScriptPlayer, Routine> program) {
-        return orMistake(() -> checks().improvise(seed(), program));
+    Outcome runWithoutSchedule(Function<ScriptPlayer, Routine> program) {
+        return orMistake(() -> checks().runWithoutSchedule(seed(), program));
     }
 
     private static Outcome orMistake(Supplier<Outcome> execution) {
@@ -94,6 +94,7 @@ record ListContext(SweepContext sweep, ListSweep.Observer listener) {
         listener.executed(cells);
     }
 
+    /** Drops the remarks that the system has made since they were last published. */
     void discardRemarks() {
         coordinator().world().port().takeRemarks();
     }

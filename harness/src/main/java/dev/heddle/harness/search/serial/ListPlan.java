@@ -9,7 +9,7 @@ import dev.heddle.harness.inject.script.Perturbation.Restart;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.run.script.CallRecord;
-import dev.heddle.harness.search.serial.PairTrials.Share;
+import dev.heddle.harness.search.serial.PairTrials.Selection;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,7 +34,7 @@ final class ListPlan {
     /** The estimated cost of a batch, in such scripts. */
     private static final int BATCH_RUNS = 120;
 
-    /** The most pairs of the same two kinds of request. A long list may have many of one kind. */
+    /** The most pairs of requests that are alike in kind and effect. A long list may have many of those. */
     private static final int MAX_PAIRS_OF_KINDS = 2;
 
     /** The time in which a restarted system must have recovered, unless the scenario gives it more. */
@@ -46,10 +46,13 @@ final class ListPlan {
     final RequestList list;
     final Footprints footprints;
     final List<CallTrials> calls;
-    final List<List<Inquiry>> batches = new ArrayList<>();
+    final List<List<TrialGroup>> batches = new ArrayList<>();
 
     /** The subjects of the comparisons that a pass needs. */
     final SortedSet<String> owed = new TreeSet<>();
+
+    /** The subjects of the pairs that are left out because they are like others. */
+    final List<String> omitted = new ArrayList<>();
 
     /** The number of first batches that a default search waits for. They include all that a pass needs. */
     final int awaitedBatches;
@@ -65,21 +68,21 @@ final class ListPlan {
         if (context.checks().isEnabled(SelfCheck.ISOLATION.id())) {
             planPairs(firstStates, otherStates);
         }
-        List<Inquiry> restarts = restarts(context);
+        List<TrialGroup> restarts = restarts(context);
 
         DerivedTrials derived = new DerivedTrials(this);
 
         // Edits come first, because lost updates are the most common finding.
         addBatches(writers().filter(index -> !firstStates.isEmpty() && hasEdits(index)).mapToObj(derived::edits));
-        addBatches(firstStates.stream().map(pair -> pair.inquiry(pair.isCheap() ? Share.ALL : Share.LIKELIEST)));
+        addBatches(firstStates.stream().map(pair -> pair.group(pair.isCheap() ? Selection.ALL : Selection.LIKELIEST)));
         addBatches(restarts.stream().limit(1));
         addBatches(writers().filter(index -> !firstStates.isEmpty() && mayHaveLimit(index)).mapToObj(derived::atLimit));
         addBatches(calls.stream().filter(call -> call.row().causedByRequest()).map(CallTrials::likeliest));
-        addBatches(firstStates.stream().filter(pair -> !pair.isCheap()).map(pair -> pair.inquiry(Share.REST)));
-        addBatches(Stream.of(otherStates.stream().map(pair -> pair.inquiry(Share.ALL)),
+        addBatches(firstStates.stream().filter(pair -> !pair.isCheap()).map(pair -> pair.group(Selection.REST)));
+        addBatches(Stream.of(otherStates.stream().map(pair -> pair.group(Selection.ALL)),
                 succeeding().filter(index -> request(index).semantics().isHttp()).mapToObj(derived::repetition),
                 calls.stream().filter(call -> !call.row().causedByRequest()).map(CallTrials::likeliest))
-                .flatMap(inquiries -> inquiries));
+                .flatMap(groups -> groups));
         awaitedBatches = batches.size();
 
         addBatches(restarts.stream().skip(1));
@@ -114,11 +117,11 @@ final class ListPlan {
     /** Returns the requests that are worth overlapping with one. */
     IntStream partnersOf(int index) {
         return succeeding().filter(other -> footprints.conflict(index, other))
-                .filter(other -> canBeHarmedBy(index, other) && canBeHarmedBy(other, index));
+                .filter(other -> mayLeaveTrace(index, other) && mayLeaveTrace(other, index));
     }
 
-    /** Returns false for a mere query. It leaves nothing behind, unless it is answered from memory. */
-    private boolean canBeHarmedBy(int index, int other) {
+    /** Returns true if a request may leave something behind while it overlaps another: a write, or a cache entry. */
+    private boolean mayLeaveTrace(int index, int other) {
         if (footprints.isWriter(index) || hasEdits(index)) {
             return true;
         }
@@ -133,16 +136,25 @@ final class ListPlan {
     private void planPairs(List<PairTrials> firstStates, List<PairTrials> otherStates) {
         Map<Set<String>, Integer> ofKinds = new HashMap<>();
         for (int[] indexes : conflicts()) {
-            Set<String> kinds = new HashSet<>(List.of(request(indexes[0]).kind(), request(indexes[1]).kind()));
             List<PairTrials> states = statesOf(indexes[0], indexes[1]);
-            if (states.isEmpty() || ofKinds.getOrDefault(kinds, 0) == MAX_PAIRS_OF_KINDS) {
+            if (states.isEmpty()) {
                 continue;
             }
-            ofKinds.merge(kinds, 1, Integer::sum);
+            Set<String> kinds = new HashSet<>(List.of(kindAndEffect(indexes[0]), kindAndEffect(indexes[1])));
+            int alike = ofKinds.merge(kinds, 1, Integer::sum);
+            if (alike > MAX_PAIRS_OF_KINDS) {
+                omitted.add(states.get(0).subject());
+                continue;
+            }
             owed.add(states.get(0).subject());
             firstStates.add(states.get(0));
             otherStates.addAll(states.subList(1, states.size()));
         }
+    }
+
+    /** With GraphQL or RPC, all requests are of one kind, and only their effects tell them apart. */
+    private String kindAndEffect(int index) {
+        return request(index).kind() + " " + survey.effects().getOrDefault(index, Set.of());
     }
 
     /** Returns the pairs of indexes. Those that are close in the list come first, as they most likely share data. */
@@ -170,14 +182,14 @@ final class ListPlan {
 
     /** Returns the trials of two requests. The second goes to another node, if there is one. */
     PairTrials pair(List<ListedSend> setup, ListedSend first, ListedSend second, boolean sameValues) {
-        List<String> receivers = list.find(second.command()).orElseThrow().receivers();
+        List<String> receivers = list.get(second.command()).receivers();
         String node = receivers.stream().filter(name -> !name.equals(first.node())).findFirst().orElse(second.node());
         return new PairTrials(
                 this, setup, new Overlap(first, Optional.empty(), new ListedSend(node, second.command()), sameValues));
     }
 
     /** Returns a restart after each write. The first follows the last write that is no deletion, and is owed. */
-    private List<Inquiry> restarts(ListContext context) {
+    private List<TrialGroup> restarts(ListContext context) {
         FuzzSettings settings = context.sweep().settings();
         boolean isWanted = context.checks().isEnabled(SelfCheck.SURVIVES_RESTART.id())
                 && settings.enables(Crash.KIND.id()) && settings.restarts();
@@ -206,23 +218,23 @@ final class ListPlan {
                 .anyMatch(CallRecord::writesFile);
     }
 
-    private Inquiry restartAfter(int index, Restart.Stop stop, int seconds) {
+    private TrialGroup restartAfter(int index, Restart.Stop stop, int seconds) {
         List<ListedSend> all = survey.before(survey.size());
         Script script = survey.script(
                 survey.before(index), new Restart(all.get(index), stop, all.subList(index + 1, all.size())));
         Script trial = script.with(script.waits().withHealing(seconds));
-        return new Inquiry(BATCH_RUNS, (lab, cells) -> lab.judge(trial, ListSweep.RESTART, status -> {}));
+        return new TrialGroup(BATCH_RUNS, (runner, cells) -> runner.judge(trial, ListSweep.RESTART, status -> {}));
     }
 
-    private void addBatches(Stream<Inquiry> inquiries) {
+    private void addBatches(Stream<TrialGroup> groups) {
         int runs = BATCH_RUNS;
-        for (Inquiry inquiry : inquiries.toList()) {
+        for (TrialGroup group : groups.toList()) {
             if (runs >= BATCH_RUNS) {
                 batches.add(new ArrayList<>());
                 runs = 0;
             }
-            batches.get(batches.size() - 1).add(inquiry);
-            runs += inquiry.runs() * (survey.reset() == DataReset.START ? RUNS_PER_START : 1);
+            batches.get(batches.size() - 1).add(group);
+            runs += group.runs() * (survey.reset() == DataReset.START ? RUNS_PER_START : 1);
         }
     }
 }

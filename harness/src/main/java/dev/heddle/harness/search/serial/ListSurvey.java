@@ -55,7 +55,7 @@ record ListSurvey(SerialRun run, Masks masks, Resetting resetting, Reads reads, 
         boolean stateless = reset() == DataReset.ROWS && !isAboutMemory(perturbation);
         List<String> unread =
                 Stream.concat(reads.writing.stream(), reads.fromMemory.stream().filter(any -> stateless)).toList();
-        return new Script(setup, perturbation, run.script().waits(), new Script.Habits(stateless, unread));
+        return new Script(setup, perturbation, run.script().waits(), new Script.ServiceTraits(stateless, unread));
     }
 
     private boolean isAboutMemory(Perturbation perturbation) {

@@ -41,9 +41,6 @@ final class ListSurveyor {
     private static final int LAGGING_PACE_SECONDS = 10;
     private static final int SLOW_PACE_SECONDS = 40;
 
-    /** The delay of the second run. It changes the seconds and the minutes of every time. */
-    private static final int SHIFT_SECONDS = 61;
-
     private final ListContext context;
     private final Map<PassKind, ObservedPass> passes = new EnumMap<>(PassKind.class);
 
@@ -103,7 +100,9 @@ final class ListSurveyor {
         for (Exchange exchange : plain.exchanges()) {
             String kind = context.request(exchange.send()).kind();
             results = results.plus(RequestResults.ofCall(kind, resultOf(exchange, kind)));
-            context.remark(new Remark(Remark.Topic.SURVEYED_REQUEST, kind));
+            if (resultOf(exchange, kind).outcome() == RequestResults.RequestOutcome.SUCCEEDED || exchange.succeeded()) {
+                context.remark(new Remark(Remark.Topic.SURVEYED_REQUEST, kind));
+            }
         }
         return results;
     }
@@ -135,7 +134,7 @@ final class ListSurveyor {
                     Routine.run(() -> loginAge = player.client().provenLoginAge()));
         });
         if (context.listener().wantsMore()) {
-            run(plain.waits().withStart(plain.waits().start() + SHIFT_SECONDS),
+            run(plain.waits().withStart(plain.waits().start() + Script.Waits.SHIFT_SECONDS),
                     player -> pass(new ObservedPass(player), sends, SOON, PassKind.SECOND));
         }
         boolean complete = passes.containsKey(PassKind.FIRST) && passes.containsKey(PassKind.SECOND);
@@ -156,7 +155,7 @@ final class ListSurveyor {
 
     /** Runs an execution whose violations are ignored: a reset may cause them, and no schedule could repeat them. */
     private void run(Script.Waits waits, Function<ScriptPlayer, Routine> program) {
-        context.improvise(player -> {
+        context.runWithoutSchedule(player -> {
             player.client().leaveOutReads(writingReads);
             return player.afterStartup(waits, () -> program.apply(player));
         });
@@ -210,6 +209,9 @@ final class ListSurveyor {
         ObservedPass first = passes.get(PassKind.FIRST);
         List<String> sentences = new ArrayList<>();
         writingReads.forEach(read -> sentences.add("the reply to " + read + ", which writes"));
+        if (context.list().requests().stream().allMatch(request -> request.semantics().isHttp() && !request.isRead())) {
+            sentences.add("what the service shows of its data, because the list has no GET");
+        }
         effects(masks).forEach((index, changed) -> {
             Exchange write = plain.exchanges().get(index);
             ListedRequest request = context.request(write.send());

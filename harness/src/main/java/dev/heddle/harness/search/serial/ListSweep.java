@@ -7,6 +7,7 @@ import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.search.sweep.Matrix;
 import dev.heddle.harness.search.sweep.Sweep;
 import dev.heddle.harness.search.sweep.SweepContext;
+import dev.heddle.harness.support.text.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +15,8 @@ import java.util.Set;
 
 /**
  * One worker's part of the checks of a scenario's listed requests. A {@link ListSurveyor} runs them serially, a
- * {@link ListPlan} divides their overlaps, faults and restarts into numbered batches, and a {@link TrialLab} runs each
- * batch. A batch depends only on the seed and its number.
+ * {@link ListPlan} divides their overlaps, faults and restarts into numbered batches, and a {@link TrialRunner} runs
+ * each batch. A batch depends only on the seed and its number.
  */
 public final class ListSweep {
     /** The subject of the obligation to restart the system after its writes. */
@@ -66,6 +67,10 @@ public final class ListSweep {
         }
         survey.masks().names().forEach(name -> context.remark(new Remark(Remark.Topic.MASK, name)));
         survey.unchecked().forEach(effect -> context.remark(new Remark(Remark.Topic.NOT_COMPARED, effect)));
+        if (!plan.omitted.isEmpty()) {
+            context.remark(new Remark(Remark.Topic.NOT_COMPARED, Quantity.of(plan.omitted.size(), "further pair")
+                    + " of requests that are like others, such as " + plan.omitted.get(0)));
+        }
         if (!survey.unchecked().isEmpty() && survey.effects().values().stream().allMatch(Set::isEmpty)) {
             context.cannotCompare("", "no request has an effect that shows in a row, a read or a call; add a GET"
                     + " that reads what the requests change");
@@ -81,10 +86,10 @@ public final class ListSweep {
     }
 
     private void run(ListPlan plan, int number) {
-        TrialLab lab = new TrialLab(context, number, plan, shared);
+        TrialRunner runner = new TrialRunner(context, number, plan, shared);
         List<Matrix.Cell> cells = new ArrayList<>();
-        plan.batches.get(number).forEach(inquiry -> inquiry.begin().accept(lab, cells::add));
-        boolean isDone = lab.drain(() -> {
+        plan.batches.get(number).forEach(group -> group.begin().accept(runner, cells::add));
+        boolean isDone = runner.drain(() -> {
             context.publish(new Matrix(List.copyOf(cells)));
             cells.clear();
         });

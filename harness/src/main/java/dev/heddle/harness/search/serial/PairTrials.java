@@ -25,8 +25,8 @@ record PairTrials(ListPlan plan, List<ListedSend> setup, Overlap pair) {
     /** The estimated number of holds of one request. */
     private static final int TYPICAL_HOLDS = 4;
 
-    /** The overlaps that an inquiry covers. If each needs a start, all pairs get one before any gets more. */
-    enum Share {
+    /** The overlaps that a group covers. If each needs a start, all pairs get one before any gets more. */
+    enum Selection {
         ALL,
         LIKELIEST,
         REST
@@ -41,11 +41,11 @@ record PairTrials(ListPlan plan, List<ListedSend> setup, Overlap pair) {
         return plan.survey.script(setup, pair).firstImpossible(plan.list).isEmpty();
     }
 
-    Inquiry inquiry(Share share) {
-        int runs = 2 + (share == Share.LIKELIEST ? 1 : directions().size() * TYPICAL_HOLDS);
+    TrialGroup group(Selection selection) {
+        int runs = 2 + (selection == Selection.LIKELIEST ? 1 : directions().size() * TYPICAL_HOLDS);
         boolean isDearerThanOthers = !isCheap() && plan.survey.reset() == DataReset.ROWS;
-        return new Inquiry(isDearerThanOthers ? runs * ListPlan.RUNS_PER_START : runs,
-                (lab, cells) -> begin(lab, share));
+        return new TrialGroup(isDearerThanOthers ? runs * ListPlan.RUNS_PER_START : runs,
+                (runner, cells) -> begin(runner, selection));
     }
 
     /** Returns true unless each trial needs a start. */
@@ -53,12 +53,13 @@ record PairTrials(ListPlan plan, List<ListedSend> setup, Overlap pair) {
         return plan.survey.reset() == DataReset.NEW_VALUES || plan.survey.script(setup, pair).stateless();
     }
 
-    void begin(TrialLab lab, Share share) {
+    void begin(TrialRunner runner, Selection selection) {
         for (Overlap direction : directions()) {
             boolean isFirst = direction.equals(pair);
-            if (isFirst || share != Share.LIKELIEST) {
+            if (isFirst || selection != Selection.LIKELIEST) {
                 Script serial = plan.survey.script(setup, new InOrder(direction.slots()));
-                lab.runReference(serial, transcript -> queue(lab, overlaps(direction, transcript), isFirst, share));
+                runner.runReference(serial,
+                        transcript -> queue(runner, overlaps(direction, transcript), isFirst, selection));
             }
         }
     }
@@ -70,14 +71,14 @@ record PairTrials(ListPlan plan, List<ListedSend> setup, Overlap pair) {
         return List.of(pair, new Overlap(pair.second(), Optional.empty(), pair.first(), false));
     }
 
-    private void queue(TrialLab lab, List<Overlap> overlaps, boolean isFirst, Share share) {
+    private void queue(TrialRunner runner, List<Overlap> overlaps, boolean isFirst, Selection selection) {
         int likeliest = isFirst ? Math.min(1, overlaps.size()) : 0;
-        List<Overlap> chosen = switch (share) {
+        List<Overlap> chosen = switch (selection) {
             case ALL -> overlaps;
             case LIKELIEST -> overlaps.subList(0, likeliest);
             case REST -> overlaps.subList(likeliest, overlaps.size());
         };
-        chosen.forEach(overlap -> lab.judge(plan.survey.script(setup, overlap), subject(), status -> {}));
+        chosen.forEach(overlap -> runner.judge(plan.survey.script(setup, overlap), subject(), status -> {}));
     }
 
     /** Returns the overlaps in which one request comes first, the likeliest to fail first. */

@@ -55,13 +55,13 @@ public record SerialRun(Script script, Outcome outcome, List<Exchange> exchanges
 
     private static boolean isAsIntended(Exchange exchange, Coordinator coordinator, RequestCatalog catalog) {
         String kind =
-                coordinator.target().workload().requestList().find(exchange.send().command()).orElseThrow().kind();
+                coordinator.target().workload().requestList().get(exchange.send().command()).kind();
         return exchange.succeeded() || catalog.declares(kind, exchange.status());
     }
 
     /** Returns the names of the GET requests that have written rows. */
     List<String> writingReads(RequestList list) {
-        return exchanges.stream().filter(exchange -> list.find(exchange.send().command()).orElseThrow().isRead())
+        return exchanges.stream().filter(exchange -> list.get(exchange.send().command()).isRead())
                 .filter(exchange -> exchange.details().calls().stream()
                         .anyMatch(call -> call.isOfRequest() && call.writesRows()))
                 .map(exchange -> exchange.send().name()).toList();

@@ -58,7 +58,7 @@ final class SharedExecution {
         Script.Waits waits = survey.run().script().waits();
         // A script sends its second request, or repeats its first, up to a minute after the check of its login.
         Duration loginAge = survey.resetting().loginAge().minusMinutes(1).minusSeconds(waits.pace());
-        return context.improvise(player -> player.afterStartup(waits, () -> Routine.of(
+        return context.runWithoutSchedule(player -> player.afterStartup(waits, () -> Routine.of(
                 Routine.run(() -> player.client().trustLoginsFor(loginAge)),
                 reset == DataReset.ROWS ? saveEachState(player) : Routine.NOTHING,
                 Routine.whileAny(() -> failedToRestore || player.hasGivenUp() ? Optional.empty()
@@ -95,7 +95,7 @@ final class SharedExecution {
         if (reset == DataReset.NEW_VALUES) {
             player.client().startOver();
             StartingState start = player.client().startingState();
-            player.client().leaveOutReads(script.habits().unread());
+            player.client().leaveOutReads(script.traits().unread());
             return Routine.of(player.client().readLists(start),
                     player.setUp(script.setup(), script.waits(), setup::add),
                     player.perturb(script, setup, () -> start, receiver));

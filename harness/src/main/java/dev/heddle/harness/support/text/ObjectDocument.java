@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** A converter from the application's objects to maps, lists and plain values, so that their fields can be compared. */
 public final class ObjectDocument {
@@ -12,6 +13,9 @@ public final class ObjectDocument {
 
     /** The text for an object that is no data, such as an actor's address, or that lies beyond the limits. */
     private static final String OPAQUE = "…";
+
+    /** Matches the text of a number, unless it is NaN, infinite, or of a class with its own notation. */
+    private static final Pattern NUMERAL = Pattern.compile("-?\\d+(\\.\\d+)?([eE][+-]?\\d+)?");
 
     private int objects;
 
@@ -32,8 +36,12 @@ public final class ObjectDocument {
             return OPAQUE;
         }
         Object value = ScalaParts.toJava(given);
-        if (value == null || value instanceof Boolean || value instanceof String || value instanceof Number) {
-            return value instanceof Number number ? Numerals.parse(number.toString()) : value;
+        if (value == null || value instanceof Boolean || value instanceof String) {
+            return value;
+        }
+        if (value instanceof Number number) {
+            String text = number.toString();
+            return NUMERAL.matcher(text).matches() ? Numerals.parse(text) : text;
         }
         if (value instanceof Optional<?> optional) {
             return convert(optional.orElse(null), depth);

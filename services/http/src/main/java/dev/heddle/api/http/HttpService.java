@@ -76,8 +76,9 @@ public final class HttpService<S extends Function<ServiceRequest, HttpReply>> im
     private HttpMessage respond(HttpMessage message) {
         try {
             var request = new ServiceRequest(message.word(0), message.word(1), message.headers(), message.text());
-            calls.ifPresent(received -> SimulatedJvm.runOutside(() -> received.add(url.getHost(), message)));
             HttpReply reply = Hooks.required("the service " + url, () -> state.apply(request));
+            calls.ifPresent(
+                    received -> SimulatedJvm.runOutside(() -> received.add(url.getHost(), message, reply.status())));
             return HttpMessage.of("HTTP/1.1 " + reply.status() + " ", reply.headers(), reply.body());
         } catch (Throwable thrown) {
             Hooks.failUnlessInjected("the service " + url, thrown);

@@ -67,7 +67,8 @@ class ListedRequestsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"counter", "shop", "stored", "charging", "stuckWorker"})
+    @ValueSource(strings = {"counter", "shop", "stored", "charging", "stuckWorker", "queueing", "stopwatch",
+        "retrying"})
     void aCorrectServicePassesWithoutWarnings(String scenario) {
         CliRun run = fuzz(scenario, "--json");
         assertEquals(ExitCode.OK, run.exit(), run::toString);
@@ -90,7 +91,7 @@ class ListedRequestsTest {
 
     @ParameterizedTest
     @CsvSource({"forgetful, '', survives-restart", "charging, --bug mistake, atomicity",
-        "countsReads, '', idempotence"})
+        "countsReads, '', idempotence", "hanging, '', isolation"})
     void behaviorThatMayBeIntendedGetsAWarning(String scenario, String bug, String check) {
         CliRun run = fuzz(scenario, "--json " + bug);
         assertEquals(ExitCode.OK, run.exit(), run::toString);

@@ -8,6 +8,6 @@ import java.util.function.Consumer;
  * Some related trials. Their scripts may depend on what earlier ones show.
  *
  * @param runs an estimate of the number of scripts
- * @param begin queues the first scripts, given the lab and the receiver of the sweep's cells
+ * @param begin queues the first scripts, given the runner and the receiver of the sweep's cells
  */
-record Inquiry(int runs, BiConsumer<TrialLab, Consumer<Matrix.Cell>> begin) {}
+record TrialGroup(int runs, BiConsumer<TrialRunner, Consumer<Matrix.Cell>> begin) {}

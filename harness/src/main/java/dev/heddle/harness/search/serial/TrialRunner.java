@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  *
  * <p>Scripts are queued with the code that receives their transcripts, because an execution cannot wait for its caller.
  */
-final class TrialLab {
+final class TrialRunner {
     /** The time for which a confirmed difference may heal. It outlasts a cache of ten minutes. */
     private static final int HEALING_SECONDS = 640;
 
@@ -57,20 +57,27 @@ final class TrialLab {
 
     /** The kinds of alarm whose scripts have been reduced. */
     private final Set<String> reduced = new HashSet<>();
+    /** The masks that a fresh start has learned too, or that are about to be tried there. */
+    private final Set<String> verifiedMasks = new HashSet<>();
+
+    /** The remarks about trials. They outlive those of a shared execution that cannot be trusted. */
+    private final List<Remark> remarks = new ArrayList<>();
+
     private DataReset reset;
     private int falseAlarms;
 
     /** True if an alarm may have left the running system in a state that spoils later trials. */
-    private boolean spoiled;
+    private boolean needsRestart;
 
     private record Order(Script script, Consumer<Transcript> receiver) {}
 
-    TrialLab(ListContext context, long batch, ListPlan plan, SharedListPlan otherBatches) {
+    TrialRunner(ListContext context, long batch, ListPlan plan, SharedListPlan otherBatches) {
         this.otherBatches = otherBatches;
         this.context = context;
         this.batch = batch;
         this.plan = plan;
         reset = plan.survey.reset();
+        verifiedMasks.addAll(plan.survey.masks().names());
     }
 
     /** Runs a serial script, unless it has run before. */
@@ -93,11 +100,11 @@ final class TrialLab {
     void judge(Script trial, String subject, Consumer<CellStatus> result) {
         Consumer<CellStatus> concluding = status -> {
             if (status.isDecided() && !subject.isEmpty()) {
-                context.remark(new Remark(Remark.Topic.COMPARED, subject));
+                remarks.add(new Remark(Remark.Topic.COMPARED, subject));
             }
             result.accept(status);
         };
-        Case own = new Case(trial, subject, concluding);
+        PendingTrial own = new PendingTrial(trial, subject, concluding);
         if (trial.perturbation() instanceof Perturbation.Restart) {
             alone.add(() -> concluding.accept(own.runAlone(trial)));
         } else {
@@ -105,17 +112,25 @@ final class TrialLab {
         }
     }
 
+    /** The checks that a run from a fresh start is judged by. */
+    private enum Scope {
+        ALL,
+
+        /** Only server errors and recurring exceptions, because the outcome has been compared already. */
+        HEALTH
+    }
+
     /** One trial on its way to a result. */
-    private final class Case {
+    private final class PendingTrial {
         private final Script trial;
         private final String subject;
         private final Consumer<CellStatus> result;
 
         /** The findings of the last run from a fresh start. */
         private List<Finding> findings = List.of();
-        private boolean comparesOutcome = true;
+        private Scope scope = Scope.ALL;
 
-        Case(Script trial, String subject, Consumer<CellStatus> result) {
+        PendingTrial(Script trial, String subject, Consumer<CellStatus> result) {
             this.trial = trial;
             this.subject = subject;
             this.result = result;
@@ -124,30 +139,43 @@ final class TrialLab {
         void ran(Transcript transcript) {
             boolean hasFault = trial.perturbation() instanceof Perturbation.FailedCall;
             if (transcript.isComplete() && hasFault && transcript.last().hasBrokenRead()) {
-                spoiled = true;
+                needsRestart = true;
                 Violation outage = new Violation(SelfCheck.NO_SERVER_ERROR.id(), List.of(), "outage", "");
-                raise(new Finding(outage, Finding.Weight.FAILURE, ""), HEALING_SECONDS, List.of());
+                raise(new Finding(outage, Finding.Weight.FAILURE, ""), List.of());
             } else if (transcript.isComplete()) {
                 compare(trial, transcript, comparison -> conclude(comparison, transcript));
             } else if (canShare(trial) && hasFault) {
                 // The call may happen only after a start, as the opening of a connection does.
-                alone.add(() -> result.accept(runAlone(trial.with(trial.waits().withHealing(HEALING_SECONDS)))));
+                repeatAlone();
             } else {
                 result.accept(statusOf(transcript.progress()));
             }
         }
 
+        private void repeatAlone() {
+            alone.add(() -> result.accept(runAlone(trial.with(trial.waits().withHealing(HEALING_SECONDS)))));
+        }
+
         private void conclude(Comparison comparison, Transcript transcript) {
             noteMasks(comparison);
             Optional<Finding> alarm = comparison.finding().filter(context.checks()::isEnabled);
+            Optional<Finding> error = serverError(transcript).filter(context.checks()::isEnabled);
             if (alarm.isPresent()) {
-                raise(alarm.get(), HEALING_SECONDS, comparison.differingReads());
-            } else if (comparison.obstacle().isPresent() || canShare(trial) && masksOwnReply(comparison)) {
-                alone.add(() -> result.accept(runAlone(trial.with(trial.waits().withHealing(HEALING_SECONDS)))));
+                raise(alarm.get(), comparison.differingReads());
+            } else if (comparison.obstacle().isPresent() || canShare(trial) && hasSuspectMask(comparison)) {
+                verifiedMasks.addAll(comparison.masks().names());
+                repeatAlone();
+            } else if (error.isPresent()) {
+                scope = Scope.HEALTH;
+                raise(error.get(), List.of());
             } else {
-                serverError(transcript).filter(context.checks()::isEnabled)
-                        .ifPresentOrElse(error -> raise(error, 0, List.of()), () -> result.accept(CellStatus.PASSED));
+                result.accept(comparison.isVacuous() ? CellStatus.NOT_REACHED : CellStatus.PASSED);
             }
+        }
+
+        /** Returns true if a field may vary only because the reset has left some state behind. */
+        private boolean hasSuspectMask(Comparison comparison) {
+            return !verifiedMasks.containsAll(comparison.masks().names()) || masksOwnReply(comparison);
         }
 
         /** Returns true if a read differs each time. It may count its own calls, which no reset undoes. */
@@ -166,28 +194,29 @@ final class TrialLab {
                             context.request(failed.send()).kind(), ""), Finding.Weight.WARNING, ""));
         }
 
-        private void raise(Finding alarm, int healingSeconds, List<String> reads) {
-            spoiled |= reset == DataReset.NEW_VALUES;
+        private void raise(Finding alarm, List<String> reads) {
+            needsRestart |= reset == DataReset.NEW_VALUES;
             Script sliced = plan.footprints.slice(trial, context.list(), reads);
-            Consumer<Script> confirming = shortest -> alone.add(() -> result.accept(
-                    resultOf(alarm).orElseGet(() -> confirm(alarm, shortest, healingSeconds))));
-            boolean isNew = resultOf(alarm).isEmpty() && reduced.add(kindOf(alarm));
-            if (trial.stateless() && healingSeconds > 0 && isNew && !spoiled) {
+            Consumer<Script> confirming = shortest -> alone
+                    .add(() -> result.accept(resultOf(alarm).orElseGet(() -> confirm(alarm, shortest))));
+            boolean isNew = resultOf(alarm).isEmpty() && !reduced.contains(kindOf(alarm));
+            reduced.add(kindOf(alarm));
+            if (trial.stateless() && scope == Scope.ALL && isNew && !needsRestart) {
                 reduce(alarm, trial, Stream.of(sliced).filter(other -> !other.equals(trial)).toList(), confirming);
             } else {
                 confirming.accept(sliced);
             }
         }
 
-        private CellStatus confirm(Finding alarm, Script shortest, int healingSeconds) {
-            // The outcome of a trial with a server error has been compared already.
-            comparesOutcome = healingSeconds > 0;
-            Script.Waits waits = trial.waits().withHealing(healingSeconds);
+        private CellStatus confirm(Finding alarm, Script shortest) {
+            Script.Waits waits = trial.waits().withHealing(scope == Scope.ALL ? HEALING_SECONDS : 0);
             boolean suffices = !shortest.equals(trial) && shows(shortest.with(waits), alarm);
             CellStatus status = suffices ? report(shortest.with(waits)) : runAlone(trial.with(waits));
-            boolean isOpen = findings.stream().anyMatch(finding -> !context.listener().accepts(finding));
-            confirmed.put(isOpen ? kindOf(alarm) : alarm.signature(), status);
-            if (isOpen) {
+            // A warning must not stand for other trials whose alarms may turn out to be failures.
+            boolean standsForKind = findings.stream()
+                    .anyMatch(finding -> isAsGrave(finding, alarm) && !context.listener().accepts(finding));
+            confirmed.put(standsForKind ? kindOf(alarm) : exactly(alarm), status);
+            if (standsForKind) {
                 otherBatches.confirm(kindOf(alarm), status);
             } else if (status == CellStatus.PASSED) {
                 distrust();
@@ -195,11 +224,20 @@ final class TrialLab {
             return status;
         }
 
-        /** Returns true if a script has a finding of the alarm's check, from a fresh start. */
+        /** Returns the key of the alarms with just this difference. An alarm without one is specific to its trial. */
+        private String exactly(Finding alarm) {
+            return alarm.difference().isEmpty() ? trial.events().toString() : alarm.signature();
+        }
+
+        private Optional<CellStatus> resultOf(Finding alarm) {
+            return Stream.of(kindOf(alarm), exactly(alarm)).map(confirmed::get).filter(Objects::nonNull).findFirst()
+                    .or(() -> otherBatches.resultOf(kindOf(alarm)));
+        }
+
+        /** Returns true if a script confirms an alarm, from a fresh start. */
         private boolean shows(Script script, Finding alarm) {
             findings = context.play(script) instanceof Outcome.Passed ? lastFindings() : List.of();
-            String check = alarm.violation().invariant();
-            return findings.stream().anyMatch(finding -> finding.violation().invariant().equals(check));
+            return findings.stream().anyMatch(finding -> isAsGrave(finding, alarm));
         }
 
         /** Runs a script from a fresh start, and reports what it shows. */
@@ -213,32 +251,37 @@ final class TrialLab {
         }
 
         private List<Finding> lastFindings() {
-            return comparesOutcome ? context.checks().findings() : context.checks().healthFindings();
+            return scope == Scope.ALL ? context.checks().findings() : context.checks().healthFindings();
         }
 
         private CellStatus report(Script script) {
             findings.forEach(finding -> context.listener().found(batch, finding, TrialWords.of(script)));
-            Optional<Comparison> comparison = comparesOutcome ? context.checks().comparison() : Optional.empty();
-            comparison.ifPresent(TrialLab.this::noteMasks);
+            Optional<Comparison> comparison = scope == Scope.ALL ? context.checks().comparison() : Optional.empty();
+            comparison.ifPresent(TrialRunner.this::noteMasks);
             Optional<String> obstacle = comparison.flatMap(Comparison::obstacle);
             obstacle.ifPresent(reason -> context.cannotCompare(subject, reason));
-            if (!findings.isEmpty()) {
-                return findings.stream().allMatch(Finding::isWarning) ? CellStatus.WARNED : CellStatus.FAILED;
+            if (!findings.stream().allMatch(Finding::isWarning)) {
+                return CellStatus.FAILED;
             }
             if (obstacle.isPresent()) {
                 return CellStatus.UNDECIDED;
             }
-            return statusOf(context.checks().transcript().orElse(Transcript.UNFINISHED).progress());
+            CellStatus status = statusOf(context.checks().transcript().orElse(Transcript.UNFINISHED).progress());
+            if (status == CellStatus.PASSED && !findings.isEmpty()) {
+                return CellStatus.WARNED;
+            }
+            return comparison.filter(Comparison::isVacuous).isPresent() ? CellStatus.NOT_REACHED : status;
         }
+    }
+
+    /** Returns true if a finding is of an alarm's check, and weighs at least as much. */
+    private static boolean isAsGrave(Finding finding, Finding alarm) {
+        return finding.violation().invariant().equals(alarm.violation().invariant())
+                && (alarm.isWarning() || !finding.isWarning());
     }
 
     private static String kindOf(Finding alarm) {
         return alarm.weight() + " " + alarm.violation().signature();
-    }
-
-    private Optional<CellStatus> resultOf(Finding alarm) {
-        return Stream.of(kindOf(alarm), alarm.signature()).map(confirmed::get).filter(Objects::nonNull).findFirst()
-                .or(() -> otherBatches.resultOf(kindOf(alarm)));
     }
 
     /** Runs the references that a complete run needs, and hands on the decided comparison. */
@@ -277,7 +320,7 @@ final class TrialLab {
                 next.run();
                 return;
             }
-            compare(candidate, transcript, comparison -> comparison.finding().map(TrialLab::kindOf)
+            compare(candidate, transcript, comparison -> comparison.finding().map(TrialRunner::kindOf)
                     .filter(kindOf(alarm)::equals).ifPresentOrElse(same -> receiver.accept(candidate), next));
         }));
     }
@@ -292,7 +335,7 @@ final class TrialLab {
     }
 
     private void noteMasks(Comparison comparison) {
-        comparison.masks().names().forEach(name -> context.remark(new Remark(Remark.Topic.MASK, name)));
+        comparison.masks().names().forEach(name -> remarks.add(new Remark(Remark.Topic.MASK, name)));
     }
 
     private void distrust() {
@@ -324,6 +367,8 @@ final class TrialLab {
             } else {
                 playTogether();
             }
+            remarks.forEach(context::remark);
+            remarks.clear();
             afterExecution.run();
         }
         return shared.isEmpty() && alone.isEmpty();
@@ -351,10 +396,10 @@ final class TrialLab {
     private void playTogether() {
         SharedExecution execution = new SharedExecution(context, plan.survey, reset);
         Deque<Order> running = new ArrayDeque<>();
-        List<Script> withFaults = new ArrayList<>();
-        spoiled = false;
+        Deque<Script> played = new ArrayDeque<>();
+        needsRestart = false;
         Outcome outcome = execution.run(() -> {
-            if (spoiled || execution.runs() == MAX_SHARED_RUNS || !context.listener().wantsMore()) {
+            if (needsRestart || execution.runs() == MAX_SHARED_RUNS || !context.listener().wantsMore()) {
                 return Optional.empty();
             }
             Optional<Order> next = shared.stream().filter(order -> canShare(order.script)).findFirst();
@@ -365,22 +410,22 @@ final class TrialLab {
             return next.map(Order::script);
         }, transcript -> {
             Order done = running.remove();
-            spoiled |= transcript.progress() == Transcript.Progress.NO_EFFECT;
-            if (done.script.perturbation() instanceof Perturbation.FailedCall) {
-                withFaults.add(0, done.script);
-            }
+            needsRestart |= transcript.progress() == Transcript.Progress.NO_EFFECT;
+            played.addFirst(done.script);
             done.receiver.accept(transcript);
         });
         boolean isHealthy = outcome instanceof Outcome.Passed && !context.checks().hasNewRecurrence();
         if (isHealthy && running.isEmpty() && execution.runs() > 0) {
             return;
         }
-        // The reset may be to blame, or the script that was running, or any earlier fault.
+        // The reset may be to blame, or the script that was running, or an earlier one.
         context.discardRemarks();
         useFreshStarts();
         running.forEach(shared::addFirst);
+        boolean brokeAtEnd = !(outcome instanceof Outcome.Passed) && running.isEmpty();
         if (!isHealthy) {
-            withFaults.forEach(script -> shared.add(new Order(script, ignored -> {})));
+            played.stream().filter(script -> brokeAtEnd || script.perturbation() instanceof Perturbation.FailedCall)
+                    .forEach(script -> shared.add(new Order(script, ignored -> {})));
         }
     }
 }

@@ -1,0 +1,138 @@
+package dev.heddle.harness.run.compare;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.inject.command.ListedRequest;
+import dev.heddle.harness.inject.command.RequestList;
+import dev.heddle.harness.inject.script.HoldPoint;
+import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Perturbation.Overlap;
+import dev.heddle.harness.inject.script.Perturbation.Restart;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.Finding;
+import dev.heddle.harness.invariant.Finding.Weight;
+import dev.heddle.harness.invariant.outcome.Fact;
+import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.FactSource.SourceKind;
+import dev.heddle.harness.invariant.outcome.Masks;
+import dev.heddle.harness.invariant.outcome.Observation;
+import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.run.script.Transcript;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The rules for outcomes, on transcripts that are written by hand. */
+class ComparisonTest {
+
+    private static final ListedSend WRITE = new ListedSend("n1", "POST /x");
+    private static final ListedSend READ = new ListedSend("n1", "GET /x");
+    private static final RequestList LIST = new RequestList(
+            List.of(listed(WRITE, ListedRequest.Semantics.WRITE), listed(READ, ListedRequest.Semantics.READ)));
+    private static final int HEALING_SECONDS = 640;
+    private static final Script OVERLAP = script(new Overlap(WRITE, Optional.empty(), WRITE, false));
+    private static final Script RESTART = script(new Restart(WRITE, Restart.Stop.KILL, List.of()));
+
+    private static ListedRequest listed(ListedSend send, ListedRequest.Semantics semantics) {
+        return new ListedRequest(send.name(), send.name(), semantics, List.of("n1"), ListedRequest.Links.NONE);
+    }
+
+    private static Script script(Perturbation perturbation) {
+        return Script.serial(List.of(), Script.Waits.SHORTEST.withHealing(HEALING_SECONDS)).with(perturbation);
+    }
+
+    private static Fact fact(SourceKind kind, String field, Object value) {
+        String name = kind == SourceKind.READ ? READ.name() : "accounts";
+        return Fact.ofDocument(new FactSource(kind, name), Map.of(field, value)).get(0);
+    }
+
+    private static Exchange exchange(ListedSend send, int status, List<HoldPoint> points) {
+        Exchange.Fate fate = status == 200 ? Exchange.Fate.ACKNOWLEDGED : Exchange.Fate.REFUSED;
+        return new Exchange(send, fate, status, "", new Exchange.Details(List.of(), List.of(), points, List.of(), 0));
+    }
+
+    private static Transcript run(Transcript.Sample sample, int... statuses) {
+        List<Exchange> writes = IntStream.of(statuses).mapToObj(status -> exchange(WRITE, status, List.of())).toList();
+        return new Transcript(List.of(), writes, List.of(sample, sample), Transcript.Progress.COMPLETE);
+    }
+
+    private static Transcript.Sample sample(long seconds, Map<Fact, Integer> changes, HoldPoint... pointsOfRead) {
+        return new Transcript.Sample(seconds, new Observation(changes, Set.of(), Set.of()),
+                List.of(exchange(READ, 200, List.of(pointsOfRead))));
+    }
+
+    private static Comparison compare(Script script, Transcript trial, Function<Script, Transcript> references) {
+        Map<Script, Transcript> runs = new HashMap<>();
+        Comparison comparison = new Comparison(script, trial, new Comparison.Known(LIST, Masks.BUILT_IN), runs);
+        while (comparison.nextReference().isPresent()) {
+            Script next = comparison.nextReference().get();
+            runs.put(next, references.apply(next));
+        }
+        return comparison;
+    }
+
+    private static Optional<Weight> weightIfBothSucceed(Map<Fact, Integer> changes) {
+        Transcript.Sample outcome = sample(HEALING_SECONDS, changes);
+        return compare(OVERLAP, run(outcome, 200, 200), serial -> run(outcome, 200, 409)).finding()
+                .map(Finding::weight);
+    }
+
+    @Test
+    void twoWithdrawalsMustNotBothSucceedIfOnlyOneIsBooked() {
+        assertEquals(Optional.of(Weight.FAILURE), weightIfBothSucceed(
+                Map.of(fact(SourceKind.ROW, "cents", 100), -1, fact(SourceKind.ROW, "cents", 40), 1)));
+    }
+
+    @Test
+    void twoEqualSubscriptionsMayBothSucceed() {
+        assertEquals(Optional.empty(), weightIfBothSucceed(Map.of(fact(SourceKind.ROW, "topic", "news"), 1)));
+    }
+
+    @Test
+    void anOverlapTestsNothingIfItsRequestsAreAlwaysRefused() {
+        Transcript.Sample nothing = sample(HEALING_SECONDS, Map.of());
+        assertTrue(compare(OVERLAP, run(nothing, 401, 401), serial -> run(nothing, 401, 401)).isVacuous());
+        assertFalse(compare(OVERLAP, run(nothing, 409, 409), serial -> run(nothing, 200, 200)).isVacuous());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"640, FAILURE", "160, WARNING"})
+    void aStaleReadFailsOnlyIfItHadTheTimeToHeal(long seconds, Weight weight) {
+        Function<String, Transcript> showing = name -> run(sample(seconds,
+                Map.of(fact(SourceKind.ROW, "name", "new"), 1, fact(SourceKind.READ, "name", name), 1)), 200, 200);
+
+        Comparison comparison = compare(OVERLAP, showing.apply("old"), serial -> showing.apply("new"));
+
+        assertEquals(Optional.of(weight), comparison.finding().map(Finding::weight));
+    }
+
+    private static Optional<Weight> weightOfLostTotal(HoldPoint... pointsOfRead) {
+        IntFunction<Transcript> showing = total -> run(sample(HEALING_SECONDS,
+                Map.of(fact(SourceKind.EVENT, "amount", 12), 1, fact(SourceKind.READ, "total", total), 1),
+                pointsOfRead), 200);
+        return compare(RESTART, showing.apply(0),
+                serial -> showing.apply(serial.perturbation() instanceof Restart ? 12 : 0))
+                .finding().map(Finding::weight);
+    }
+
+    @Test
+    void anActorMustRecoverWhatItComputesFromEvents() {
+        assertEquals(Optional.of(Weight.FAILURE), weightOfLostTotal(new HoldPoint.AtMessage("n1/account", "Get", 1)));
+    }
+
+    @Test
+    void aCounterBesideAJournalMayBeLost() {
+        assertEquals(Optional.of(Weight.WARNING), weightOfLostTotal());
+    }
+}
