@@ -183,11 +183,34 @@ final class Frames {
     static Note.Site site(Predicate<String> isApplication) {
         return SimulatedJvm.outside(() -> {
             StackTraceElement[] stack = new Throwable().getStackTrace();
-            return own(stack).filter(frame -> frame.getLineNumber() > 0 && isApplication.test(frame.getClassName()))
-                    .findFirst().map(frame -> new Note.Site(frame.getFileName() + ":" + frame.getLineNumber(),
-                            calleeOf(stack[List.of(stack).indexOf(frame) - 1])))
-                    .orElse(Note.Site.NONE);
+            List<StackTraceElement> frames =
+                    own(stack).filter(frame -> frame.getLineNumber() > 0 && isApplication.test(frame.getClassName()))
+                            .toList();
+            if (frames.isEmpty()) {
+                return Note.Site.NONE;
+            }
+            StackTraceElement top = frames.get(0);
+            String caller = frames.stream().filter(frame -> !frame.getFileName().equals(top.getFileName()))
+                    .findFirst().map(Frames::lineOf).orElse("");
+            return new Note.Site(lineOf(top), calleeOf(stack[List.of(stack).indexOf(top) - 1]), caller);
         });
+    }
+
+    private static String lineOf(StackTraceElement frame) {
+        return frame.getFileName() + ":" + frame.getLineNumber();
+    }
+
+    /** Returns the method that has called into the JDK, such as {@code Pool.grow}, if it belongs to a library. */
+    static Optional<String> libraryMethod(Predicate<String> isApplication) {
+        return SimulatedJvm.outside(() -> own(new Throwable().getStackTrace()).findFirst()
+                .filter(frame -> !isApplication.test(frame.getClassName()))
+                .map(frame -> frame.getClassName().replaceAll(".*\\.|\\$.*", "") + "."
+                        + OriginalStack.originalName(frame.getMethodName())));
+    }
+
+    /** Returns true for the name of a method in which a server waits for its next piece of work. */
+    static boolean isIdleIn(String callee) {
+        return TAKES_WORK.contains(callee);
     }
 
     /** Captures the calling thread's stack, and returns the much slower code that finds the application's frames. */

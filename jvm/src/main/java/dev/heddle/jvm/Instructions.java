@@ -174,7 +174,8 @@ public final class Instructions {
         if (thread != null) {
             Clause origin = Frames.siteOf(thrown, thread.process::isApplication)
                     .map(site -> Clause.of(", thrown at %s", site.location())).orElse(Clause.NONE);
-            Note note = new Note(Note.Kind.SETBACK, Clause.of("catches %s%s", describe(thrown), origin), "",
+            Note note = new Note(Note.Kind.SETBACK,
+                    Clause.of(Clause.Type.EXCEPTION, "catches %s%s", describe(thrown), origin), "",
                     Frames.site(thread.process::isApplication));
             notes.addException(thrown, true, () -> note);
         }
@@ -186,7 +187,7 @@ public final class Instructions {
 
     /** Records an exception at the line where it arose, unless the step goes on to report it as uncaught. */
     private static void noteCaught(Throwable thrown, SimulatedProcess process, StepNotes notes) {
-        Clause clause = Clause.of("encounters %s", describe(thrown));
+        Clause clause = Clause.of(Clause.Type.EXCEPTION, "encounters %s", describe(thrown));
         Note.Site site = Frames.siteOf(thrown, process::isApplication).orElseGet(notes::site);
         notes.addException(thrown, false, () -> {
             Failure uncaught = process.jvm.world.cluster().failure();

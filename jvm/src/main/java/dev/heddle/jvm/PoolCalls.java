@@ -4,6 +4,7 @@ import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.rewriting.Intercept.Callers;
 import java.nio.channels.AsynchronousFileChannel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -11,14 +12,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.RunnableScheduledFuture;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** The JDK's JVM-wide pools. In a simulation, each process has its own. */
 public final class PoolCalls {
+    /** The range of a library's timers that explanations mention. Longer ones are housekeeping. */
+    private static final long SHORTEST_NOTED_MILLIS = 50;
+    private static final long LONGEST_NOTED_MILLIS = 60_000;
+
     private PoolCalls() {}
 
     @Intercept.Call("java.lang.Runtime.availableProcessors")
@@ -145,8 +152,14 @@ public final class PoolCalls {
             reportDelay(thread.process, scheduled);
         }
         StepNotes notes = notes();
-        if (notes != null && !(executor instanceof ScheduledThreadPoolExecutor) && !notes.site().location().isEmpty()) {
+        if (notes == null || executor instanceof ScheduledThreadPoolExecutor) {
+            return;
+        }
+        if (!notes.site().location().isEmpty()) {
             notes.expect(executor, task, Clause.of("submits a task that its pool never starts"), notes.site());
+        } else if (thread != null && thread.process.jvm.port.calls().request().isOpen()) {
+            notes.expect(executor, task, Clause.of("never gets a thread for a request, as its pool (size %s) stays"
+                    + " busy", ((ThreadPoolExecutor) executor).getMaximumPoolSize()), Note.Site.NONE);
         }
     }
 
@@ -183,6 +196,37 @@ public final class PoolCalls {
     /** Returns null unless the calling thread is simulated, and notes are enabled. */
     static StepNotes notes() {
         return StepNotes.takers == 0 || SimulatedThread.current() == null ? null : StepNotes.current();
+    }
+
+    /** Records for explanations that a library sets a timer for a request, such as a deadline or a backoff. */
+    @Intercept.BeforeCall(value = "java.util.concurrent.ScheduledExecutorService.schedule",
+            by = Callers.CODE_UNDER_TEST)
+    public static void beforeSchedule(Object executor, Object task, long delay, TimeUnit unit) {
+        long millis = unit == null ? 0 : unit.toMillis(delay);
+        if (millis >= SHORTEST_NOTED_MILLIS && millis <= LONGEST_NOTED_MILLIS) {
+            noteInLibrary(method -> Clause.of(Clause.Type.LIBRARY_TIMER, "sets a timer of %sms in %s", millis, method));
+        }
+    }
+
+    /** Records for explanations that a library cancels such a timer. */
+    @Intercept.BeforeCall(value = {"java.util.concurrent.Future.cancel", "java.util.concurrent.ScheduledFuture.cancel"},
+            by = Callers.CODE_UNDER_TEST)
+    public static void beforeCancelCall(Object future) {
+        if (future instanceof ScheduledFuture<?>) {
+            noteInLibrary(method -> Clause.of(Clause.Type.LIBRARY_TIMER, "cancels a timer in %s", method));
+        }
+    }
+
+    private static void noteInLibrary(Function<String, Clause> clause) {
+        StepNotes notes = notes();
+        if (notes == null) {
+            return;
+        }
+        SimulatedProcess process = SimulatedProcess.current();
+        if (process.jvm.port.calls().request().isOpen()) {
+            Frames.libraryMethod(process::isApplication)
+                    .ifPresent(method -> notes.add(Note.Kind.ACTION, clause.apply(method), ""));
+        }
     }
 
     /** Records for explanations that the application cancels a scheduled task. */

@@ -1,5 +1,6 @@
 package dev.heddle.jvm;
 
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.delivery.Deviations;
@@ -62,14 +63,22 @@ public final class WaitCalls {
             return;
         }
         Note.Site site = notes.site();
+        if (site.callee().equals("awaitTermination") && thread.waitsForever()) {
+            // This is how a server's main method ends.
+            return;
+        }
         SimulatedThread holder = thread.state == SimulatedThread.State.BLOCKED
                 ? thread.process.jvm.locks.holder(thread.lock)
                 : SimulatedThread.on(RealThread.ownerOf(thread.blocker));
         boolean locked = holder != null && holder != thread && holder.owner() != null;
         notes.add(Note.Kind.WAIT,
                 locked ? Clause.of("waits for a lock held by %s", nameOf(holder, thread)) : Clause.NONE, "", site);
-        // A server that waits for its next connection is merely idle.
-        if (thread.waitsForever() && !site.location().isEmpty() && !site.callee().equals("accept")) {
+        // A server that waits for work is merely idle. In a test, that wait may be the bug.
+        boolean isInTest = thread.owner() != null && Event.nodeOf(thread.owner().name()).equals(TestNode.NAME);
+        boolean servesRequest = thread.process.jvm.port.calls().request().isOpen();
+        boolean isIdle = site.callee().equals("accept")
+                || !locked && !isInTest && !servesRequest && Frames.isIdleIn(site.callee());
+        if (thread.waitsForever() && !site.location().isEmpty() && !isIdle) {
             notes.expect(thread, null,
                     locked ? Clause.of("never gets the lock")
                             : Clause.of("never returns from %s", site.callee()),

@@ -98,7 +98,7 @@ final class ConnectionNotes {
             http = http == null ? new HttpNotes(notes) : http;
             http.clientSends(data, peer(), isImmediate());
         } else if (other.http != null) {
-            other.http.serverSends(data);
+            other.http.serverSends(data, peer());
         }
         noteBytes("writes %s to %s", ByteBuffer.wrap(data));
     }

@@ -5,6 +5,7 @@ import dev.heddle.harness.inject.phase.BeginRecovery;
 import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.ReadValue;
@@ -24,14 +25,18 @@ import dev.heddle.harness.schedule.event.CallPoint;
 import dev.heddle.harness.schedule.event.Deliver;
 import dev.heddle.harness.schedule.event.Fire;
 import dev.heddle.harness.schedule.event.Handover;
+import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.schedule.event.Postpone;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.schedule.event.Run;
 import dev.heddle.harness.schedule.event.SpuriousWakeup;
 import dev.heddle.harness.schedule.event.StepId;
 import dev.heddle.harness.schedule.event.TaskKind;
+import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.call.FaultLog;
 import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.delivery.History;
 import dev.heddle.harness.world.delivery.Node;
@@ -44,8 +49,11 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -87,6 +95,16 @@ final class AnnotatedExecution implements StepListener {
     private final Map<ClientRequest, String> clients = new HashMap<>();
     private final Map<Integer, Reply> replies = new HashMap<>();
     private final List<ClientRequest> requests = new ArrayList<>();
+    /** The fault of each step that waits for a message to hit. */
+    private final Map<Integer, FaultLog.Injected> injected = new HashMap<>();
+
+    /** The threads of the data race or the deadlock that the execution has run into. */
+    private final Set<String> contenders = new LinkedHashSet<>();
+
+    /** The text of each request that has no reply so far, and the last two that were open at once, by step. */
+    private final Map<Integer, String> open = new LinkedHashMap<>();
+    private final NavigableMap<Integer, List<String>> overlaps = new TreeMap<>();
+
     private int clientEvents;
     private long startCost;
     private ExecutionRecord record;
@@ -150,10 +168,62 @@ final class AnnotatedExecution implements StepListener {
                 replies.put(size(), replied.reply());
             }
             unanswered.compute(event.operation(), (key, old) -> event instanceof ClientEvent.Invoked ? size() : null);
+            addOverlap(event);
+        }
+        addContenders(world.cluster());
+        List<FaultLog.Injected> faults =
+                action instanceof Intervention ? world.port().calls().faults().all() : List.of();
+        if (!faults.isEmpty()) {
+            injected.put(size(), faults.get(faults.size() - 1));
         }
         addRequest(action, world);
         ids.add(action instanceof Pending pending ? pending.id() : null);
         notes.add(own);
+    }
+
+    private void addOverlap(ClientEvent event) {
+        if (event instanceof ClientEvent.Replied) {
+            open.remove(event.operation());
+        } else if (!event.begins(ClientEvent.Role.SESSION) && !open.containsKey(event.operation())) {
+            open.values().stream().reduce((earlier, later) -> later)
+                    .ifPresent(other -> overlaps.put(size(), List.of(other, event.text())));
+            open.put(event.operation(), event.text());
+        }
+    }
+
+    /** Describes the last two requests up to a step that were under way at once. One-way messages do not count. */
+    Optional<String> overlapBefore(int step) {
+        return Optional.ofNullable(overlaps.floorEntry(step)).map(Map.Entry::getValue)
+                .filter(pair -> !open.values().containsAll(pair))
+                .map(pair -> Secrets.mask(Excerpt.ofValue(pair.get(0)) + " overlaps " + Excerpt.ofValue(pair.get(1))));
+    }
+
+    private void addContenders(Cluster cluster) {
+        if (cluster.deadlock() != null) {
+            contenders.addAll(cluster.deadlock().description().subjects());
+        }
+        if (cluster.race() != null) {
+            cluster.race().sides().forEach(side -> contenders.add(side.thread()));
+        }
+    }
+
+    Set<String> contenders() {
+        return contenders;
+    }
+
+    /** Returns the client's request that has caused a step. */
+    ClientRequest request(int step) {
+        return requests.get(step);
+    }
+
+    /** Returns the message or the exchange that the fault in a step hits, if it has found one. */
+    Optional<Event> hitBy(int step) {
+        return Optional.ofNullable(injected.get(step)).flatMap(FaultLog.Injected::hit).map(Pending::toEvent);
+    }
+
+    /** Returns true if a request has had no reply when the violation occurs, and the violation is about no value. */
+    boolean endsUnanswered(Violation violation) {
+        return unanswered(violation) >= 0 || !open.isEmpty() && readIds.isEmpty();
     }
 
     private void addRequest(Action action, World world) {
@@ -429,9 +499,15 @@ final class AnnotatedExecution implements StepListener {
         return step >= 0 && event(step) instanceof Command ? step : -1;
     }
 
-    /** Returns true if the violated property is known to read a changed value. */
-    boolean isRead(Note change) {
-        return readIds.contains(change.about());
+    /** Returns true if a note is about a change to a value that the violation shows, or that its property reads. */
+    boolean isShownBy(Violation violation, Note change) {
+        List<String> shown = violation.evidence().values();
+        return change.kind() == Kind.CHANGE && (readIds.contains(change.about()) || shown.contains(change.about())
+                || shown.equals(change.clause().values()));
+    }
+
+    boolean isOfService(int step) {
+        return ofServices.get(step);
     }
 
     /** Returns the step in which a violation occurred. A test keeps running after it fails, to clean up. */

@@ -54,7 +54,7 @@ final class Contrast {
         Relevance relevance = new Relevance(passing, ofPassing.length - 1);
         relevance.addContrast(ofPassing);
         relevance.addEvidence(violation);
-        missing = relevance.choose(2 * MAX_MISSING, step -> ofPassing[step] > OVERTIME * VARIANT
+        missing = relevance.choose(new TreeSet<>(), 2 * MAX_MISSING, step -> ofPassing[step] > OVERTIME * VARIANT
                 && passing.of(step).weight() == Sentences.OWN && !passing.execution().isIntervention(step)
                 && !facts(passing, step).allMatch(known::contains)
                 && templates.addAll(facts(passing, step).map(ShortForms::template).toList()))

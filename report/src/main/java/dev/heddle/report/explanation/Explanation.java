@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 /**
  * The explanation of a violation.
  *
+ * @param opening the lines that follow the headline: the trigger of the failure, and its source line
  * @param failing all steps of the execution that can be described, of which the explanation {@linkplain Line#told
  *     shows} a few
  * @param passing the steps of the nearest passing execution that correspond to those shown, or differ from them;
@@ -15,8 +16,9 @@ import java.util.stream.Stream;
  * @param columns present if the told steps are those of two overlapping requests
  */
 public record Explanation(
-        String headline, List<Line> failing, List<Line> passing, Conclusion conclusion, Optional<SideBySide> columns) {
-    /** The most steps that are told. */
+        String headline, List<String> opening, List<Line> failing, List<Line> passing, Conclusion conclusion,
+        Optional<SideBySide> columns) {
+    /** The number of steps up to which the {@link RequiredSteps} get context. */
     static final int MAX_STEPS = 16;
     /** The empty explanation, for executions that need none. */
     public static final Explanation NONE = new Explanation("", List.of(), List.of(), Conclusion.of());
@@ -73,9 +75,9 @@ public record Explanation(
         }
     }
 
-    /** Creates an explanation with one column. */
+    /** Creates an explanation with one column, and without an opening. */
     public Explanation(String headline, List<Line> failing, List<Line> passing, Conclusion conclusion) {
-        this(headline, failing, passing, conclusion, Optional.empty());
+        this(headline, List.of(), failing, passing, conclusion, Optional.empty());
     }
 
     /** Returns a placeholder that says why no explanation is available. */
@@ -108,21 +110,26 @@ public record Explanation(
                 : Stream.concat(Stream.of(headline), body().stream().map("  "::concat)).toList();
     }
 
-    /** Returns the told steps in columns, followed by the conclusion. An ellipsis marks an omission before a step. */
+    /** Returns the opening, the told steps and the conclusion. */
     public List<String> body() {
+        return Stream.of(opening, rows(), ending()).flatMap(List::stream).toList();
+    }
+
+    /** Returns the told steps in columns. An ellipsis marks an omission before a step. */
+    private List<String> rows() {
         List<Line> told = told();
         if (columns.isPresent()) {
-            return Stream.concat(columns.get().rows(told).stream(), ending().stream()).toList();
+            return columns.get().rows(told);
         }
         List<Line> afterOmission = told.stream().skip(1).filter(line -> !failing.get(failing.indexOf(line) - 1).told)
                 .toList();
-        return Stream.concat(told.stream().map(line -> {
+        return told.stream().map(line -> {
             Line last = told.get(told.size() - 1);
             String text = (afterOmission.isEmpty() ? "" : afterOmission.contains(line) ? "… " : "  ")
                     + aligned(line.step + ". ", last.step + ". ")
                     + (last.time.matches("|0\\.000s") ? "" : aligned(line.time, last.time) + "  ") + line.text;
             return (text + " ".repeat(Math.max(2, LOCATION_COLUMN - text.length())) + line.margin()).stripTrailing();
-        }), ending().stream()).toList();
+        }).toList();
     }
 
     private static String aligned(String text, String longest) {

@@ -20,6 +20,8 @@ final class LibraryLog {
             Pattern.compile("^\\{(?=.*\"level\":).*?\"message\":\"((?:[^\"\\\\]++|\\\\.)*+)\".*");
     private static final Pattern KAFKA_CLIENT = Pattern.compile("\\[(Consumer|Producer) ");
 
+    private static final Pattern LOGGING_METHOD = Pattern.compile("info|log|print.*|format|write");
+
     private LibraryLog() {}
 
     /** Returns true for a line that explains nothing, or only repeats what other notes say. */
@@ -35,6 +37,11 @@ final class LibraryLog {
     static boolean repeats(Note line, Note other) {
         return other.kind().compareTo(Note.Kind.SETBACK) <= 0 && other.clause().values().stream().map(ShortForms::plain)
                 .anyMatch(value -> value.length() > MIN_QUOTE && line.value().contains(value.substring(0, MIN_QUOTE)));
+    }
+
+    /** Returns true for an ordinary line that the application has not logged or printed itself. */
+    static boolean isOfLibrary(Note line) {
+        return !isWarning(line) && !LOGGING_METHOD.matcher(line.site().callee()).matches();
     }
 
     static boolean isWarning(Note line) {

@@ -56,9 +56,9 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
 
     /** Returns the counts of the omitted steps that resemble a shown step, up to the next such step. */
     private String repeats(int step) {
-        List<Integer> alike = sentences.alike(step);
-        List<Integer> before = alike.stream().filter(other -> other < step).toList();
-        List<Integer> after = alike.stream().filter(other -> other > step).takeWhile(other -> !told.contains(other))
+        List<Integer> similar = sentences.similar(step);
+        List<Integer> before = similar.stream().filter(other -> other < step).toList();
+        List<Integer> after = similar.stream().filter(other -> other > step).takeWhile(other -> !told.contains(other))
                 .toList();
         return (before.stream().anyMatch(told::contains) ? "" : count(before, "earlier")) + count(after, "later");
     }

@@ -151,20 +151,22 @@ public final class Narrator {
         if (script.perturbation() instanceof Perturbation.Overlap && haveMet) {
             return new OverlapNarrator(failing, script, violation).explanation();
         }
-        Relevance relevance = new Relevance(failing, execution.end(violation));
-        relevance.addViolation(end.liveness() || !execution.isComplete() ? -1 : execution.end(violation));
-        relevance.addEvidence(violation);
-        relevance.addLandmarks(false);
-        relevance.spread();
-        execution.stepsCausedBy(ScriptClient.OF_PAIR.get(0)).findFirst().ifPresent(sent -> relevance.follow(sent, 2));
         // The reads only observe the outcome, which the conclusion states.
         Set<Integer> reads = execution.stepsCausedBy(Workload.PROBER).boxed().collect(Collectors.toSet());
         int firstRequest = execution.performed().filter(execution::isIntervention).findFirst().orElse(0);
-        SortedSet<Integer> told =
-                relevance.choose(Explanation.MAX_STEPS, step -> step >= firstRequest && !reads.contains(step));
+        SortedSet<Integer> required = RequiredSteps.of(failing, violation, List.of(stepOfViolation()));
+        Relevance relevance = relevanceOf(required);
+        relevance.addLandmarks(false);
+        relevance.spread();
+        execution.stepsCausedBy(ScriptClient.OF_PAIR.get(0)).findFirst().ifPresent(sent -> relevance.follow(sent, 2));
+        required.removeIf(step -> reads.contains(step) && !failing.isAbsence(step) && step != stepOfViolation());
+        SortedSet<Integer> told = relevance.choose(
+                required, Explanation.MAX_STEPS, step -> step >= firstRequest && !reads.contains(step));
+        failing.mergeAutocommits(told);
         List<String> ending = Stream.concat(stacks().stream(), violation.evidence().differences().stream()).toList();
-        return new Explanation(violation.headline(), new Lines(failing, told, List.of()).all(), List.of(),
-                new Explanation.Conclusion(ending, false, null, 0));
+        return new Explanation(violation.headline(), opening(Opening.lastEffect(failing, told)),
+                new Lines(failing, told, List.of()).all(), List.of(),
+                new Explanation.Conclusion(ending, false, null, 0), Optional.empty());
     }
 
     private Explanation explanation(Replays withoutBugs, Map<Schedule, Long> passed, Requester requester) {
@@ -177,38 +179,75 @@ public final class Narrator {
                 .passing(execution.record(), execution.cost(), movable, execution.ids())
                 .filter(any -> !requester.isInterrupted()).map(this::describe).filter(Objects::nonNull).findFirst();
         FirstDifference difference = requester.isInterrupted() ? null : difference(withoutBugs);
-        Relevance relevance = new Relevance(failing, execution.end(violation));
-        relevance.addViolation(end.liveness() || !execution.isComplete() ? -1 : execution.end(violation));
         List<Integer> decisive = new ArrayList<>(difference == null ? List.of() : List.of(difference.event() - 1));
         pass.ifPresent(found -> decisive.addAll(found.decisive()));
-        decisive.forEach(relevance::require);
-        relevance.follow(execution.unanswered(violation), 2);
-        relevance.addEvidence(violation);
-        relevance.addLandmarks(pass.isPresent() && isContrasted());
-        Contrast contrast = pass.filter(any -> isContrasted())
+        Optional<Contrast> contrast = pass.filter(any -> isContrasted())
                 .filter(found -> execution.isComplete() && found.passing().execution().isComplete())
-                .map(found -> new Contrast(failing, found.passing(), violation)).orElse(null);
-        if (contrast != null) {
-            contrast.addTo(relevance);
-        }
-        relevance.spread();
-        SortedSet<Integer> told = relevance.choose(Explanation.MAX_STEPS, step -> true);
+                .map(found -> new Contrast(failing, found.passing(), violation));
+        SortedSet<Integer> told = choose(decisive, contrast, pass.isPresent() && isContrasted());
 
         List<String> ending = new ArrayList<>(stacks());
+        ending.addAll(new LostNodes(failing, execution.end(violation)).words());
         if (!execution.isComplete()) {
             ending.add("Only the first " + Quantity.of(execution.size(), "step") + " were examined.");
         }
-        ending.addAll(difference != null ? List.of(difference.words())
-                : contrast == null ? List.of() : contrast.words());
+        // It goes without saying that nothing fails, and that less happens, without any request.
+        boolean isTrivial = pass.filter(NearestPass.Found::removesSoleRequest).isPresent();
+        if (difference != null) {
+            ending.add(difference.words());
+        } else if (!isTrivial) {
+            contrast.ifPresent(found -> ending.addAll(found.words()));
+        }
         decisiveSetting(told, requester).ifPresent(ending::add);
-        ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
-                .orElse("No similar passing execution was found" + earlyEnd(neighborhood, requester) + "."));
+        if (!isTrivial) {
+            ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
+                    .orElse("No similar passing execution was found" + earlyEnd(neighborhood, requester) + "."));
+        }
         int located = decisive.stream().limit(1).filter(step -> told.contains(step) && failing.of(step).isLocated())
                 .findFirst().orElse(-1);
+        boolean isInApplication = located >= 0 && !execution.isOfClient(located);
         return new Explanation(violation.headline(),
-                new Lines(failing, told, contrast == null ? List.of() : contrast.unique(told)).all(),
-                contrast == null ? List.of() : contrast.counterparts(told),
-                new Explanation.Conclusion(ending, pass.isPresent(), difference, located + 1));
+                opening(isInApplication ? located : Opening.lastEffect(failing, told)),
+                new Lines(failing, told, contrast.map(found -> found.unique(told)).orElse(List.of())).all(),
+                contrast.map(found -> found.counterparts(told)).orElse(List.of()),
+                new Explanation.Conclusion(ending, pass.isPresent() && !isTrivial, difference, located + 1),
+                Optional.empty());
+    }
+
+    /** Returns the step in which the violation occurs, or -1 if no single step is to blame. */
+    private int stepOfViolation() {
+        return end.liveness() || !execution.isComplete() ? -1 : execution.end(end.violation());
+    }
+
+    private Relevance relevanceOf(SortedSet<Integer> required) {
+        Relevance relevance = new Relevance(failing, execution.end(end.violation()));
+        required.forEach(relevance::addRoot);
+        relevance.addViolation(stepOfViolation());
+        relevance.addEvidence(end.violation());
+        return relevance;
+    }
+
+    /** Returns the required steps with their context. */
+    private SortedSet<Integer> choose(List<Integer> decisive, Optional<Contrast> contrast, boolean isContrasted) {
+        int last = execution.end(end.violation());
+        // A decisive step may follow the violation, in a test that goes on to clean up.
+        List<Integer> given = Stream.concat(decisive.stream(), Stream.of(stepOfViolation()))
+                .map(step -> execution.causes(step).filter(cause -> cause <= last).findFirst().orElse(-1)).toList();
+        SortedSet<Integer> required = RequiredSteps.of(failing, end.violation(), given);
+        Relevance relevance = relevanceOf(required);
+        given.forEach(relevance::addRoot);
+        relevance.follow(execution.unanswered(end.violation()), 2);
+        relevance.addLandmarks(isContrasted);
+        contrast.ifPresent(found -> found.addTo(relevance));
+        relevance.spread();
+        SortedSet<Integer> told = relevance.choose(required, Explanation.MAX_STEPS, step -> true);
+        failing.mergeAutocommits(told);
+        told.addAll(required.stream().filter(given::contains).toList());
+        return told;
+    }
+
+    private List<String> opening(int source) {
+        return Opening.of(Opening.trigger(failing, execution.end(end.violation())), failing, source);
     }
 
     private static String earlyEnd(Neighborhood neighborhood, Requester requester) {

@@ -31,7 +31,12 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
      * @param condition the text after "It passes if"
      * @param decisive the steps of the failing execution that the condition is about; -1 means none
      */
-    record Found(Sentences passing, String condition, List<Integer> decisive) {}
+    record Found(Sentences passing, String condition, List<Integer> decisive, boolean removesSoleRequest) {
+
+        Found(Sentences passing, String condition, List<Integer> decisive) {
+            this(passing, condition, decisive, false);
+        }
+    }
 
     /** Returns null if the change did not take effect, or cannot be described. */
     Found describe(Neighbor neighbor, Function<Schedule, Sentences> recorder) {
@@ -80,6 +85,9 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
                     : notPreempted(preempt);
         } else if (event instanceof Hold hold) {
             return swapped(failing, sooner(hold.owner()));
+        } else if (event instanceof Command
+                && events.stream().filter(one -> At.plain(one) instanceof Command).count() == 1) {
+            return new Found(passing, "", List.of(), true);
         } else if (event instanceof Command command) {
             return at(step, command.startsSession() ? "the session of " + command.node() + " is skipped"
                     : command.client() + " does not send " + command.text()

@@ -63,6 +63,7 @@ final class OverlapNarrator {
         int meeting = execution.stepsCausedBy(secondClient).findFirst().orElseThrow();
         SortedSet<Integer> told = new TreeSet<>(Set.of(meeting));
         ScriptClient.OF_PAIR.forEach(client -> told.addAll(mostTelling(client, meeting)));
+        sentences.mergeAutocommits(told);
         List<Integer> ofSecond =
                 execution.stepsCausedBy(secondClient).filter(told::contains).mapToObj(step -> step + 1).toList();
         Lines lines = new Lines(sentences, told, List.of());
@@ -72,7 +73,13 @@ final class OverlapNarrator {
                 .toList();
         SideBySide columns =
                 new SideBySide(setup(), heading("A", overlap.first()), heading("B", overlap.second()), ofSecond);
-        return new Explanation(violation.headline(), all, List.of(),
+        String trigger = "no fault, but " + overlap.second().name() + overlap.hold()
+                .map(point -> " runs while " + overlap.first().name() + " is held " + point.words())
+                .orElse(" is sent at the same time as " + overlap.first().name());
+        int lastWrite = told.stream().filter(step -> roleOf(step) == Role.WRITE && isAboutDifference(step))
+                .filter(step -> !sentences.endsTransaction(step) && !sentences.of(step).location().isEmpty())
+                .max(Comparator.naturalOrder()).orElseGet(() -> Opening.lastEffect(sentences, told));
+        return new Explanation(violation.headline(), Opening.of(trigger, sentences, lastWrite), all, List.of(),
                 new Explanation.Conclusion(violation.evidence().differences(), false, null, 0), Optional.of(columns));
     }
 
@@ -94,6 +101,7 @@ final class OverlapNarrator {
                 .filter(step -> sentences.of(step).weight() > Sentences.FAINT).boxed().toList();
         boolean hasStatements = own.stream().anyMatch(step -> !statementsOf(step).isEmpty());
         return own.stream().filter(step -> !hasStatements || mattersBesideStatements(step))
+
                 .sorted(Comparator.comparing(this::roleOf).thenComparing(step -> !isAboutDifference(step))
                         .thenComparing(step -> -sentences.of(step).weight())
                         .thenComparing(step -> Math.abs(step - meeting)))
@@ -113,13 +121,20 @@ final class OverlapNarrator {
 
     private boolean mattersBesideStatements(int step) {
         return switch (roleOf(step)) {
-            case REPLY_OR_ERROR, WRITE -> true;
+            case REPLY_OR_ERROR -> true;
+            case WRITE -> !sentences.endsTransaction(step) || followsWrite(step);
             // A query matters if either request writes to its table.
             case READ -> !rowsDiffer || statementsOf(step).stream().map(Note::about).anyMatch(this::isWritten);
             // If the rows are right, the bug is in memory.
             case OTHER -> !rowsDiffer
                     && sentences.of(step).effects().stream().anyMatch(note -> note.kind() == Note.Kind.WRITE);
         };
+    }
+
+    /** Returns true if a step's request has written something before it. The commit of mere queries says nothing. */
+    private boolean followsWrite(int step) {
+        return IntStream.range(0, step).filter(earlier -> execution.request(earlier) == execution.request(step))
+                .anyMatch(earlier -> roleOf(earlier) == Role.WRITE && !sentences.endsTransaction(earlier));
     }
 
     private boolean isWritten(String table) {

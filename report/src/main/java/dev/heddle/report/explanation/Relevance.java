@@ -7,29 +7,34 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Deliver;
 import dev.heddle.harness.schedule.event.Fire;
 import dev.heddle.harness.schedule.event.Run;
+import dev.heddle.harness.schedule.event.TimerKind;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.Note.Kind;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The selection of steps that an explanation shows, based on a weighted dynamic slice (Korel and Laski, 1988).
+ * The choice of the context for the {@link RequiredSteps}, by a weighted dynamic slice (Korel and Laski, 1988).
  *
- * <p>The slice starts from the violation, the commands and faults, the absences, and the {@link Contrast} with a
- * passing execution. Each step passes a fraction of its relevance back to the steps that it depends on.
+ * <p>The slice starts from those steps, the absences, and the {@link Contrast} with a passing execution. Each step
+ * passes a fraction of its relevance back to the steps that it depends on. A step outside the slice is never shown.
  */
 final class Relevance {
     /** The number of similar steps from which they count as routine, like polls. */
@@ -44,7 +49,7 @@ final class Relevance {
     private static final double OF_PREDECESSOR = 0.7;
 
     /** The levels of relevance. An important step is shown even if it resembles another. */
-    private static final double ESSENTIAL = 1e6;
+
     private static final double IMPORTANT = 3;
     private static final double BACKGROUND = 0.4;
     private static final double THRESHOLD = 0.15;
@@ -60,9 +65,9 @@ final class Relevance {
         relevance = new double[end + 1];
     }
 
-    /** Ensures that a step is shown. If the step has no description, only its causes gain relevance. */
-    void require(int step) {
-        raise(execution.causes(step).filter(cause -> cause < relevance.length).findFirst().orElse(-1), ESSENTIAL);
+    /** Adds a step whose causes matter. Ignores -1. */
+    void addRoot(int step) {
+        raise(step, 1);
     }
 
     void raise(int step, double value) {
@@ -83,7 +88,7 @@ final class Relevance {
 
     /** Adds the step of a violation, and the last absences that led to it. They count even if they are routine. */
     void addViolation(int step) {
-        require(step);
+        addRoot(step);
         execution.causes(step)
                 .takeWhile(cause -> execution.step(step).nanos() - execution.step(cause).nanos() < RECENT_NANOS)
                 .filter(sentences::isAbsence).limit(LAST_ABSENCES)
@@ -110,6 +115,7 @@ final class Relevance {
         double ofCommand = 1;
         int preempted = relevance.length;
         int firstFault = IntStream.range(0, relevance.length).filter(execution::isFault).findFirst().orElse(preempted);
+        int firstCommand = firstCommand();
         Map<String, Double> ofVictim = new HashMap<>();
         for (int step = relevance.length - 1; step >= 0; step--) {
             Event event = execution.event(step);
@@ -133,7 +139,9 @@ final class Relevance {
             }
             raise(step, step >= preempted && !sentences.of(step).location().isEmpty() ? OF_PREDECESSOR : 0);
             raise(step, execution.isOverdue(step) || isDuplicated(step) ? IMPORTANT : 0);
-            raise(step, isFirstAbsence(step) ? ofAbsence : 0);
+            // What has gone wrong during the startup, and has not stopped it, is no cause of a later failure.
+            boolean isOver = step < Math.min(firstCommand, firstFault) && !hasUnmetExpectation(step);
+            raise(step, isFirstAbsence(step) && !isOver ? ofAbsence : 0);
             // A message that the application begins to handle over and over after a fault shows where it is stuck.
             raise(step, step > firstFault && event instanceof Deliver && sentences.of(step).isLocated()
                     && sentences.alike(step).size() >= ROUTINE && sentences.alike(step).get(0) == step ? IMPORTANT : 0);
@@ -148,30 +156,37 @@ final class Relevance {
                 && execution.owner(step).equals(execution.owner(last));
     }
 
+    /** Returns the step of the first command, or 0 if there is none. */
+    private int firstCommand() {
+        return IntStream.range(0, relevance.length).filter(step -> execution.event(step) instanceof Command)
+                .findFirst().orElse(0);
+    }
+
+    private boolean hasUnmetExpectation(int step) {
+        return sentences.of(step).effects().stream().anyMatch(effect -> effect.clause().is(Clause.Type.UNMET));
+    }
+
     private boolean isFirstAbsence(int step) {
         return sentences.isAbsence(step) && sentences.alike(step).get(0) == step;
     }
 
-    /** Adds the last changes to the state that a violation shows, and the steps that handle the value it is about. */
+    /** Adds the changes to the state that a violation shows, and the steps that handle the value it is about. */
     void addEvidence(Violation violation) {
-        Predicate<String> isSubject = violation.evidence().subjects().stream().findFirst()
-                .map(subject -> Pattern.compile("(?<![\\w/])" + Pattern.quote(subject) + "(?!\\w)").asPredicate())
-                .orElse(value -> false);
+        Predicate<String> isSubject =
+                violation.evidence().subjects().stream().findFirst().map(Keys::mention).orElse(value -> false);
         Map<String, Integer> changes = new HashMap<>();
+        Set<String> written = new HashSet<>();
         for (int step = relevance.length - 1; step >= 0; step--) {
             String node = execution.step(step).nodeName();
             for (Note effect : sentences.of(step).effects()) {
-                if (effect.kind() == Kind.CHANGE) {
+                if (effect.kind() == Kind.CHANGE && sentences.mayConcernViolation(step)) {
                     int age = changes.merge(node + effect.about(), 1, Integer::sum);
-                    boolean guilty = node != null && violation.nodes().contains(node);
-                    boolean shown = execution.isRead(effect) || violation.evidence().values().contains(effect.about())
-                            || violation.evidence().values().equals(effect.clause().values());
-                    boolean matters = shown || effect.about().isEmpty() || execution.step(step).chosen();
-                    raise(step, (shown && (guilty || violation.nodes().isEmpty()) ? IMPORTANT
-                            : guilty ? IMPORTANT / 2 : matters ? OF_WRITER : 0) / age);
+                    raise(step, ofChange(step, effect, violation) / age);
                 }
-                // The last write to a variable decides the final state, even if no step depends on it.
-                if (effect.kind() == Kind.WRITE && changes.putIfAbsent(effect.about(), 1) == null) {
+                // An assertion names no values, so the last write to any variable may have decided it.
+                boolean isLastWrite = effect.kind() == Kind.WRITE && !written.contains(effect.about());
+                if (isLastWrite && violation.evidence().values().isEmpty()) {
+                    written.add(effect.about());
                     raise(step, OF_WRITER);
                 }
                 boolean handles = effect.kind() != Kind.READ && effect.clause().values().stream().anyMatch(isSubject);
@@ -180,66 +195,130 @@ final class Relevance {
         }
     }
 
+    private double ofChange(int step, Note change, Violation violation) {
+        String node = execution.step(step).nodeName();
+        boolean isGuilty = node != null && violation.nodes().contains(node);
+        boolean isShown = execution.isShownBy(violation, change);
+        if (isShown && (isGuilty || violation.nodes().isEmpty())) {
+            return IMPORTANT;
+        }
+        if (isGuilty) {
+            return IMPORTANT / 2;
+        }
+        return isShown || change.about().isEmpty() || execution.step(step).chosen() ? OF_WRITER : 0;
+    }
+
     /** Passes the relevance of each step on to the earlier steps that it depends on. */
     void spread() {
-        Map<String, Double> ofVariable = new HashMap<>();
-        Map<String, Double> ofActor = new HashMap<>();
+        Map<String, List<Integer>> readers = new HashMap<>();
+        Map<String, Integer> successors = new HashMap<>();
         for (int step = relevance.length - 1; step >= 0; step--) {
             Sentences.Sentence sentence = sentences.of(step);
             for (String variable : variables(step, Kind.WRITE)) {
-                raise(step, Objects.requireNonNullElse(ofVariable.remove(variable), 0.0));
+                passToWriter(step, readers.getOrDefault(variable, new ArrayList<>()));
             }
             if (sentence.weight() == Sentences.OWN) {
-                raise(step, ofActor.getOrDefault(sentence.actor(), 0.0));
-                ofActor.put(sentence.actor(), Math.min(1, relevance[step]) * OF_PREDECESSOR);
+                Integer next = successors.put(sentence.actor(), step);
+                if (next != null && sharesState(step, next)) {
+                    raise(step, Math.min(1, relevance[next]) * OF_PREDECESSOR);
+                }
             }
             double own = Math.min(1, relevance[step]);
-            Stream.of(variables(step, Kind.READ), variables(step, Kind.WRITE)).flatMap(List::stream)
-                    .forEach(variable -> ofVariable.merge(variable, own * OF_WRITER, Math::max));
-            if (!(execution.event(step) instanceof Fire fire && execution.isRoutine(fire)
-                    && sentence.weight() < Sentences.OWN)) {
+            for (String variable : own * OF_WRITER < THRESHOLD ? List.<String>of() : dependencies(step)) {
+                readers.computeIfAbsent(variable, first -> new ArrayList<>()).add(step);
+            }
+            if (dependsOnCause(step)) {
                 raise(execution.cause(step), sentence.weight() <= Sentences.FAINT ? own : own * OF_CAUSE);
             }
         }
     }
 
+    /** Lets a write serve the later steps that wait for one. Those about other rows or entries keep waiting. */
+    private void passToWriter(int writer, List<Integer> readers) {
+        List<Integer> served = readers.stream()
+                .filter(reader -> Keys.mayOverlap(sentences.keys(reader), sentences.keys(writer))).toList();
+        served.forEach(reader -> raise(writer, Math.min(1, relevance[reader]) * OF_WRITER));
+        readers.removeAll(served);
+    }
+
+    /** An actor keeps its state from one request to the next. A server's thread or connection does not. */
+    private boolean sharesState(int step, int next) {
+        ClientRequest request = execution.request(next);
+        if (request == execution.request(step) || !sentences.runsApplication()) {
+            return true;
+        }
+        boolean handlesMessage = execution.event(next) instanceof Deliver deliver
+                && !deliver.message().text().matches("(?s)[A-Z]+ /.*");
+        boolean isActor =
+                handlesMessage || execution.event(next) instanceof Fire fire && fire.kind() != TimerKind.WAKE_UP;
+        boolean isBackground = request == ClientRequest.NONE && execution.request(step) == ClientRequest.NONE;
+        return isBackground || isActor && !execution.isOfService(next) && !execution.isOfClient(next);
+    }
+
+    private boolean dependsOnCause(int step) {
+        int cause = execution.cause(step);
+        boolean isTick = execution.event(step) instanceof Fire fire && execution.isRoutine(fire)
+                && sentences.of(step).weight() < Sentences.OWN;
+        // A client's request follows the reply to its last one, but does not depend on how that was served.
+        boolean followsReply = cause >= 0 && execution.isOfClient(step) && !execution.isOfClient(cause)
+                && execution.notes(step).stream().anyMatch(note -> note.clause().is(Clause.Type.REQUEST));
+        return !isTick && !followsReply;
+    }
+
+    /** Returns the variables whose last writes a step depends on. A write to a table does not depend on earlier ones. */
+    private List<String> dependencies(int step) {
+        return Stream.concat(variables(step, Kind.READ).stream(),
+                variables(step, Kind.WRITE).stream().filter(variable -> !variable.startsWith(Note.TABLE))).toList();
+    }
+
     /** Returns the variables that a step reads or writes. A file or a probe that it uses counts as both. */
     private List<String> variables(int step, Kind access) {
-        return execution.notes(step).stream().filter(note -> note.kind() == access || note.kind() == Kind.ACTION
-                || access == Kind.READ && note.about().startsWith(Note.TABLE))
+        return execution.notes(step).stream()
+                .filter(note -> note.kind() == access || note.kind() == Kind.ACTION
+                        && (access == Kind.WRITE || !note.about().startsWith(Note.TABLE))
+                        || access == Kind.READ && note.kind() == Kind.SETBACK && note.about().startsWith(Note.TABLE))
                 .map(Note::about).filter(about -> !about.isEmpty()).toList();
     }
 
-    /** Returns the most relevant of the eligible steps. Choosing a step lowers the scores of similar ones. */
-    SortedSet<Integer> choose(int count, IntPredicate eligible) {
+    /**
+     * Adds the most relevant of the eligible steps to the required ones, until there are as many as wanted. Choosing a
+     * step lowers the scores of those that are alike.
+     */
+    SortedSet<Integer> choose(SortedSet<Integer> required, int count, IntPredicate eligible) {
         int first = IntStream.range(0, relevance.length).filter(execution::isIntervention).findFirst().orElse(0);
         Map<Integer, Double> scores = new TreeMap<>(Comparator.reverseOrder());
         sentences.steps().filter(step -> step < relevance.length).filter(eligible)
+                .filter(step -> !required.contains(step))
                 .forEach(step -> scores.put(step, relevance[step] * weight(step, step < first)));
-        SortedSet<Integer> chosen = new TreeSet<>();
+        SortedSet<Integer> chosen = new TreeSet<>(required);
+        required.forEach(step -> discountAlike(step, scores));
         while (chosen.size() < count && scores.values().stream().anyMatch(score -> score >= THRESHOLD)) {
             int best = Collections.max(scores.keySet(), Comparator.comparing(scores::get));
             scores.remove(best);
             chosen.add(best);
-            int penalty = Math.min(sentences.alike(best).size(), sentences.isAbsence(best) ? ROUTINE : 3);
             // A command's arrival makes the step that sends it redundant.
             chosen.removeAll(chosen.stream().filter(step -> execution.event(step) instanceof Deliver)
                     .map(execution::cause).filter(cause -> cause >= 0 && execution.event(cause) instanceof Command)
-                    .filter(cause -> relevance[cause] < ESSENTIAL)
-                    .toList());
-            sentences.alike(best).stream()
-                    .filter(step -> !execution.isFault(step) || execution.event(step).equals(execution.event(best)))
-                    .filter(step -> sentences.alike(best).size() >= ROUTINE || !mayBeRetry(step, best))
-                    .forEach(step -> scores.computeIfPresent(step, (any, score) -> Math.max(score / penalty,
-                            isRareVariant(step, best) ? Math.min(score, THRESHOLD) : 0)));
-            // The last of many polls shows where they got stuck.
-            int last = Collections.max(sentences.alike(best).isEmpty() ? List.of(best) : sentences.alike(best));
-            if (sentences.alike(best).size() >= ROUTINE && execution.has(best, Kind.READ)
-                    && !sentences.of(last).text().equals(sentences.of(best).text())) {
-                scores.computeIfPresent(last, (any, score) -> Math.max(score, BACKGROUND));
-            }
+                    .filter(cause -> !required.contains(cause)).toList());
+            discountAlike(best, scores);
         }
         return chosen;
+    }
+
+    private void discountAlike(int shown, Map<Integer, Double> scores) {
+        List<Integer> alike = sentences.alike(shown);
+        int penalty = Math.min(alike.size(), sentences.isAbsence(shown) ? ROUTINE : 3);
+        alike.stream()
+                .filter(step -> !execution.isFault(step) || execution.event(step).equals(execution.event(shown)))
+                .filter(step -> alike.size() >= ROUTINE || !mayBeRetry(step, shown))
+                .forEach(step -> scores.computeIfPresent(step, (any, score) -> Math.max(score / penalty,
+                        isRareVariant(step, shown) ? Math.min(score, THRESHOLD) : 0)));
+        // The last of many polls shows where they got stuck.
+        int last = alike.isEmpty() ? shown : Collections.max(alike);
+        if (alike.size() >= ROUTINE && execution.has(shown, Kind.READ)
+                && !sentences.of(last).text().equals(sentences.of(shown).text())) {
+            scores.computeIfPresent(last, (any, score) -> Math.max(score, BACKGROUND));
+        }
     }
 
     /** Returns true for one of a few similar steps with other values. It is shown if there is room. */

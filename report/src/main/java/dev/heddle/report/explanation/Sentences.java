@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -64,10 +65,12 @@ final class Sentences {
     private final AnnotatedExecution execution;
     private final StepEffects effects;
     private final MessageFields fields;
+    private final int end;
     private final Map<Integer, List<Integer>> alike = new HashMap<>();
     /** The text of each step without its waits, which depend on the timing. */
     private final Map<Integer, String> texts = new HashMap<>();
     private final List<Sentence> all = new ArrayList<>();
+    private final Map<Integer, Set<String>> keys = new HashMap<>();
     /** The number of steps at each source location. A rare location says more about a step than a frequent one. */
     private final Map<String, Long> visits;
     /** The steps whose sentences name the message, timer, task or command that they handle. */
@@ -99,7 +102,7 @@ final class Sentences {
                 .filter(sent -> sent instanceof Deliver && !execution.traits(sent).internal())
                 .map(sent -> ((Deliver) sent).message().text()), violation.evidence());
         IntStream.range(0, execution.size()).forEach(step -> all.add(describe(step)));
-        int end = execution.end(violation);
+        end = execution.end(violation);
         steps().filter(step -> step <= end).boxed().collect(Collectors.groupingBy(this::template))
                 .values().forEach(group -> group.forEach(step -> alike.put(step, group)));
     }
@@ -127,6 +130,59 @@ final class Sentences {
     /** Returns the steps, up to the violation, that differ from a step only in numbers and ids. */
     List<Integer> alike(int step) {
         return alike.getOrDefault(step, List.of());
+    }
+
+    /** Returns those {@link #alike} steps that concern the same rows, entities or records. */
+    List<Integer> similar(int step) {
+        return alike(step).stream().filter(other -> keys(other).equals(keys(step))).toList();
+    }
+
+    /** Returns the application's values in a step: its message, and the arguments of its effects. */
+    Stream<String> values(int step) {
+        return Stream.concat(Stream.of(label(step)), of(step).effects.stream()
+                .flatMap(effect -> effect.clause().without(Type.CONNECTION).without(Type.LOCK_HOLDER).values()
+                        .stream()));
+    }
+
+    /** Returns the {@link Keys} in a step. Nodes and clients are not among them. */
+    Set<String> keys(int step) {
+        return keys.computeIfAbsent(step, any -> withoutParties(Keys.in(values(step))));
+    }
+
+    /** Returns false if a step is about other keys than the last step, in which the violation occurs. */
+    boolean mayConcernViolation(int step) {
+        return Keys.mayOverlap(keys(step), keys(end));
+    }
+
+    /** Returns the keys that a violation names. */
+    Set<String> keysOf(Violation violation) {
+        return withoutParties(Keys.in(violation.evidence().values().stream()));
+    }
+
+    private Set<String> withoutParties(Set<String> words) {
+        words.removeIf(word -> execution.record().nodes().contains(word) || word.matches("c\\d+"));
+        return words;
+    }
+
+    /** Removes each statement from the told steps whose own commit is told next, as that names it again. */
+    void mergeAutocommits(SortedSet<Integer> told) {
+        for (int step : List.copyOf(told)) {
+            List<String> statement = statementIn(step, Type.AUTOCOMMIT);
+            boolean isRepeatedNext = !statement.isEmpty() && told.tailSet(step + 1).stream().limit(1)
+                    .anyMatch(next -> statementIn(next, Type.SQL_STATEMENT).containsAll(statement));
+            if (isRepeatedNext) {
+                told.remove(step);
+            }
+        }
+    }
+
+    private List<String> statementIn(int step, Type type) {
+        return of(step).effects.stream().flatMap(effect -> effect.clause().values(type).stream()).toList();
+    }
+
+    /** Returns true for a commit or a rollback that is a statement of its own. */
+    boolean endsTransaction(int step) {
+        return values(step).anyMatch(value -> value.matches("(?i)\"?(commit|rollback)\"?"));
     }
 
     /** Returns true if something is lost, refused, cancelled or left unfinished in a step. */
@@ -304,9 +360,24 @@ final class Sentences {
     }
 
     /** Describes the event of a step that no actor handles, with the call that it hits. */
-    private String happeningIn(int step) {
+    String happeningIn(int step) {
         Event event = execution.event(step);
-        return execution.callOf(step).map(call -> call.words(event, happening(event))).orElse(happening(event));
+        return execution.callOf(step).map(call -> call.words(event, happening(event)))
+                .or(() -> execution.hitBy(step).flatMap(this::nameOfExchange).flatMap(event::wordsAbout))
+                .orElse(happening(event));
+    }
+
+    private Optional<String> nameOfExchange(Event hit) {
+        if (hit instanceof Deliver deliver) {
+            Event.Envelope message = deliver.message();
+            return Optional.of("'" + brief(plain(message.text())) + "' from " + Event.nodeOf(message.from()) + " to "
+                    + message.receivingNode());
+        }
+        if (hit instanceof Run run) {
+            String label = run.kind() == TaskKind.CALLBACK ? run.kind().subject(run.task()) : run.task();
+            return Optional.of("'" + Excerpt.ofValue(label) + "' of " + Event.nodeOf(run.owner()));
+        }
+        return Optional.empty();
     }
 
     /** Describes a command, a fault or another event that no actor handles. */

@@ -51,6 +51,8 @@ final class StepEffects {
     private final AnnotatedExecution execution;
     private final Violation violation;
     private final int end;
+    private final int firstIntervention;
+    private final StatementLines statementLines;
     /** The actors of libraries, which are recognized by their internal messages. */
     private final Set<String> libraryActors;
     private final Variables variables = new Variables();
@@ -65,6 +67,9 @@ final class StepEffects {
         this.execution = execution;
         this.violation = violation;
         end = execution.end(violation);
+        firstIntervention =
+                IntStream.range(0, execution.size()).filter(execution::isIntervention).findFirst().orElse(0);
+        statementLines = new StatementLines(execution);
         libraryActors = execution.record().messages().stream().filter(Message::internal).map(Message::delivery)
                 .filter(sent -> sent instanceof Deliver || sent instanceof Run run && run.kind() == TaskKind.START)
                 .map(Handover::owner).filter(owner -> !execution.record().nodes().contains(owner))
@@ -122,7 +127,7 @@ final class StepEffects {
                 return effects;
             }
             running = note.kind() == Kind.ACTOR && !(execution.event(step) instanceof Crash) ? note.about() : running;
-            Note effect = effect(variables.distinguished(note), step);
+            Note effect = effect(statementLines.located(variables.distinguished(note), step), step);
             if (effect != null) {
                 String doer = note.kind() == Kind.CHANGE ? execution.step(step).nodeName() : running;
                 boolean nested = !doer.equals(owner) && !doer.equals(Event.nodeOf(owner)) && note.kind() != Kind.LOG
@@ -143,7 +148,7 @@ final class StepEffects {
         replies.forEach(reply -> effects.add(plain(Kind.CHANGE, reply)));
         int restart = (int) effects.stream().takeWhile(effect -> !effect.clause().is(Type.RESTART)).count();
         Stream.ofNullable(record.output().uncaught()).forEach(thrown -> effects.add(restart, new Note(Kind.LOSS,
-                Clause.of("throws %s", step != end ? thrown.exception()
+                Clause.of(Type.EXCEPTION, "throws %s", step != end ? thrown.exception()
                         : thrown.exception().replaceFirst("(?s):.*", "").replaceAll(".*\\.", "")),
                 "", execution.locationOfThrow(step))));
         if (execution.isIntervention(step)) {
@@ -222,13 +227,18 @@ final class StepEffects {
             case READ -> note.about().startsWith(Note.TABLE)
                     || variables.isShared(note) && variables.changes(note)
                             && !execution.has(step, Kind.CHANGE) ? note : null;
-            case LOG -> LibraryLog.isNoise(note) ? null
+            case LOG -> LibraryLog.isNoise(note) || LibraryLog.isOfLibrary(note) && isStartup(step) ? null
                     : with(note, LibraryLog.isWarning(note) ? Kind.EVENT : Kind.LOG,
                             Clause.of(Type.LOG, "logs \"%s\"", LibraryLog.excerpt(note)));
             case WAIT -> !placed || isImplied(note, step) ? null : !note.clause().isEmpty() ? note
                     : with(note, Kind.WAIT, Clause.of("waits in %s", note.site().callee()));
             default -> null;
         };
+    }
+
+    /** Returns true for a step before the first command or fault, and for one of a process's main thread. */
+    private boolean isStartup(int step) {
+        return step < firstIntervention || execution.owner(step).endsWith("/main");
     }
 
     /** Returns true for an expectation that is not met, despite a recovery phase or at least a second of time. */
@@ -252,6 +262,8 @@ final class StepEffects {
             // Only a message that keeps coming can keep a receive timeout from firing.
             case RESET_TIMEOUT -> !execution.runsApplication(step) || !execution.isRoutine(execution.event(step));
             case DEAD_LETTER -> execution.event(step) instanceof Crash;
+            // Deadlines and backoffs matter only if they leave their request without a reply.
+            case LIBRARY_TIMER -> execution.request(step).hasReply();
             case REPLY -> execution.owner(step).endsWith("/ask") || execution.step(step).output().sent().stream()
                     .anyMatch(sent -> sent.owner().endsWith("/ask"));
             case FILE_WRITE -> execution.notes(step).stream()
@@ -296,11 +308,13 @@ final class StepEffects {
         Handover created = message.delivery();
         if (created instanceof Run run && run.resumesAt() != null) {
             if (Depth.of(run.resumesAt()) != Depth.APPLICATION) {
-                return new Note(Kind.EVENT, Clause.of("is preempted inside %s", Depth.source(run.resumesAt())), "",
+                return new Note(Kind.EVENT,
+                        Clause.of(Type.PREEMPTION, "is preempted inside %s", Depth.source(run.resumesAt())), "",
                         note.site());
             }
             return run.resumesAt().equals(Deviations.AFTER_SEND) ? null
-                    : new Note(Kind.EVENT, Clause.of("is preempted"), "", new Note.Site(run.resumesAt(), ""));
+                    : new Note(Kind.EVENT, Clause.of(Type.PREEMPTION, "is preempted"), "",
+                            new Note.Site(run.resumesAt(), ""));
         } else if (created instanceof Deliver deliver) {
             String receiver = execution.name(deliver.owner());
             boolean lost = message.ended() == message.sent() && !isLocal(deliver);
@@ -327,6 +341,11 @@ final class StepEffects {
                     Clause.of(Type.SET_TIMER, "sets the timer %s to fire in %s", fire.timer(),
                             ShortForms.duration(note.nanos())))
                     : null;
+        }
+        if (((Run) created).kind() == TaskKind.START && ShortForms.isMachinery(created)
+                && note.site().callee().startsWith("run")) {
+            return with(note, Kind.CREATION,
+                    Clause.of(Type.STREAM_START, "starts the stream %s", ShortForms.uniqueName(created.owner())));
         }
         boolean runsApplication = message.ended() == 0 || execution.runsApplication(message.ended() - 1);
         return !isOwn(created) || !runsApplication ? null : switch (((Run) created).kind()) {

@@ -62,7 +62,8 @@ final class PageData {
                         .put("failing", explanation.told().stream().filter(this::reserve).toList())
                         .put("passing", explanation.passing().stream().filter(Line::told).filter(this::reserve)
                                 .toList())
-                        .put("ending", explanation.ending().stream().map(Clipping::clip).filter(this::reserve).toList())
+                        .put("ending", Stream.concat(explanation.opening().stream(), explanation.ending().stream())
+                                .map(Clipping::clip).filter(this::reserve).toList())
                         .put("columns", explanation.columns().filter(this::reserve))
                         .put("decisive", explanation.conclusion().decisive()));
         reserve(JsonEvents.object(diagram, List.of(), List.of()));

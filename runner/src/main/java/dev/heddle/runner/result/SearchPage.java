@@ -69,6 +69,11 @@ public record SearchPage(SearchSummary result, ReachedCode code, boolean interru
                     .ifPresent(lost -> sections.add(new Section.Notes("Incomplete", List.of(lost))));
         }
         result.failures().forEach(failure -> sections.add(schedules(failure, page)));
+        if (!result.failures().isEmpty()) {
+            sections.add(new Section.Table("Search profiles", List.of("execution", "profile"), result.failures()
+                    .stream().map(one -> List.of(Quantity.of(one.found().execution()), one.found().profile()))
+                    .toList()));
+        }
         result.sweep().map(SweepTable::new).ifPresent(sections::add);
         if (!sources.isEmpty()) {
             sections.add(new UnreachedCode(code.summary(), sources));

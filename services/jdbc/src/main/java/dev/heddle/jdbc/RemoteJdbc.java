@@ -91,7 +91,7 @@ final class RemoteJdbc implements InvocationHandler {
             result = Internals.call(method, real, arguments);
         } catch (SQLException e) {
             session.reader.forgetTransaction();
-            StepNotes.note(Note.Kind.SETBACK, () -> Clause.of("fails to run %s (%s)", shown,
+            StepNotes.note(Note.Kind.SETBACK, () -> Clause.of(Clause.Type.EXCEPTION, "fails to run %s (%s)", shown,
                     Excerpt.ofValue(String.valueOf(e.getMessage()).split("[:;\n]", 2)[0])));
             throw e;
         }

@@ -110,6 +110,7 @@ final class SqlNotes {
                     reader.committed();
                     level = sessionLevel;
                     changedTables.clear();
+                    notes.add(Note.Kind.END_OF_TRANSACTION, Clause.NONE, client, Note.Site.NONE);
                 }
             }
             default -> {}
@@ -204,7 +205,8 @@ final class SqlNotes {
             reply = TaskKind.SQL_RESULT.label(statement.parsed().summary);
             remark(Remark.Topic.SOUGHT, statement);
             if (notes.areWanted()) {
-                note(Note.Kind.SETBACK, Clause.of("rejects %s: %s", forClient(statement), error), statement);
+                note(Note.Kind.SETBACK, Clause.of(Clause.Type.EXCEPTION, "rejects %s: %s", forClient(statement), error),
+                        statement);
             }
         }, () -> notes.add(Note.Kind.SETBACK, Clause.of("reports to %s: %s", client, error), ""));
         forgetRows();
@@ -225,7 +227,8 @@ final class SqlNotes {
         if (notes.areWanted() && committingBatch != batch) {
             requests.open.stream().filter(statement -> statement.batch() == batch)
                     .forEach(statement -> note(
-                            Note.Kind.ACTION, Clause.of("runs %s", forClient(statement)), statement));
+                            Note.Kind.ACTION, Clause.of(Clause.Type.AUTOCOMMIT, "runs %s", forClient(statement)),
+                            statement));
         }
         committingBatch = batch;
     }
@@ -242,8 +245,10 @@ final class SqlNotes {
         if (statement != waiting) {
             waiting = statement;
             takeSnapshot(statement);
-            note(Note.Kind.SETBACK, Clause.of("blocks %s on a lock held by %s", forClient(statement),
-                    Clause.join(" and ", holders)), statement);
+            note(Note.Kind.SETBACK,
+                    Clause.of(Clause.Type.LOCK_WAIT, "blocks %s on a lock held by %s", forClient(statement),
+                            Clause.of(Clause.Type.LOCK_HOLDER, "%s", Clause.join(" and ", holders))),
+                    statement);
         }
     }
 

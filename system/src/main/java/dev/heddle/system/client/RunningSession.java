@@ -179,7 +179,7 @@ final class RunningSession implements Session {
         String name = machine.name() + "/session-" + number;
         int operation = all.port.called(name, machine, text);
         all.commands.calls().add(operation, text, request, http);
-        StepNotes.note(Note.Kind.EVENT, () -> Clause.of("calls %s", Excerpt.ofValue(text)));
+        StepNotes.note(Note.Kind.EVENT, () -> Clause.of(Clause.Type.REQUEST, "calls %s", Excerpt.ofValue(text)));
         T returned = run(code, result -> {
             last = result;
             if (!(result.value() instanceof Exception)) {

@@ -131,8 +131,9 @@ public final class ClusterView implements ProcessView {
     public Clause describeChange(String field, List<String> removed, List<String> added) {
         Stream<Clause> clauses = switch (field) {
             case RESOLVER -> Stream.ofNullable(downing).map(DowningDecision::clause);
-            case RUNS -> Stream.concat(removed.stream().map(actor -> Clause.of("stops the %s", actor)),
-                    added.stream().map(actor -> Clause.of("starts the %s", actor)));
+            case RUNS ->
+                Stream.concat(removed.stream().map(actor -> Clause.of(Clause.Type.LIFECYCLE, "stops the %s", actor)),
+                        added.stream().map(actor -> Clause.of(Clause.Type.LIFECYCLE, "starts the %s", actor)));
             default -> memberChanges(removed, added);
         };
         return clauses.reduce(Clause::and).orElse(Clause.NONE);
@@ -149,6 +150,6 @@ public final class ClusterView implements ProcessView {
         });
         return Stream.concat(seen, removed.stream().map(ClusterMember::nodeIn)
                 .filter(node -> changed.stream().map(ClusterMember::node).noneMatch(node::equals))
-                .map(node -> Clause.of("removes %s from its cluster", node)));
+                .map(node -> Clause.of(Clause.Type.REMOVAL, "removes %s from its cluster", node)));
     }
 }

@@ -18,7 +18,7 @@ public record DowningDecision(String decision, List<String> removed, List<String
 
     Clause clause() {
         // The name is a value, because the narrator looks for settings that mention it.
-        return Clause.of("runs its %s, which downs %s (%s)", "split-brain resolver",
+        return Clause.of(Clause.Type.DOWNING, "runs its %s, which downs %s (%s)", "split-brain resolver",
                 removed.isEmpty() ? Clause.of("no node") : String.join(", ", removed), decision);
     }
 }

@@ -67,6 +67,7 @@ final class FuzzCommand extends Subcommand {
         SearchObserver observer = new SearchObserver(request, listener);
         RunResult result = new TerminalHost(environment(), request, configuration.classPath(), listener).run(observer);
 
+        listener.printHeldLines();
         print(result, listener.withExplainingTime(FuzzReport.json(result, subject)));
         observer.closingRemarks.forEach(output()::remark);
         return result.verdict().exit();
@@ -135,7 +136,7 @@ final class FuzzCommand extends Subcommand {
         public void found(FailureSummary failure) {
             // The hints about seeded bugs only explain why nothing was found.
             closingRemarks.clear();
-            new ResultPrinter(output()).found(failure).ifPresent(listener::printed);
+            listener.found(new ResultPrinter(output()).linesOf(failure));
         }
 
         @Override

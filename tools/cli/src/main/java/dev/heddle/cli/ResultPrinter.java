@@ -55,15 +55,22 @@ record ResultPrinter(Output output) {
         }
     }
 
-    /** Prints a failure as the search found it, and returns its first line. A mistake is left to {@link #search}. */
+    /** Prints a failure as the search found it, and returns its first line. */
     Optional<String> found(FailureSummary failure) {
+        List<String> lines = linesOf(failure);
+        if (!lines.isEmpty()) {
+            output.paragraph(lines);
+        }
+        return lines.stream().findFirst();
+    }
+
+    /** Returns the lines about a failure as the search found it. A mistake has none, and is left to {@link #search}. */
+    List<String> linesOf(FailureSummary failure) {
         if (failure.problem() instanceof Problem.Mistake) {
-            return Optional.empty();
+            return List.of();
         }
         failure.found().schedule().file().map(Path::getParent).ifPresent(output.layout()::addPath);
-        List<String> lines = output.quiet() ? List.of(FuzzReport.outcome(failure)) : FuzzReport.lines(failure);
-        output.paragraph(lines);
-        return Optional.of(lines.get(0));
+        return output.quiet() ? List.of(FuzzReport.outcome(failure)) : FuzzReport.lines(failure);
     }
 
     /**
@@ -79,6 +86,8 @@ record ResultPrinter(Output output) {
             output.detail("");
         });
         report.lines().forEach(search.failures().isEmpty() ? output::line : output::detail);
+        search.primary().filter(failure -> output.debug())
+                .ifPresent(failure -> output.detail("search profile: " + failure.found().profile()));
         if (search.failures().isEmpty()) {
             search.pointer().ifPresent(output::detail);
         } else if (search.setup().budget().keepGoing() || search.failures().size() > 1) {

@@ -20,6 +20,9 @@ final class TerminalListener implements RunListener {
     private final LongAdder explainingNanos = new LongAdder();
     private final List<String> headlines = new ArrayList<>();
 
+    /** The lines about the first failure that wait for its explanation, which should follow the headline directly. */
+    private final List<String> held = new ArrayList<>();
+
     /** @param printsExplanations false if the command prints them later, in an order that workers cannot affect */
     TerminalListener(Output output, StatusDisplay status, boolean printsExplanations) {
         this.output = output;
@@ -42,17 +45,31 @@ final class TerminalListener implements RunListener {
         output.wrappedRemark(message);
     }
 
-    /** Records a headline that the command has printed. If it is the only one, its explanation does not repeat it. */
-    void printed(String headline) {
-        headlines.add(headline);
+    /** Prints a failure's headline and details. If it stays the only one, its explanation does not repeat them. */
+    synchronized void found(List<String> lines) {
+        if (lines.isEmpty()) {
+            return;
+        }
+        printHeldLines();
+        output.line(lines.get(0));
+        held.addAll(lines.subList(1, lines.size()));
+        headlines.add(lines.get(0));
+        if (headlines.size() > 1) {
+            printHeldLines();
+        }
+    }
+
+    synchronized void printHeldLines() {
+        held.forEach(output::detail);
+        held.clear();
     }
 
     @Override
-    public void failed(String verdict) {
+    public synchronized void failed(String verdict) {
         if (printsExplanations) {
             boolean known = headlines.equals(List.of(verdict));
-            output.detail(known || headlines.size() != 1 ? "" : "after minimizing:");
             if (!known) {
+                output.detail(headlines.size() == 1 ? "after minimizing:" : "");
                 output.detail(verdict);
             }
         } else if (Launch.isInBuild()) {
@@ -69,6 +86,7 @@ final class TerminalListener implements RunListener {
         if (printsExplanations) {
             explanation.lines().stream().skip(1).forEach(output::detail);
             output.detail("");
+            printHeldLines();
         }
     }
 

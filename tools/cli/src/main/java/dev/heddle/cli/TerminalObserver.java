@@ -27,7 +27,7 @@ class TerminalObserver implements RunObserver {
     public void known(TestVerdict verdict) {
         new ResultPrinter(output).test(verdict);
         Long first = verdict.executions().firstFailed();
-        if (verdict.isFailure() && first != null && first > 0) {
+        if (output.debug() && verdict.isFailure() && first != null && first > 0) {
             output.line("  search profile: " + new NumberedExecution(seed, first).profile(0).forTest());
         }
     }

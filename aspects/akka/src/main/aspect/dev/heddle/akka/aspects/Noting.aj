@@ -1,5 +1,6 @@
 package dev.heddle.akka.aspects;
 
+import akka.actor.ActorRef;
 import com.typesafe.config.ConfigValue;
 import dev.heddle.akka.actor.ExplanationAdvice;
 import dev.heddle.loading.Advises;
@@ -60,6 +61,37 @@ public aspect Noting {
     @Advises(value = "akka.stream.OverflowStrategies$Drop*", method = "logLevel", optional = true)
     before(Object strategy) : execution(int akka.stream..*Drop*.logLevel()) && this(strategy) {
         ExplanationAdvice.overflows(strategy);
+    }
+
+    @Advises(value = "akka.stream.impl.QueueSource$$anon$*", method = {}, optional = true)
+    before(Object element) : execution(* akka.stream..*.offer(Object)) && this(akka.stream.stage.GraphStageLogic) && args(element) {
+        ExplanationAdvice.offers(element);
+    }
+
+    @Advises(value = "akka.stream.impl.BoundedSourceQueueStage$*", method = {}, optional = true)
+    after(Object element) returning(Object result) :
+            execution(akka.stream.QueueOfferResult akka.stream..*.offer(Object)) && args(element) {
+        ExplanationAdvice.offers(element);
+        ExplanationAdvice.offered(element, result);
+    }
+
+    @Advises(value = "akka.actor.FunctionRef", method = "$bang", optional = true)
+    before(ActorRef function, Object message) :
+            execution(void akka.actor.FunctionRef.$bang(Object, *)) && this(function) && args(message, *) {
+        ExplanationAdvice.tellsFunction(function, message);
+    }
+
+    @Advises(value = {"akka.stream.impl.BoundedBuffer", "akka.stream.impl.FixedSizeBuffer$FixedSizeBuffer"},
+            method = "enqueue", optional = true)
+    after(Object buffer, Object element) returning :
+            execution(void akka.stream..*Buffer.enqueue(Object)) && this(buffer) && args(element) {
+        ExplanationAdvice.buffers(buffer, element);
+    }
+
+    @Advises(value = {"akka.stream.impl.BoundedBuffer", "akka.stream.impl.FixedSizeBuffer$FixedSizeBuffer"},
+            method = "dequeue", optional = true)
+    after(Object buffer) returning(Object element) : execution(* akka.stream..*Buffer.dequeue()) && this(buffer) {
+        ExplanationAdvice.emits(buffer, element);
     }
 
     @Advises(value = "com.typesafe.config.impl.SimpleConfig", method = "find", optional = true)

@@ -1,6 +1,7 @@
 package dev.heddle.akka.actor;
 
 import akka.actor.ActorCell;
+import akka.actor.ActorRef;
 import akka.actor.ActorSystemImpl;
 import akka.actor.AllDeadLetters;
 import akka.actor.Dropped;
@@ -62,7 +63,8 @@ public final class ExplanationAdvice {
     /** Called when an exception escapes from an actor in a test, which is not in itself a violation. */
     static void threw(Throwable thrown) {
         if (isWanted()) {
-            note(Note.Kind.LOSS, texts -> Clause.of("throws %s", texts.normalize(StableText.of(thrown))));
+            note(Note.Kind.LOSS,
+                    texts -> Clause.of(Clause.Type.EXCEPTION, "throws %s", texts.normalize(StableText.of(thrown))));
         }
     }
 
@@ -205,6 +207,51 @@ public final class ExplanationAdvice {
         if (isInApplication()) {
             StepNotes.note(Note.Kind.ACTION, () -> Clause.of(type, template, arguments));
         }
+    }
+
+    /** Called when an element is offered to a stream's queue. */
+    public static void offers(Object element) {
+        elementText(element).ifPresent(
+                text -> StepNotes.note(Note.Kind.ACTION, () -> Clause.of("sends %s into a stream", text)));
+    }
+
+    /** Called before a message reaches a function that poses as an actor, as the source of a stream does. */
+    public static void tellsFunction(ActorRef function, Object message) {
+        if (isWanted() && SimulatedJvm.withoutEffect(() -> function.path().toString().contains("StreamSupervisor"))) {
+            offers(message);
+        }
+    }
+
+    /** Called when a queue has answered an offer at once. */
+    public static void offered(Object element, Object result) {
+        if (isWanted() && !Texts.kind(result).equals("Enqueued")) {
+            elementText(element).ifPresent(text -> StepNotes.note(Note.Kind.LOSS,
+                    () -> Clause.of("has %s refused by the stream (%s)", text, Texts.kind(result))));
+        }
+    }
+
+    /** Called when an element enters a stream's buffer. It may be dropped there, or be left when the stream ends. */
+    public static void buffers(Object buffer, Object element) {
+        elementText(element).ifPresent(text -> StepNotes.current().expect(buffer, element,
+                Clause.of("puts %s into a stream's buffer, which never passes it on", text), Note.Site.NONE));
+    }
+
+    /** Called when an element leaves a stream's buffer for the next stage. */
+    public static void emits(Object buffer, Object element) {
+        if (StepNotes.current() != null) {
+            StepNotes.current().complete(buffer, element);
+        }
+    }
+
+    /** Returns the text of a stream's element, if notes are enabled and the element is the application's. */
+    private static Optional<String> elementText(Object element) {
+        if (element == null || !isWanted()) {
+            return Optional.empty();
+        }
+        Texts texts = ActorHost.current().texts();
+        boolean isFrame = element.getClass().getName().contains(".ws.TextMessage");
+        return SimulatedJvm.withoutEffect(() -> Optional.of(element).filter(any -> isFrame || Texts.isOwn(element))
+                .map(any -> Excerpt.ofValue(texts.text(texts.state(element)))));
     }
 
     /** Called when a stream's buffer is full and drops elements. */

@@ -48,7 +48,7 @@ public final class Faults {
     public static final FaultKind PAUSE = PAUSED.atRandom(0.0005, 0.025, 10, world -> true);
 
     static final Type SLOW_CALL = new Type("slow-service",
-            "the next message between %s and a database or service takes %s longer", Victims.CALLERS,
+            "the next request or reply of %s takes %s longer", Victims.CALLERS,
             (world, node, nanos) -> {
                 node.host().loseContact();
                 FaultLog log = world.port().calls().faults();

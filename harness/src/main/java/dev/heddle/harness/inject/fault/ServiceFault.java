@@ -126,7 +126,7 @@ public record ServiceFault(String node, int call) implements NodeAction {
     @Override
     public String words(UnaryOperator<String> shown) {
         return (call == 1 ? "" : "after " + Quantity.of(call - 1, "more message") + ", ")
-                + "the next message between " + node + " and a database or service is lost";
+                + "the next request or reply of " + node + " will be lost";
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.heddle.harness.world.delivery.Pending;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -108,6 +109,13 @@ record TimedNodeFault(Type type, String node, long millis) implements NodeAction
     @Override
     public String words(UnaryOperator<String> shown) {
         return String.format(Locale.ROOT, type.sentence, node, duration());
+    }
+
+    @Override
+    public Optional<String> wordsAbout(String message) {
+        return type.victims == Victims.CALLERS
+                ? Optional.of(message + " takes " + duration() + " longer")
+                : Optional.empty();
     }
 
     @Override

@@ -42,6 +42,25 @@ public record Clause(Type type, String template, List<Object> arguments) {
         SQL_REQUEST,
         /** A database runs a statement. */
         SQL_STATEMENT,
+        /** A database runs a statement whose commit is a step of its own. */
+        AUTOCOMMIT,
+        /** A statement waits for a lock. */
+        LOCK_WAIT,
+        /** The names of the connections that a statement waits for. */
+        LOCK_HOLDER,
+        /** Code throws or catches an exception, or a database rejects a statement. */
+        EXCEPTION,
+        PREEMPTION,
+        /** A session begins a request. */
+        REQUEST,
+        /** A singleton or an entity starts or stops. The argument is its name. */
+        LIFECYCLE,
+        /** The application runs a stream. The argument is the name of the stream's actor. */
+        STREAM_START,
+        /** A split-brain resolver decides. */
+        DOWNING,
+        /** A node removes a member from its cluster. The argument is that member. */
+        REMOVAL,
         REPLY,
         /** A message enters or leaves a stash. The argument is its text. */
         STASH,
@@ -59,6 +78,8 @@ public record Clause(Type type, String template, List<Object> arguments) {
         /** Something never happens after the step. */
         UNMET,
         SET_TIMER,
+        /** A library sets or cancels a timer for a request. */
+        LIBRARY_TIMER,
         /** A timer is cancelled or replaced. The argument is its text. */
         CANCEL_TIMER,
         /** The arguments are the request, the status and the body. */

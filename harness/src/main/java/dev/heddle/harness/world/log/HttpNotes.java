@@ -5,7 +5,9 @@ import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.Excerpt;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +24,8 @@ public final class HttpNotes {
     /** Matches text that may be a token, which masking would miss without a key. "conflict 2" does not match. */
     private static final Pattern TOKEN = Pattern.compile("(?<![^\\s,;])(?!\\p{L}\\p{Ll}{7,11} \\d{1,7}$)[^\\s,;]{8}");
     private static final int FIRST_ERROR = 400;
+    private static final int SWITCHING_PROTOCOLS = 101;
+    private static final String END_OF_HEAD = "\r\n\r\n";
 
     private final StepNotes notes;
     private final List<String> unanswered = new ArrayList<>();
@@ -32,6 +36,11 @@ public final class HttpNotes {
     private boolean isHttp;
     /** True if the client has written only the head of a request. */
     private boolean awaitsBody;
+
+    /** The frames in each direction, once the connection has become a WebSocket. */
+    private Optional<WebSocket> webSocket = Optional.empty();
+
+    private record WebSocket(WebSocketFrames fromClient, WebSocketFrames fromServer) {}
 
     public HttpNotes(StepNotes notes) {
         this.notes = notes;
@@ -46,8 +55,14 @@ public final class HttpNotes {
                 "", site);
     }
 
+    /** Returns true for the note about a response with a status of 500 or above. */
+    public static boolean isServerError(Note note) {
+        return note.clause().is(Clause.Type.HTTP_RESPONSE)
+                && note.clause().values().stream().anyMatch(value -> value.matches("5\\d\\d"));
+    }
+
     /** Returns the beginning of a body, or an empty string if it is binary or may be a secret. */
-    private static String excerpt(String body, boolean ofError) {
+    static String excerpt(String body, boolean ofError) {
         String text = Excerpt.of(Secrets.mask(body).strip().replaceAll("\\s+", " "), MAX_BODY_LENGTH);
         boolean safe = ofError || body.startsWith("{") || !TOKEN.matcher(body).find();
         return safe && !BINARY.matcher(text).find() ? text : "";
@@ -55,6 +70,10 @@ public final class HttpNotes {
 
     /** @param immediate true if no segment shows the request */
     public void clientSends(byte[] data, String server, boolean immediate) {
+        if (webSocket.isPresent()) {
+            noteFrames(webSocket.get().fromClient.read(data), server);
+            return;
+        }
         Matcher line = REQUEST.matcher(beginning(data));
         if (line.lookingAt()) {
             String request = Excerpt.ofValue(line.group(1));
@@ -75,7 +94,11 @@ public final class HttpNotes {
     }
 
     /** Records the response that the data begins or continues. */
-    public void serverSends(byte[] data) {
+    public void serverSends(byte[] data, String client) {
+        if (webSocket.isPresent()) {
+            noteFrames(webSocket.get().fromServer.read(data), client);
+            return;
+        }
         String text = beginning(data);
         Matcher line = RESPONSE.matcher(text);
         if (!unanswered.isEmpty() && line.lookingAt()) {
@@ -85,12 +108,28 @@ public final class HttpNotes {
             response = written;
             Note.Site site = notes.site();
             notes.addLazily(() -> response(request, Integer.parseInt(line.group(1)), body(written), site));
+            if (Integer.parseInt(line.group(1)) == SWITCHING_PROTOCOLS) {
+                upgrade(data, text, client);
+            }
         } else if (response != null && response.length() < MAX_BYTES) {
             response.append(text);
         } else if (response == null && !unanswered.isEmpty() && !text.startsWith("HTTP/1.1 1")) {
             // The server may write its status line in pieces.
             answered.add(unanswered.remove(0));
         }
+    }
+
+    /** Begins to read frames, if the response that switches protocols names WebSocket. */
+    private void upgrade(byte[] data, String text, String client) {
+        int endOfHead = text.indexOf(END_OF_HEAD);
+        if (endOfHead >= 0 && text.substring(0, endOfHead).toLowerCase(Locale.ROOT).contains("websocket")) {
+            webSocket = Optional.of(new WebSocket(new WebSocketFrames(), new WebSocketFrames()));
+            serverSends(Arrays.copyOfRange(data, endOfHead + END_OF_HEAD.length(), data.length), client);
+        }
+    }
+
+    private void noteFrames(List<Clause> frames, String receiver) {
+        frames.forEach(frame -> notes.add(Note.Kind.EVENT, Clause.of("sends %s to %s", frame, receiver), ""));
     }
 
     /** Returns the method and the target of the request that the data begins, if any. */

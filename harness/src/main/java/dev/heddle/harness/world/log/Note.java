@@ -65,6 +65,8 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
         DEFAULT_SETTING,
         /** The loss of the request or reply that the step would have delivered between a node and a service. */
         FAILED_CALL,
+        /** The moment at which a database session has no open transaction. The note's subject is the session. */
+        END_OF_TRANSACTION,
         /** The origin of an unhandled exception. */
         THROW,
         /** An exception that may fail a test. The note's value is the kind of the resulting violation. */
@@ -76,8 +78,13 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
      *
      * @param location the file and the line, such as {@code Cart.java:41}, or an empty string
      * @param callee the name of the method that the line called, or an empty string
+     * @param caller the nearest line in another of the application's files that has led here, or an empty string
      */
-    public record Site(String location, String callee) {
+    public record Site(String location, String callee, String caller) {
+
+        public Site(String location, String callee) {
+            this(location, callee, "");
+        }
         public static final Site NONE = new Site("", "");
     }
 

@@ -176,9 +176,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
             }
         } else {
             lines.add(effort());
-            result.primary().filter(failing -> failing.violation().isPresent())
-                    .ifPresent(failing -> lines.add(
-                            "search profile: " + failing.found().profile()));
+
         }
         lines.addAll(result.reach());
         result.failures().stream().filter(failing -> failing.minimized().isPresent() && !isFurtherFinding(failing))

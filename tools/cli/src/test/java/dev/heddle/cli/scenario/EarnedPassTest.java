@@ -192,7 +192,7 @@ class EarnedPassTest {
 
     @Test
     void aRareRequestIsSurveyedEvenIfAnExecutionHasFewCommands() {
-        expect("Routes#rareCall", "--executions 1 --commands 2", ExitCode.VIOLATION, "search profile: sweep");
+        expect("Routes#rareCall", "--executions 1 --commands 2 --debug", ExitCode.VIOLATION, "search profile: sweep");
     }
 
     @Test

@@ -24,7 +24,7 @@ class SweepTest {
     private Path out;
 
     private String fuzz(String scenario, int exit, String options) {
-        CliRun run = CliRun.fuzzCase("SweptServices#" + scenario, out, "--no-minimize " + options);
+        CliRun run = CliRun.fuzzCase("SweptServices#" + scenario, out, "--no-minimize --debug " + options);
         assertEquals(exit, run.exit(), run::toString);
         return run.out().replaceAll("SweptServices.java:\\d+", "_");
     }
