@@ -107,11 +107,11 @@ public final class RequestSearch {
     }
 
     private RequestDraft linked(Localized localized) {
-        return finished(new Localized(IdLinks.link(localized.draft()), localized.prefix()));
+        return finished(new Localized(IdLinks.link(localized.draft()), localized.baseUrl(), localized.routed()));
     }
 
     private RequestDraft finished(Localized localized) {
-        return localized.draft().completed(server.baseUrl(localized.prefix())).withoutUnsupported();
+        return localized.draft().completed(localized.baseUrl()).withoutUnsupported();
     }
 
     /** Returns the draft that fits the service best. The others may describe its partners. */
@@ -121,13 +121,13 @@ public final class RequestSearch {
         boolean knowsRoutes = server.routes().stream().anyMatch(route -> route.method().equals("POST"));
         for (RequestDraft draft : drafts.stream().filter(one -> !one.active().isEmpty()).toList()) {
             Localized localized = server.localize(draft);
-            if (knowsRoutes && server.countRouted(localized) == 0) {
+            if (knowsRoutes && localized.routed() == 0) {
                 skipped.add(draft.origin() + ", but no route for any of its requests");
             } else {
                 candidates.add(localized);
             }
         }
-        return candidates.stream().max(Comparator.comparing(server::countRouted)
+        return candidates.stream().max(Comparator.comparing(Localized::routed)
                 .thenComparing(candidate -> candidate.draft().active().size()));
     }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The HTTP interface of a service, as its configuration, libraries and sources show it. */
@@ -17,6 +18,9 @@ record ServiceInterface(BuiltModule module, ApplicationConfig config) {
     private static final String CONTEXT_PATH = "server\\.(servlet\\.)?context-?path|spring\\.webflux\\.base-?path"
             + "|play\\.http\\.context|quarkus\\.http\\.root-path";
     private static final String SERVLET_PATH = "spring\\.mvc\\.servlet\\.path|quarkus\\.rest(easy)?\\.path";
+    /** Matches Javalin's setting, which is in the code. The group is the path. */
+    private static final Pattern JAVALIN_CONTEXT_PATH =
+            Pattern.compile("(?m)^[^/\n]*\\.contextPath\\s*=\\s*\"([^\"$]*)\"\\h*(?:[;)}]|//|$)");
     /** The usual paths of the OpenAPI document, by the pattern for the library that serves it. */
     private static final List<Map.Entry<String, List<String>>> DOCUMENT_PATHS = List.of(
             Map.entry("springdoc-openapi.*", List.of("/v3/api-docs")),
@@ -28,11 +32,11 @@ record ServiceInterface(BuiltModule module, ApplicationConfig config) {
             Map.entry("tapir-(swagger|redoc).*", List.of("/docs/docs.yaml")));
 
     OwnServer server() throws IOException {
-        String prefix = prefix(CONTEXT_PATH) + prefix(SERVLET_PATH);
         List<String> sources = new ArrayList<>();
         for (Path file : module.files(ServiceSurvey.SOURCE)) {
             sources.add(BuiltModule.read(file));
         }
+        String prefix = prefix(CONTEXT_PATH) + prefix(SERVLET_PATH) + javalinPrefix(sources);
         Map<String, String> routers = new HashMap<>();
         for (Path file : module.files("(.*\\.)?routes")) {
             routers.putIfAbsent(file.getFileName().toString(), BuiltModule.read(file));
@@ -56,7 +60,19 @@ record ServiceInterface(BuiltModule module, ApplicationConfig config) {
     }
 
     private String prefix(String setting) {
-        return config.first(setting).map(path -> ("/" + path).replaceAll("/+", "/").replaceFirst("/$", "")).orElse("");
+        return config.first(setting).map(ServiceInterface::asPrefix).orElse("");
+    }
+
+    private String javalinPrefix(List<String> sources) {
+        if (!module.uses("javalin")) {
+            return "";
+        }
+        return sources.stream().flatMap(source -> JAVALIN_CONTEXT_PATH.matcher(source).results())
+                .map(found -> asPrefix(found.group(1))).findFirst().orElse("");
+    }
+
+    private static String asPrefix(String path) {
+        return ("/" + path).replaceAll("/+", "/").replaceFirst("/$", "");
     }
 
     /** Returns the port of the HTTP server. A service with several servers may name each port after its resource. */

@@ -66,6 +66,30 @@ class RequestSearchTest {
     }
 
     @Test
+    void aPrefixThatTheRoutesLackIsRemovedOnlyBehindAGateway() throws IOException {
+        write("src/main/java/Notes.java", CONTROLLER);
+        write("a.json", collection("http://localhost:7070/shop/api/notes"));
+        assertHas(draft(project).text(), "the Postman collection", "/shop/api/notes\n");
+
+        write("a.json", collection("https://gateway.example/shop/api/notes"));
+        assertHas(draft(project).text(), "\nPOST /api/notes\n");
+
+        write("api.http", "POST http://localhost:7070/shop/api/notes\n");
+        assertEquals(new UsableFile(Path.of("api.http")), search(project).find());
+    }
+
+    @Test
+    void javalinHasItsContextPathInTheCode() throws IOException {
+        write("src/main/java/App.java", """
+                import io.javalin.Javalin;
+                class App { void start() {
+                    // config.router.contextPath = "/old";
+                    Javalin.create(config -> config.router.contextPath = "/api").get("/notes", Notes::all);
+                } }""");
+        assertHas(((NewFile) search(project, "javalin-6.3.0.jar").find()).draft().text(), "\nGET /api/notes\n");
+    }
+
+    @Test
     void aPartnersCollectionIsSkipped() throws IOException {
         write("src/main/java/Notes.java", CONTROLLER);
         write("a.json", collection("https://bank.example/charges"));

@@ -27,6 +27,8 @@ public record OwnServer(Optional<String> port, String contextPath, List<HttpRout
 
     /** A change of all paths: the first segments are removed, and a prefix is added. */
     private record Shift(int removed, String prefix) {
+        static final Shift NONE = new Shift(0, "");
+
         String apply(String target) {
             return prefix + rest(target);
         }
@@ -40,9 +42,10 @@ public record OwnServer(Optional<String> port, String contextPath, List<HttpRout
     /**
      * A draft whose targets are paths.
      *
-     * @param prefix the part of the path that comes before each target
+     * @param baseUrl the text that comes before each target
+     * @param routed the number of requests for which this server has a route
      */
-    public record Localized(RequestDraft draft, String prefix) {}
+    public record Localized(RequestDraft draft, String baseUrl, long routed) {}
 
     /** Returns the text that comes before a path with a prefix. */
     public String baseUrl(String prefix) {
@@ -59,6 +62,7 @@ public record OwnServer(Optional<String> port, String contextPath, List<HttpRout
         String host = byHost.keySet().stream().max(Comparator.comparing((String name) -> hasOwnPort(name))
                 .thenComparing(name -> byHost.get(name).size())).orElse("");
         Shift shift = bestShift(byHost.getOrDefault(host, List.of()));
+        Shift applied = showsUnknownPrefix(host, shift) ? Shift.NONE : shift;
         List<DraftRequest> requests = new ArrayList<>();
         for (DraftRequest request : draft.requests()) {
             Matcher url = url(request, draft);
@@ -66,18 +70,23 @@ public record OwnServer(Optional<String> port, String contextPath, List<HttpRout
             if (followsLink(request, draft)) {
                 requests.add(request);
             } else if (url.group(1).equals(host) || url.group(1).isEmpty() || hasRoute(local, shift)) {
-                requests.add(request.with(local.withTarget(shift.rest(local.target()))));
+                requests.add(request.with(local.withTarget(applied.rest(local.target()))));
             } else {
                 requests.add(request.commentedOut("This request seems to go to another server."));
             }
         }
-        return new Localized(draft.with(requests), shift.prefix);
+        RequestDraft localized = draft.with(requests);
+        long routed = countRouted(localized.active().stream().map(DraftRequest::message).toList(),
+                new Shift(shift.removed - applied.removed, shift.prefix));
+        return new Localized(localized, baseUrl(shift.prefix), routed);
     }
 
-    /** Returns the number of a draft's requests for which this server has a route. */
-    public long countRouted(Localized localized) {
-        return countRouted(localized.draft.active().stream().map(DraftRequest::message).toList(),
-                new Shift(0, localized.prefix));
+    /**
+     * Returns true if URLs have a prefix that the routes lack, although they pass no gateway. The service then adds the
+     * prefix in a way that the search for routes does not see.
+     */
+    private boolean showsUnknownPrefix(String host, Shift shift) {
+        return hasOwnPort(host) && shift.removed > 0 && shift.prefix.isEmpty();
     }
 
     /** Returns true if all of a draft's URLs lead to this server as they are. */
@@ -90,7 +99,9 @@ public record OwnServer(Optional<String> port, String contextPath, List<HttpRout
             }
             messages.add(local(request, url));
         }
-        return bestShift(messages).equals(new Shift(0, ""));
+        Shift shift = bestShift(messages);
+        return shift.equals(Shift.NONE) || addressed(draft).stream()
+                .allMatch(request -> showsUnknownPrefix(url(request, draft).group(1), shift));
     }
 
     private static List<DraftRequest> addressed(RequestDraft draft) {
