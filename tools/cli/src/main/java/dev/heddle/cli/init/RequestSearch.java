@@ -103,7 +103,7 @@ public final class RequestSearch {
     }
 
     private RequestDraft routes(List<String> documents) {
-        return RouteList.of(server.routes(), documents).completed(server.baseUrl(""));
+        return RouteList.of(server.routes(), documents).completed(server.baseUrl());
     }
 
     private RequestDraft linked(Localized localized) {

@@ -18,6 +18,7 @@ record ServiceInterface(BuiltModule module, ApplicationConfig config) {
     private static final String CONTEXT_PATH = "server\\.(servlet\\.)?context-?path|spring\\.webflux\\.base-?path"
             + "|play\\.http\\.context|quarkus\\.http\\.root-path";
     private static final String SERVLET_PATH = "spring\\.mvc\\.servlet\\.path|quarkus\\.rest(easy)?\\.path";
+    private static final String OTHER_PORT = ".*(management|metrics|grpc|remote).*port";
     /** Matches Javalin's setting, which is in the code. The group is the path. */
     private static final Pattern JAVALIN_CONTEXT_PATH =
             Pattern.compile("(?m)^[^/\n]*\\.contextPath\\s*=\\s*\"([^\"$]*)\"\\h*(?:[;)}]|//|$)");
@@ -44,7 +45,12 @@ record ServiceInterface(BuiltModule module, ApplicationConfig config) {
         String router = config.first("play\\.http\\.router").orElse("router.Routes");
         List<HttpRoute> routes =
                 SourceRoutes.in(sources, routers, router).stream().map(route -> route.below(prefix)).toList();
-        return new OwnServer(port(routes), prefix, routes);
+        Optional<String> port = port(routes);
+        if (config.first(OTHER_PORT).isPresent()) {
+            // A request for a port on which nothing listens could reach the other server.
+            port = port.or(this::defaultPort);
+        }
+        return new OwnServer(port, defaultPort(), prefix, routes);
     }
 
     /** Returns the paths at which the running service may serve an OpenAPI document. */
@@ -78,7 +84,7 @@ record ServiceInterface(BuiltModule module, ApplicationConfig config) {
     /** Returns the port of the HTTP server. A service with several servers may name each port after its resource. */
     private Optional<String> port(List<HttpRoute> routes) {
         if (module.uses("spring-boot")) {
-            return config.first("server\\.port").or(() -> Optional.of("8080")).filter(port -> !port.equals("0"));
+            return config.first("server\\.port").filter(port -> !port.equals("0"));
         }
         Stream<String> resources = routes.stream().map(route -> route.target().replaceFirst("^/(\\w*).*", "$1"));
         return Stream.concat(Stream.of("http|server|rest"), resources.filter(name -> !name.isEmpty()))
@@ -86,7 +92,14 @@ record ServiceInterface(BuiltModule module, ApplicationConfig config) {
                         .first("(?!akka\\.|pekko\\.|.*(grpc|https|metrics|management|client|db|proxy|mail))"
                                 + ".*(" + name + ")[.-]?port")
                         .stream())
-                .filter(port -> port.matches("[1-9]\\d*")).findFirst()
-                .or(() -> module.version("play-server").map(any -> "9000"));
+                .filter(port -> port.matches("[1-9]\\d*")).findFirst();
+    }
+
+    private Optional<String> defaultPort() {
+        if (module.uses("spring-boot")) {
+            // The value 0 asks for a random port.
+            return config.first("server\\.port").isPresent() ? Optional.empty() : Optional.of("8080");
+        }
+        return module.version("play-server").map(any -> "9000");
     }
 }

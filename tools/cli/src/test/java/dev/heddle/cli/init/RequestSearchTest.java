@@ -90,6 +90,14 @@ class RequestSearchTest {
     }
 
     @Test
+    void theAuthorsPortReplacesOnlyADefaultPort() throws IOException {
+        write("api.http", "POST /notes\nHost: localhost:8081\n\n###\nGET /notes/1\nHost: localhost:8081\n");
+        assertHas(springDraft("").text(), "@baseUrl = http://localhost:8081\n");
+        assertHas(springDraft("server.port=8085").text(), "@baseUrl = http://localhost:8085\n");
+        assertHas(springDraft("management.server.port=9090").text(), "@baseUrl = http://localhost:8080\n");
+    }
+
+    @Test
     void aPartnersCollectionIsSkipped() throws IOException {
         write("src/main/java/Notes.java", CONTROLLER);
         write("a.json", collection("https://bank.example/charges"));
@@ -217,6 +225,11 @@ class RequestSearchTest {
 
     private static RequestDraft draft(Path directory) throws IOException {
         return ((NewFile) search(directory).find()).draft();
+    }
+
+    private RequestDraft springDraft(String properties) throws IOException {
+        write("application.properties", properties);
+        return ((NewFile) search(project, "spring-boot-3.5.0.jar").find()).draft();
     }
 
     private static RequestSearch search(Path directory, String... jars) throws IOException {

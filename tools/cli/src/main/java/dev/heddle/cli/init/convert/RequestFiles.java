@@ -25,6 +25,7 @@ public final class RequestFiles {
     private static final Pattern SCRIPT = Pattern.compile("(?ms)^([<>])\\h*\\{%(.*?)%}");
     /** Matches the lines that name a script's file, a saved reply, or a file for the reply. */
     private static final Pattern OUTPUT = Pattern.compile("(?m)^(>>?!?|<>)\\h+\\S.*");
+    private static final Pattern HOST = Pattern.compile("(?i)host:\\s*(.*)");
     private static final Pattern INCLUDED_BODY = Pattern.compile("<@?\\h+(\\S+)");
 
     private final Map<String, String> variables = new LinkedHashMap<>();
@@ -115,9 +116,19 @@ public final class RequestFiles {
             }
         }
         MatchResult request = REQUEST_LINE.matcher(first).results().findFirst().orElseThrow();
-        headers.removeIf(header -> header.matches("(?i)host:.*"));
-        return new DraftMessage(Optional.ofNullable(request.group(1)).orElse("GET"), request.group(2), headers,
+        String target = withHost(request.group(2), headers);
+        headers.removeIf(HOST.asMatchPredicate());
+        return new DraftMessage(Optional.ofNullable(request.group(1)).orElse("GET"), target, headers,
                 body(lines.subList(next, lines.size()), file));
+    }
+
+    /** Returns a target with the host from the header {@code Host}, if the target is only a path. */
+    private static String withHost(String target, List<String> headers) {
+        if (!target.startsWith("/")) {
+            return target;
+        }
+        return headers.stream().map(HOST::matcher).filter(Matcher::matches).map(host -> host.group(1) + target)
+                .findFirst().orElse(target);
     }
 
     private String body(List<String> lines, Original file) {

@@ -15,13 +15,19 @@ import java.util.stream.Stream;
  * The HTTP server of the service. Other people's requests go to a deployment, perhaps through a gateway, and are
  * redirected to this server.
  *
+ * @param port the port that the configuration sets
+ * @param defaultPort the framework's port, which a profile or an option may replace on the author's machine
  * @param contextPath the prefix of all paths, or an empty string
  * @param routes the routes that are certain, with the context path
  */
-public record OwnServer(Optional<String> port, String contextPath, List<HttpRoute> routes) {
+public record OwnServer(Optional<String> port, Optional<String> defaultPort, String contextPath,
+        List<HttpRoute> routes) {
     /** Matches a URL. The groups are the host with its port, and the rest. */
     private static final Pattern URL = Pattern.compile(
             "(?s)(?:[\\w{}]+://)?(\\{\\{[^}]*}}(?=[a-zA-Z])|[^/?]*)(.*)");
+    /** Matches a host on the author's machine. The group is the port. */
+    private static final Pattern LOCAL_HOST =
+            Pattern.compile("(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0):(\\d+)");
     private static final int MAX_REMOVED_SEGMENTS = 2;
     private static final int MAX_NESTED_VARIABLES = 5;
 
@@ -47,9 +53,15 @@ public record OwnServer(Optional<String> port, String contextPath, List<HttpRout
      */
     public record Localized(RequestDraft draft, String baseUrl, long routed) {}
 
-    /** Returns the text that comes before a path with a prefix. */
-    public String baseUrl(String prefix) {
-        return port.map("http://localhost:"::concat).orElse("") + prefix;
+    /** Returns the text that comes before a path, or an empty string if the port is unknown. */
+    public String baseUrl() {
+        return baseUrl("");
+    }
+
+    /** Returns the base URL for requests that their author has sent to a host. */
+    private String baseUrl(String host) {
+        Optional<String> written = LOCAL_HOST.matcher(host).results().map(found -> found.group(1)).findFirst();
+        return port.or(() -> written).or(() -> defaultPort).map("http://localhost:"::concat).orElse("");
     }
 
     /** Removes the hosts from a draft's URLs, and comments out the requests to other servers. */
@@ -78,7 +90,7 @@ public record OwnServer(Optional<String> port, String contextPath, List<HttpRout
         RequestDraft localized = draft.with(requests);
         long routed = countRouted(localized.active().stream().map(DraftRequest::message).toList(),
                 new Shift(shift.removed - applied.removed, shift.prefix));
-        return new Localized(localized, baseUrl(shift.prefix), routed);
+        return new Localized(localized, baseUrl(host) + shift.prefix, routed);
     }
 
     /**
@@ -114,7 +126,7 @@ public record OwnServer(Optional<String> port, String contextPath, List<HttpRout
     }
 
     private boolean hasOwnPort(String host) {
-        return port.map(own -> host.endsWith(":" + own)).orElse(host.startsWith("localhost"));
+        return port.or(() -> defaultPort).map(own -> host.endsWith(":" + own)).orElse(host.startsWith("localhost"));
     }
 
     private static DraftMessage local(DraftRequest request, Matcher url) {
