@@ -98,6 +98,32 @@ class RequestSearchTest {
     }
 
     @Test
+    void anIdThatNoRequestCreatesGetsACopyOfTheCreatingRequest() throws IOException {
+        write("api.http", """
+                @first = 1
+                POST /wallets
+
+                {"userId": "blue", "email": "a@b.org", "number": 7, "iban": "DE02", "currencyCode": "EUR", "bankId": 4}
+
+                ###
+                POST /wallets/1/transfers
+
+                {"destinationWalletId": 2}
+
+                ###
+                GET /wallets/{{first}}
+                """);
+        String text = draft(project).text();
+        assertHas(text, "POST /wallets/{{walletId}}/transfers", "{\"destinationWalletId\": {{walletId2}}}",
+                "GET /wallets/{{walletId}}\n", """
+                        {"userId": "blue2", "email": "2a@b.org", "number": 8, "iban": "DE02", "currencyCode": "EUR", \
+                        "bankId": 4}
+
+                        > {% client.global.set("walletId2", response.body.id); %}""");
+        HttpFile.parse("requests.http", text);
+    }
+
+    @Test
     void aPartnersCollectionIsSkipped() throws IOException {
         write("src/main/java/Notes.java", CONTROLLER);
         write("a.json", collection("https://bank.example/charges"));

@@ -2,6 +2,7 @@ package dev.heddle.cli.init.draft;
 
 import dev.heddle.cli.init.document.DataTree;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,8 @@ public final class IdLinks {
     private final Map<Integer, List<ReplyCapture>> added = new LinkedHashMap<>();
     /** The distinct stale ids of each noun, in order. */
     private final Map<String, List<String>> staleIds = new LinkedHashMap<>();
+    /** The requests that would create the ids which no request creates, by the index of the request to follow. */
+    private final Map<Integer, List<DraftRequest>> missingCreators = new HashMap<>();
 
     private IdLinks(RequestDraft draft) {
         this.draft = draft;
@@ -45,6 +48,17 @@ public final class IdLinks {
 
     /** Returns a draft, whose targets must be paths, with its ids linked and its requests in an order that works. */
     public static RequestDraft link(RequestDraft draft) {
+        // The first pass only finds out how many things of each kind are needed.
+        IdLinks links = of(of(draft).withMissingCreators());
+        links.added.forEach((index, captures) -> {
+            DraftRequest creator = links.requests.get(index);
+            links.requests.set(index,
+                    creator.withCaptures(Stream.concat(creator.captures().stream(), captures.stream()).toList()));
+        });
+        return RequestOrder.of(new RequestDraft(draft.origin(), links.variables, links.requests));
+    }
+
+    private static IdLinks of(RequestDraft draft) {
         IdLinks links = new IdLinks(draft);
         for (int i = 0; i < links.requests.size(); i++) {
             DraftRequest request = links.requests.get(i);
@@ -52,12 +66,16 @@ public final class IdLinks {
                 links.requests.set(i, request.with(links.linked(i, request.message())));
             }
         }
-        links.added.forEach((index, captures) -> {
-            DraftRequest creator = links.requests.get(index);
-            links.requests.set(index,
-                    creator.withCaptures(Stream.concat(creator.captures().stream(), captures.stream()).toList()));
-        });
-        return RequestOrder.of(new RequestDraft(draft.origin(), links.variables, links.requests));
+        return links;
+    }
+
+    private RequestDraft withMissingCreators() {
+        List<DraftRequest> all = new ArrayList<>();
+        for (int i = 0; i < draft.requests().size(); i++) {
+            all.add(draft.requests().get(i));
+            all.addAll(missingCreators.getOrDefault(i, List.of()));
+        }
+        return draft.with(all);
     }
 
     static boolean expectsSuccess(DraftRequest request) {
@@ -105,14 +123,29 @@ public final class IdLinks {
         }
         String noun = pathOf(creators.get(0)).noun().orElseThrow();
         List<String> ids = staleIds.computeIfAbsent(noun, any -> new ArrayList<>());
-        if (!ids.contains(id)) {
-            ids.add(id);
+        // A variable and its value are the same id.
+        String value = Placeholders.in(id).stream().findFirst().map(variables::get).orElse(id);
+        if (!ids.contains(value)) {
+            ids.add(value);
         }
-        int instance = Math.min(ids.indexOf(id), creators.size() - 1);
+        int instance = ids.indexOf(value);
+        if (instance >= creators.size()) {
+            repeatLast(creators, instance + 1);
+            return Optional.empty();
+        }
         String variable = Nouns.variable(noun, "id") + (instance == 0 ? "" : instance + 1);
         String fallback = Placeholders.in(id).stream().findFirst().map(name -> variables.getOrDefault(name, "1"))
                 .orElse(id);
         return Optional.of(capture(creators.get(instance), variable, ReplyCapture.Guess.ofId(noun, fallback), "id"));
+    }
+
+    /** Records copies of the last of some creating requests, until there are as many as needed. */
+    private void repeatLast(List<Integer> creators, int needed) {
+        int last = creators.get(creators.size() - 1);
+        List<DraftRequest> copies = missingCreators.computeIfAbsent(last, any -> new ArrayList<>());
+        for (int number = creators.size() + copies.size() + 1; number <= needed; number++) {
+            copies.add(RepeatedCreation.of(draft.requests().get(last), number));
+        }
     }
 
     private String linkToken(int user, String header) {
