@@ -124,6 +124,30 @@ class RequestSearchTest {
     }
 
     @Test
+    void anIdWithAnotherNounComesFromTheRequestThatRepliesWithAnId() throws IOException {
+        String creation = """
+                    post:
+                      requestBody: {content: {application/json: {schema: {properties: {ownerId: {type: string}}}}}}
+                      responses: {'201': {content: {application/json: {schema: {properties: {id: {type: string}}}}}}}
+                """;
+        String document = """
+                openapi: 3.0.3
+                paths:
+                  /query/task-info/{id}: {get: {}}
+                  /progress/{trackingId}: {get: {}}
+                  /balances/{ownerId}: {get: {}}
+                  /carts/{cartId}: {put: {}, get: {}}
+                  /command/add-task:
+                """ + creation;
+        write("api.yaml", document);
+        assertHas(draft(project).text(), "set(\"taskId\", response.body.id)", "GET /query/task-info/{{taskId}}",
+                "GET /progress/{{taskId}}", "GET /balances/{{ownerId}}", "GET /carts/{{cartId}}");
+
+        write("api.yaml", document + "  /tags:\n" + creation);
+        assertHas(draft(project).text(), "GET /query/task-info/{{taskId}}", "GET /progress/{{trackingId}}");
+    }
+
+    @Test
     void aPartnersCollectionIsSkipped() throws IOException {
         write("src/main/java/Notes.java", CONTROLLER);
         write("a.json", collection("https://bank.example/charges"));

@@ -41,6 +41,19 @@ record ApiResources(List<ApiOperation> operations, ApiLogin login) {
                 .or(() -> creator(operation -> noun(operation).toLowerCase(Locale.ROOT).endsWith(wanted)));
     }
 
+    /** Returns the operations that create things without needing another thing, other than the login's user. */
+    List<ApiOperation> topLevelCreators() {
+        return operations.stream().filter(this::creates)
+                .filter(operation -> !operation.path().hasValues() && !login.isPart(operation)).toList();
+    }
+
+    /** Returns true if a POST or a PUT at or below a path may create a thing with an id that the client chooses. */
+    boolean isWrittenAt(UrlPath path) {
+        return operations.stream().filter(operation -> operation.has("POST") || operation.has("PUT"))
+                .map(ApiOperation::path).filter(other -> other.size() >= path.size())
+                .anyMatch(other -> other.first(path.size()).shape().equals(path.shape()));
+    }
+
     /** Prefers the registration, because a client may usually change only its own user, and then a short path. */
     private Optional<ApiOperation> creator(Predicate<ApiOperation> wanted) {
         return operations.stream().filter(this::creates).filter(wanted).min(Comparator

@@ -168,10 +168,13 @@ public final class OpenApiRequests {
     }
 
     private void capture(ApiOperation operation, Call call, String variable, Guess guess, String usual) {
-        DataTree mediaType = document.reply(operation).get("content").members().values().stream().findFirst()
-                .orElse(DataTree.MISSING);
         captures.computeIfAbsent(call, any -> new LinkedHashMap<>()).putIfAbsent(variable,
-                ReplyCapture.guessed(variable, guess, document.outline(mediaType), usual));
+                ReplyCapture.guessed(variable, guess, replyOutline(operation), usual));
+    }
+
+    private DataTree replyOutline(ApiOperation operation) {
+        return document.outline(document.reply(operation).get("content").members().values().stream().findFirst()
+                .orElse(DataTree.MISSING));
     }
 
     /** The values of one request. */
@@ -254,8 +257,33 @@ public final class OpenApiRequests {
                     .filter(named -> parent.noun().filter(noun -> Nouns.isKindOf(noun, resources.noun(named)))
                             .isEmpty())
                     .or(() -> resources.creatorAt(parent)).or(() -> parent.noun().flatMap(resources::creatorOf))
+                    .or(() -> likelyCreator(name, parent))
                     .filter(any -> !document.schema(parameter.get("schema")).has("enum"));
             return creator.flatMap(found -> reference(found, name)).orElseGet(() -> chosen(name, parent, parameter));
+        }
+
+        /**
+         * Returns the source of an id whose path has a noun that no operation creates, such as {@code /task-info/{id}}.
+         * That is an operation which replies with an id, if its noun begins the path's noun, or if no other
+         * operation creates anything.
+         */
+        private Optional<ApiOperation> likelyCreator(String name, UrlPath parent) {
+            boolean isId = name.matches("(?i)(uu)?id") || Nouns.ofIdName(name).isPresent();
+            if (!isId || resources.isWrittenAt(operation.path().first(parent.size() + 1))) {
+                return Optional.empty();
+            }
+            List<ApiOperation> creators = resources.topLevelCreators();
+            String wanted = Nouns.ofIdName(name).or(parent::noun).orElse("");
+            return creators.stream()
+                    .filter(creator -> creators.size() == 1 || wanted.matches(resources.noun(creator) + "[A-Z].*"))
+                    .filter(creator -> issuesId(creator, name)).findFirst();
+        }
+
+        /** Returns true if an operation replies with an id, and does not receive the wanted one from the client. */
+        private boolean issuesId(ApiOperation creator, String wanted) {
+            boolean receivesId =
+                    document.body(creator).filter(body -> document.outline(body.getValue()).has(wanted)).isPresent();
+            return !receivesId && Guess.ofId(resources.noun(creator), "1").findIn(replyOutline(creator)).isPresent();
         }
 
         /** Returns a variable for an id that the client chooses, as for the carts of an event-sourced service. */
