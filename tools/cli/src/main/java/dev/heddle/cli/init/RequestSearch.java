@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 /** The search for a service's requests in its project. */
 public final class RequestSearch {
     private static final Pattern OPENAPI = Pattern.compile("(?m)(^|\")(openapi|swagger)\"?\\s*:\\s*[\"']?[23]\\.");
+    /** Matches a sign of a Postman file. A collection in the format 1 need not mention Postman. */
+    private static final Pattern POSTMAN = Pattern.compile("postman|\"collectionId\"");
     private static final Pattern LOCAL = Pattern.compile("(?i)local|dev|default");
     private static final long MAX_BYTES = 10_000_000;
 
@@ -171,8 +173,11 @@ public final class RequestSearch {
         Map<Path, DataTree> documents = new LinkedHashMap<>();
         for (Path file : module.root().filesWithTests(".*\\.(json|postman_\\w+)")) {
             String text = read(file);
-            if (text.contains("postman")) {
+            if (POSTMAN.matcher(name(file)).find() || POSTMAN.matcher(text).find()) {
                 documents.put(file, DataTree.ofBody(text));
+            }
+            if (name(file).contains("postman_collection") && !PostmanCollection.isCollection(documents.get(file))) {
+                skipped.add(name(file) + ", but cannot read it as a Postman collection; export it in the format 2.1");
             }
         }
         List<DataTree> environments = documents.values().stream().filter(one -> one.get("values").isList()).toList();

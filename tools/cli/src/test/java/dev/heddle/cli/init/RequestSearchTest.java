@@ -39,7 +39,7 @@ class RequestSearchTest {
 
     /** Each directory is a project, and the file beside it has the requests that are expected. */
     @ParameterizedTest
-    @ValueSource(strings = {"postman", "openapi", "swagger", "joined"})
+    @ValueSource(strings = {"postman", "postman1", "openapi", "swagger", "joined"})
     void aProjectsRequestsAreConverted(String name) throws IOException {
         String text = draft(PROJECTS.resolve(name)).text();
         assertEquals(Files.readString(PROJECTS.resolve(name + ".expected")), text);
@@ -145,6 +145,14 @@ class RequestSearchTest {
 
         write("api.yaml", document + "  /tags:\n" + creation);
         assertHas(draft(project).text(), "GET /query/task-info/{{taskId}}", "GET /progress/{{trackingId}}");
+    }
+
+    @Test
+    void anUnreadableCollectionIsNamed() throws IOException {
+        write("notes.postman_collection", "{\"requests\": [");
+        RequestSearch search = search(project);
+        search.find();
+        assertHas(search.skipped().toString(), "notes.postman_collection, but cannot read it");
     }
 
     @Test

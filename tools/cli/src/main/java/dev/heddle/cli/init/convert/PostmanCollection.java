@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Converts a Postman collection in the format 2.0 or 2.1. */
+/** Converts a Postman collection in the format 1, 2.0 or 2.1. */
 public final class PostmanCollection {
     private static final Pattern PATH_VARIABLE = Pattern.compile("(?<=/):([a-zA-Z_][\\w-]*)");
     private static final Pattern OUTSIDE_VARIABLES = Pattern.compile("(\\{\\{[^}]*}})|[^{]+");
@@ -34,7 +34,7 @@ public final class PostmanCollection {
     private PostmanCollection() {}
 
     public static boolean isCollection(DataTree document) {
-        return document.get("info").exists() && document.get("item").isList();
+        return document.get("info").exists() && document.get("item").isList() || PostmanUpgrade.isNeededBy(document);
     }
 
     /**
@@ -43,7 +43,8 @@ public final class PostmanCollection {
      */
     public static RequestDraft convert(String name, DataTree collection, DataTree environment) {
         PostmanCollection converter = new PostmanCollection();
-        converter.add(collection, DataTree.MISSING);
+        converter.add(PostmanUpgrade.isNeededBy(collection) ? PostmanUpgrade.of(collection) : collection,
+                DataTree.MISSING);
         converter.variables.putAll(PostmanVariables.of(environment.get("values")));
         return new RequestDraft("the Postman collection " + name, converter.variables, converter.requests);
     }
