@@ -112,6 +112,20 @@ class InitCommandTest {
     }
 
     @Test
+    void anExistingScenarioDecidesOnTheRequestFile() throws IOException {
+        application("");
+        write("api.http", "POST /notes\n\n###\nGET /notes/17\n");
+        write(SCENARIO, scenario(""));
+        assertTrue(firstScenario("").requests() instanceof NewFile);
+
+        write("api.http", "GET /notes\n");
+        assertEquals(Path.of(REQUESTS), firstScenario("").requestFile());
+
+        write(SCENARIO, "// .requests(\"old.http\")\n/* .requests(\"older.http\") */.requests(\"my.http\", \"dev\")");
+        assertEquals(Path.of("my.http"), firstScenario("").requestFile());
+    }
+
+    @Test
     void theSuggestionsInTheScenarioCompile() throws IOException {
         application("");
         compile(write(SCENARIO, scenario("url = ${JDBC_URL}", "postgresql-42.7.jar").replaceAll("// +\\.", ".")));

@@ -12,12 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A starter scenario in a project's own language. It needs no property, as it has a request file. */
 public final class FirstScenario {
     private static final int CLUSTER_NODES = 3;
+    /** Matches a comment, or a call that adds a request file. The group is the file. */
+    private static final Pattern COMMENT_OR_REQUESTS =
+            Pattern.compile("(?s)(?<!:)//[^\n]*|(?<!\\S)/\\*.*?\\*/|\\.requests\\(\\s*\"([^\"]+)\"\\s*[,)]");
     private static final String SCALA = """
             import dev.heddle.api.{Fault, Scenario}
             %simport dev.heddle.scaladsl._
@@ -73,12 +79,27 @@ public final class FirstScenario {
         addServers();
         addNodes(service.module.systemProperties());
         search = new RequestSearch(service);
-        requests = search.find();
+        requests = keptRequests(search.find());
         findings.addAll(search.skipped());
         if (!search.contextPath().isEmpty()) {
             findings.add("the context path " + search.contextPath());
         }
         addScenario();
+    }
+
+    /** Returns the request file that an existing scenario names, whatever else the project has by now. */
+    private FoundRequests keptRequests(FoundRequests found) throws IOException {
+        String kept = BuiltModule.read(service.module.project().resolve(file().path()));
+        Optional<Path> named = COMMENT_OR_REQUESTS.matcher(kept).results().map(match -> match.group(1))
+                .filter(Objects::nonNull).findFirst().map(Path::of);
+        if (named.isEmpty()) {
+            return found;
+        }
+        // The draft is still needed to write this file again, and to correct it while it is unedited.
+        if (found instanceof NewFile && named.get().normalize().equals(newRequestFile().normalize())) {
+            return found;
+        }
+        return new UsableFile(named.get());
     }
 
     public RequestSearch search() {
@@ -91,7 +112,11 @@ public final class FirstScenario {
 
     /** Returns the scenario's request file, relative to the project. */
     public Path requestFile() {
-        return requests instanceof UsableFile usable ? usable.path() : file().path().resolveSibling("requests.http");
+        return requests instanceof UsableFile usable ? usable.path() : newRequestFile();
+    }
+
+    private Path newRequestFile() {
+        return file().path().resolveSibling("requests.http");
     }
 
     /** Returns false if the request file has nothing to send, and the scenario therefore does not use it yet. */
