@@ -65,6 +65,12 @@ final class FirstRun {
         }
         report = new Report(report.exit, located(report.requests));
         report.requests.table(scenario.requestFile()).forEach(output::verbatim);
+        if (report.exit == ExitCode.OK && report.requests.haveAllFailed()) {
+            output.line("the service starts, but " + report.requests.summary() + ", so a search would check nothing");
+            output.line(report.requests.remedy() + "; the requests are in " + scenario.requestFile()
+                    + ", and this command checks them again");
+            return new Report(ExitCode.INCONCLUSIVE, report.requests);
+        }
         advise(report);
         return report;
     }

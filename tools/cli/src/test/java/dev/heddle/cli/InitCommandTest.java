@@ -87,6 +87,18 @@ class InitCommandTest {
 
     @Test
     @Tag("long")
+    void aFirstRunInWhichNoRequestSucceedsIsInconclusive() throws IOException {
+        application(NOTES);
+        write("api.http", "GET /tags\n");
+
+        String output = heddle(ExitCode.INCONCLUSIVE, "init");
+
+        assertHas(output, "0 of 1 request succeeded", "check the paths");
+        assertFalse(output.contains("search for failures"), output);
+    }
+
+    @Test
+    @Tag("long")
     void theRequestsComeFromTheDocumentThatTheServiceServes() throws IOException {
         application(NOTES);
         Files.createDirectory(project.resolve("springdoc-openapi-common-2.8.jar"));

@@ -27,6 +27,7 @@ public record RequestOutcomes(List<Row> rows, Map<String, Integer> lines) {
     private static final String INDENT = " ".repeat(7);
     private static final int SHOWN_CHARACTERS = 200;
     private static final int FIRST_ERROR_STATUS = 400;
+    private static final int FIRST_SERVER_ERROR_STATUS = 500;
 
     /**
      * The outcome of one request.
@@ -68,6 +69,24 @@ public record RequestOutcomes(List<Row> rows, Map<String, Integer> lines) {
 
     public boolean haveAllSucceeded() {
         return rows.stream().allMatch(Row::hasSucceeded);
+    }
+
+    public boolean haveAllFailed() {
+        return !rows.isEmpty() && rows.stream().noneMatch(Row::hasSucceeded);
+    }
+
+    /** Returns the likely fix if all requests have failed. The first reply decides, as the others may depend on it. */
+    public String remedy() {
+        int status = rows.stream().mapToInt(Row::status).filter(one -> one > 0).findFirst().orElse(0);
+        if (status >= FIRST_SERVER_ERROR_STATUS) {
+            return "check the service's tables and settings in the scenario";
+        }
+        return switch (status) {
+            case 0 -> "check that the service opens an HTTP port";
+            case 401, 403 -> "add a request that logs in, and send its token with the others";
+            case 404, 405 -> "check the paths, which may lack a prefix such as /api";
+            default -> "correct the first request, as its reply suggests";
+        };
     }
 
     /** Returns the successful replies, by the index of their request. */
