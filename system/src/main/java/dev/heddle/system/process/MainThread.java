@@ -145,6 +145,10 @@ final class MainThread {
 
     private void blameScenarioIfStarting(Throwable thrown) {
         if (isStarting() && mayAlwaysFail()) {
+            Optional<String> description = SpringFailureReport.descriptionIn(port.log().recent());
+            if (description.isPresent()) {
+                throw HookError.described(hook(), thrown, description.get());
+            }
             String output = recentOutput(port, "");
             throw output.isEmpty() ? HookError.threw(hook(), thrown) : HookError.threw(hook(), thrown, output);
         }

@@ -137,7 +137,7 @@ final class FirstRun {
         if (result.verdict().exit() == ExitCode.OK || hasOnlyCheckedTooLittle(result)) {
             return ExitCode.OK;
         }
-        output.remark(result.verdict().reason());
+        output.wrappedRemark(result.verdict().reason());
         result.cases().forEach(one -> one.body().forEach(output::note));
         return result.verdict().exit();
     }

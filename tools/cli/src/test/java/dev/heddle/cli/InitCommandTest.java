@@ -72,6 +72,20 @@ class InitCommandTest {
 
     @Test
     @Tag("long")
+    void springsDescriptionReplacesItsException() throws IOException {
+        application("""
+                System.out.println("APPLICATION FAILED TO START");
+                System.out.println("Description:\\nShop required a bean.\\nAction:\\nAdd it.");
+                if (a.length == 0) throw new IllegalStateException("Unsatisfied dependency");""");
+
+        String output = heddle(ExitCode.USAGE, "init");
+
+        assertHas(output, "startup of n1 failed: Shop required a bean");
+        assertFalse(output.contains("Unsatisfied"), output);
+    }
+
+    @Test
+    @Tag("long")
     void eachRequestIsShownWithItsStatusAfterItsCapturesAreCorrected() throws IOException {
         application(NOTES);
         write("api.http", "GET /notes/17\n\n###\nPOST /notes\n\n###\nPUT /notes/17\n");

@@ -35,6 +35,11 @@ public final class HookError extends VirtualMachineError {
         return new HookError(threw(hook, thrown).getMessage() + "; " + remedy, thrown);
     }
 
+    /** @param description the application's own account of the exception, which replaces the exception's text */
+    public static HookError described(String hook, Throwable thrown, String description) {
+        return new HookError(hook + " failed: " + description, UnreadableException.unlessReadable(thrown));
+    }
+
     /** Returns the error for a hook that returned an invalid result instead of throwing. */
     public static HookError wrong(String hook, String did) {
         return new HookError(hook + " " + did, null);
@@ -54,7 +59,19 @@ public final class HookError extends VirtualMachineError {
     }
 
     private static String located(Throwable thrown) {
-        return thrown + topFrame(thrown);
+        return withoutMessageOfCause(thrown) + topFrame(thrown);
+    }
+
+    /** Returns an exception's text without a final copy of its cause's message, as the cause is shown next. */
+    private static String withoutMessageOfCause(Throwable thrown) {
+        String text = thrown.toString();
+        Throwable cause = CauseChain.causeOf(thrown);
+        // A cause that is quoted with its class is not shown again.
+        if (cause == null || text.contains(cause.toString())) {
+            return text;
+        }
+        String copy = ": " + cause.getMessage();
+        return text.endsWith(copy) ? text.substring(0, text.length() - copy.length()) : text;
     }
 
     /** Returns the first frame outside the JDK. */

@@ -28,6 +28,14 @@ class HookErrorTest {
     }
 
     @Test
+    void aMessageThatAWrapperRepeatsIsShownOnce() {
+        Throwable root = withoutStack(new Error("no bean of type Clock"));
+        assertEquals("com.example.ShopScenario.define threw java.lang.Exception: cannot create Shop, caused by"
+                + " java.lang.Error: no bean of type Clock",
+                message(withoutStack(new Exception("cannot create Shop: no bean of type Clock", root))));
+    }
+
+    @Test
     void allCausesAreNamedOnce() {
         Throwable root = withoutStack(new Error("db.url is missing"));
         Throwable wrapper = withoutStack(new Exception(root));
