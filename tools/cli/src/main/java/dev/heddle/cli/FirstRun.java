@@ -156,13 +156,10 @@ final class FirstRun {
         return new ForkedJvm(ForkedJvm.Host.in(Path.of("")), Launch.classPath(), options);
     }
 
-    private void advise(Report report) {
+    private void advise(Report report) throws IOException {
         if (report.exit != ExitCode.OK) {
             output.line("the first run did not pass; edit " + scenario.file().path() + ", and run this command again:");
-            output.line("  for a missing setting, add .env(NAME, VALUE) or .property(NAME, VALUE) to the process");
-            output.line("  for a missing server, add .uses(...) with Postgres, Kafka or an HttpService");
-            output.line("  for a missing table, add .script(FILE) to the database");
-            output.line("  for an invalid request, edit the line that the error names");
+            scenario.startupHints().lines().forEach(hint -> output.line("  " + hint));
         } else if (report.requests.rows().isEmpty()) {
             output.line("the service starts, but the scenario sends nothing yet");
         } else {

@@ -63,7 +63,8 @@ class InitCommandTest {
     @Tag("long")
     void theFirstRunShowsTheApplicationsOwnError() throws IOException {
         application("if (System.getenv(\"SHOP_KEY\") == null) throw new IllegalStateException(\"set SHOP_KEY\");");
-        assertHas(heddle(ExitCode.USAGE, "init"), "IllegalStateException: set SHOP_KEY", "add .env(NAME, VALUE)");
+        assertHas(heddle(ExitCode.USAGE, "init"), "IllegalStateException: set SHOP_KEY", "add .env(NAME, VALUE)",
+                "does not set: SHOP_KEY");
 
         write(SCENARIO, Files.readString(project.resolve(SCENARIO)).replace("main)", "main).env(\"SHOP_KEY\", \"k\")"));
         assertHas(heddle(ExitCode.OK, "init"), "the service starts", "uncomment .requests",

@@ -89,8 +89,7 @@ public final class FirstScenario {
 
     /** Returns the request file that an existing scenario names, whatever else the project has by now. */
     private FoundRequests keptRequests(FoundRequests found) throws IOException {
-        String kept = BuiltModule.read(service.module.project().resolve(file().path()));
-        Optional<Path> named = COMMENT_OR_REQUESTS.matcher(kept).results().map(match -> match.group(1))
+        Optional<Path> named = COMMENT_OR_REQUESTS.matcher(savedText()).results().map(match -> match.group(1))
                 .filter(Objects::nonNull).findFirst().map(Path::of);
         if (named.isEmpty()) {
             return found;
@@ -100,6 +99,15 @@ public final class FirstScenario {
             return found;
         }
         return new UsableFile(named.get());
+    }
+
+    /** Returns the scenario as it is on disk, or an empty string if it is not yet written. */
+    private String savedText() throws IOException {
+        return BuiltModule.read(service.module.project().resolve(file().path()));
+    }
+
+    public StartupHints startupHints() throws IOException {
+        return new StartupHints(service.sources, savedText());
     }
 
     public RequestSearch search() {

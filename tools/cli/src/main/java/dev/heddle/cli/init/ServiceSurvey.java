@@ -29,7 +29,7 @@ final class ServiceSurvey {
 
     final ApplicationConfig config;
     final BuiltModule module;
-    private final String sources;
+    final String sources;
     /** The configured values, followed by the files that may contain an address. */
     private final String addresses;
 

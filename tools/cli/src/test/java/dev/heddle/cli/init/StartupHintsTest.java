@@ -1,0 +1,20 @@
+package dev.heddle.cli.init;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+class StartupHintsTest {
+    @Test
+    void theVariablesThatTheScenarioDoesNotSetAreNamed() {
+        String sources = """
+                System.getenv("DEPLOYED"); System.getenv("DB_NAME"); System.getenv("DEPLOYED");
+                System.getenv("NODE_" + i); System.getenv().getOrDefault("PORT", "80"); sys.env.get("REGION")""";
+
+        String hints = new StartupHints(sources, ".env(\"DB_NAME\", \"shop\")").lines().toString();
+
+        assertTrue(hints.contains("does not set: DEPLOYED, PORT, REGION, for a missing server"), hints);
+        assertFalse(new StartupHints("", "").lines().toString().contains("does not set"));
+    }
+}
