@@ -37,6 +37,8 @@ final class FirstRun {
     private final FirstScenario scenario;
     private final Compiled compiled;
     private final Output output;
+    /** The errors that the child JVMs have reported, on which the hints depend. */
+    private final StringBuilder errors = new StringBuilder();
 
     /**
      * A compiled scenario.
@@ -119,7 +121,7 @@ final class FirstRun {
         Path file = Files.createTempFile("heddle-replies-", ".json");
         try {
             List<String> command = List.of(SendCommand.NAME, scenario.file().className(), file.toString());
-            int exit = jvm().runCommand(ForkedJvm.withClassPath(command, compiled.classPath), output::note);
+            int exit = jvm().runCommand(ForkedJvm.withClassPath(command, compiled.classPath), this::relay);
             if (exit != ExitCode.OK) {
                 return new Report(exit, RequestOutcomes.NONE);
             }
@@ -137,9 +139,15 @@ final class FirstRun {
         if (result.verdict().exit() == ExitCode.OK || hasOnlyCheckedTooLittle(result)) {
             return ExitCode.OK;
         }
+        errors.append(result.verdict().reason()).append('\n');
         output.wrappedRemark(result.verdict().reason());
-        result.cases().forEach(one -> one.body().forEach(output::note));
+        result.cases().forEach(one -> one.body().forEach(this::relay));
         return result.verdict().exit();
+    }
+
+    private void relay(String line) {
+        errors.append(line).append('\n');
+        output.note(line);
     }
 
     private static boolean hasOnlyCheckedTooLittle(RunResult result) {
@@ -159,7 +167,7 @@ final class FirstRun {
     private void advise(Report report) throws IOException {
         if (report.exit != ExitCode.OK) {
             output.line("the first run did not pass; edit " + scenario.file().path() + ", and run this command again:");
-            scenario.startupHints().lines().forEach(hint -> output.line("  " + hint));
+            scenario.startupHints().lines(errors.toString()).forEach(hint -> output.line("  " + hint));
         } else if (report.requests.rows().isEmpty()) {
             output.line("the service starts, but the scenario sends nothing yet");
         } else {

@@ -81,7 +81,7 @@ class InitCommandTest {
 
         String output = heddle(ExitCode.USAGE, "init");
 
-        assertHas(output, "startup of n1 failed: Shop required a bean");
+        assertHas(output, "startup of n1 failed: Shop required a bean", "spring.profiles.active");
         assertFalse(output.contains("Unsatisfied"), output);
     }
 

@@ -12,9 +12,22 @@ class StartupHintsTest {
                 System.getenv("DEPLOYED"); System.getenv("DB_NAME"); System.getenv("DEPLOYED");
                 System.getenv("NODE_" + i); System.getenv().getOrDefault("PORT", "80"); sys.env.get("REGION")""";
 
-        String hints = new StartupHints(sources, ".env(\"DB_NAME\", \"shop\")").lines().toString();
+        String hints = new StartupHints(sources, ".env(\"DB_NAME\", \"shop\")").lines("").toString();
 
         assertTrue(hints.contains("does not set: DEPLOYED, PORT, REGION, for a missing server"), hints);
-        assertFalse(new StartupHints("", "").lines().toString().contains("does not set"));
+        assertFalse(new StartupHints("", "").lines("").toString().contains("does not set"));
+    }
+
+    @Test
+    void theProfilesAreNamedIfABeanIsMissing() {
+        StartupHints hints = new StartupHints("""
+                @Profile("test")
+                @Profile("!cloud & !demo")
+                @Profile({"test", "dev | local"})""", "");
+
+        String missing = hints.lines("Shop required a bean of type 'Clock'").toString();
+
+        assertTrue(missing.contains("these profiles: test, dev, local, for a missing setting"), missing);
+        assertFalse(hints.lines("NullPointerException").toString().contains("profile"));
     }
 }
