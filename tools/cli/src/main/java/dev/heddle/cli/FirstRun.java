@@ -37,6 +37,8 @@ final class FirstRun {
     private final FirstScenario scenario;
     private final Compiled compiled;
     private final Output output;
+    /** The errors that the child JVMs have reported, on which the hints depend. */
+    private final StringBuilder errors = new StringBuilder();
 
     /**
      * A compiled scenario.
@@ -65,6 +67,12 @@ final class FirstRun {
         }
         report = new Report(report.exit, located(report.requests));
         report.requests.table(scenario.requestFile()).forEach(output::verbatim);
+        if (report.exit == ExitCode.OK && report.requests.haveAllFailed()) {
+            output.line("the service starts, but " + report.requests.summary() + ", so a search would check nothing");
+            output.line(report.requests.remedy() + "; the requests are in " + scenario.requestFile()
+                    + ", and this command checks them again");
+            return new Report(ExitCode.INCONCLUSIVE, report.requests);
+        }
         advise(report);
         return report;
     }
@@ -113,7 +121,7 @@ final class FirstRun {
         Path file = Files.createTempFile("heddle-replies-", ".json");
         try {
             List<String> command = List.of(SendCommand.NAME, scenario.file().className(), file.toString());
-            int exit = jvm().runCommand(ForkedJvm.withClassPath(command, compiled.classPath), output::note);
+            int exit = jvm().runCommand(ForkedJvm.withClassPath(command, compiled.classPath), this::relay);
             if (exit != ExitCode.OK) {
                 return new Report(exit, RequestOutcomes.NONE);
             }
@@ -131,9 +139,15 @@ final class FirstRun {
         if (result.verdict().exit() == ExitCode.OK || hasOnlyCheckedTooLittle(result)) {
             return ExitCode.OK;
         }
-        output.remark(result.verdict().reason());
-        result.cases().forEach(one -> one.body().forEach(output::note));
+        errors.append(result.verdict().reason()).append('\n');
+        output.wrappedRemark(result.verdict().reason());
+        result.cases().forEach(one -> one.body().forEach(this::relay));
         return result.verdict().exit();
+    }
+
+    private void relay(String line) {
+        errors.append(line).append('\n');
+        output.note(line);
     }
 
     private static boolean hasOnlyCheckedTooLittle(RunResult result) {
@@ -150,13 +164,10 @@ final class FirstRun {
         return new ForkedJvm(ForkedJvm.Host.in(Path.of("")), Launch.classPath(), options);
     }
 
-    private void advise(Report report) {
+    private void advise(Report report) throws IOException {
         if (report.exit != ExitCode.OK) {
             output.line("the first run did not pass; edit " + scenario.file().path() + ", and run this command again:");
-            output.line("  for a missing setting, add .env(NAME, VALUE) or .property(NAME, VALUE) to the process");
-            output.line("  for a missing server, add .uses(...) with Postgres, Kafka or an HttpService");
-            output.line("  for a missing table, add .script(FILE) to the database");
-            output.line("  for an invalid request, edit the line that the error names");
+            scenario.startupHints().lines(errors.toString()).forEach(hint -> output.line("  " + hint));
         } else if (report.requests.rows().isEmpty()) {
             output.line("the service starts, but the scenario sends nothing yet");
         } else {

@@ -63,11 +63,26 @@ class InitCommandTest {
     @Tag("long")
     void theFirstRunShowsTheApplicationsOwnError() throws IOException {
         application("if (System.getenv(\"SHOP_KEY\") == null) throw new IllegalStateException(\"set SHOP_KEY\");");
-        assertHas(heddle(ExitCode.USAGE, "init"), "IllegalStateException: set SHOP_KEY", "add .env(NAME, VALUE)");
+        assertHas(heddle(ExitCode.USAGE, "init"), "IllegalStateException: set SHOP_KEY", "add .env(NAME, VALUE)",
+                "does not set: SHOP_KEY");
 
         write(SCENARIO, Files.readString(project.resolve(SCENARIO)).replace("main)", "main).env(\"SHOP_KEY\", \"k\")"));
         assertHas(heddle(ExitCode.OK, "init"), "the service starts", "uncomment .requests",
                 "--add-opens=java.base/java.io=ALL-UNNAMED");
+    }
+
+    @Test
+    @Tag("long")
+    void springsDescriptionReplacesItsException() throws IOException {
+        application("""
+                System.out.println("APPLICATION FAILED TO START");
+                System.out.println("Description:\\nShop required a bean.\\nAction:\\nAdd it.");
+                if (a.length == 0) throw new IllegalStateException("Unsatisfied dependency");""");
+
+        String output = heddle(ExitCode.USAGE, "init");
+
+        assertHas(output, "startup of n1 failed: Shop required a bean", "spring.profiles.active");
+        assertFalse(output.contains("Unsatisfied"), output);
     }
 
     @Test
@@ -83,6 +98,18 @@ class InitCommandTest {
         assertFalse(output.contains("hunter2"), output);
         assertHas(Files.readString(project.resolve(REQUESTS)), "response.body.note.id");
         assertHas(heddle(ExitCode.OK, "init", "--json"), "\"line\":13", "\"status\":405,\"succeeded\":false");
+    }
+
+    @Test
+    @Tag("long")
+    void aFirstRunInWhichNoRequestSucceedsIsInconclusive() throws IOException {
+        application(NOTES);
+        write("api.http", "GET /tags\n");
+
+        String output = heddle(ExitCode.INCONCLUSIVE, "init");
+
+        assertHas(output, "0 of 1 request succeeded", "check the paths");
+        assertFalse(output.contains("search for failures"), output);
     }
 
     @Test
@@ -109,6 +136,20 @@ class InitCommandTest {
         Path edited = write(SCENARIO, "edited");
         assertHas(heddle(ExitCode.OK, "init", "--no-run"), "kept " + SCENARIO);
         assertEquals("edited", Files.readString(edited));
+    }
+
+    @Test
+    void anExistingScenarioDecidesOnTheRequestFile() throws IOException {
+        application("");
+        write("api.http", "POST /notes\n\n###\nGET /notes/17\n");
+        write(SCENARIO, scenario(""));
+        assertTrue(firstScenario("").requests() instanceof NewFile);
+
+        write("api.http", "GET /notes\n");
+        assertEquals(Path.of(REQUESTS), firstScenario("").requestFile());
+
+        write(SCENARIO, "// .requests(\"old.http\")\n/* .requests(\"older.http\") */.requests(\"my.http\", \"dev\")");
+        assertEquals(Path.of("my.http"), firstScenario("").requestFile());
     }
 
     @Test

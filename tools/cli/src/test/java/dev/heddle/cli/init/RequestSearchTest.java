@@ -39,7 +39,7 @@ class RequestSearchTest {
 
     /** Each directory is a project, and the file beside it has the requests that are expected. */
     @ParameterizedTest
-    @ValueSource(strings = {"postman", "openapi", "swagger", "joined"})
+    @ValueSource(strings = {"postman", "postman1", "openapi", "swagger", "joined"})
     void aProjectsRequestsAreConverted(String name) throws IOException {
         String text = draft(PROJECTS.resolve(name)).text();
         assertEquals(Files.readString(PROJECTS.resolve(name + ".expected")), text);
@@ -63,6 +63,96 @@ class RequestSearchTest {
         write("src/main/java/Notes.java", CONTROLLER);
         write("a.json", collection("{{APIURL}}/notes"));
         assertHas(draft(project).text(), "@baseUrl = /api\n", "POST {{baseUrl}}/notes");
+    }
+
+    @Test
+    void aPrefixThatTheRoutesLackIsRemovedOnlyBehindAGateway() throws IOException {
+        write("src/main/java/Notes.java", CONTROLLER);
+        write("a.json", collection("http://localhost:7070/shop/api/notes"));
+        assertHas(draft(project).text(), "the Postman collection", "/shop/api/notes\n");
+
+        write("a.json", collection("https://gateway.example/shop/api/notes"));
+        assertHas(draft(project).text(), "\nPOST /api/notes\n");
+
+        write("api.http", "POST http://localhost:7070/shop/api/notes\n");
+        assertEquals(new UsableFile(Path.of("api.http")), search(project).find());
+    }
+
+    @Test
+    void javalinHasItsContextPathInTheCode() throws IOException {
+        write("src/main/java/App.java", """
+                import io.javalin.Javalin;
+                class App { void start() {
+                    // config.router.contextPath = "/old";
+                    Javalin.create(config -> config.router.contextPath = "/api").get("/notes", Notes::all);
+                } }""");
+        assertHas(((NewFile) search(project, "javalin-6.3.0.jar").find()).draft().text(), "\nGET /api/notes\n");
+    }
+
+    @Test
+    void theAuthorsPortReplacesOnlyADefaultPort() throws IOException {
+        write("api.http", "POST /notes\nHost: localhost:8081\n\n###\nGET /notes/1\nHost: localhost:8081\n");
+        assertHas(springDraft("").text(), "@baseUrl = http://localhost:8081\n");
+        assertHas(springDraft("server.port=8085").text(), "@baseUrl = http://localhost:8085\n");
+        assertHas(springDraft("management.server.port=9090").text(), "@baseUrl = http://localhost:8080\n");
+    }
+
+    @Test
+    void anIdThatNoRequestCreatesGetsACopyOfTheCreatingRequest() throws IOException {
+        write("api.http", """
+                @first = 1
+                POST /wallets
+
+                {"userId": "blue", "email": "a@b.org", "number": 7, "iban": "DE02", "currencyCode": "EUR", "bankId": 4}
+
+                ###
+                POST /wallets/1/transfers
+
+                {"destinationWalletId": 2}
+
+                ###
+                GET /wallets/{{first}}
+                """);
+        String text = draft(project).text();
+        assertHas(text, "POST /wallets/{{walletId}}/transfers", "{\"destinationWalletId\": {{walletId2}}}",
+                "GET /wallets/{{walletId}}\n", """
+                        {"userId": "blue2", "email": "2a@b.org", "number": 8, "iban": "DE02", "currencyCode": "EUR", \
+                        "bankId": 4}
+
+                        > {% client.global.set("walletId2", response.body.id); %}""");
+        HttpFile.parse("requests.http", text);
+    }
+
+    @Test
+    void anIdWithAnotherNounComesFromTheRequestThatRepliesWithAnId() throws IOException {
+        String creation = """
+                    post:
+                      requestBody: {content: {application/json: {schema: {properties: {ownerId: {type: string}}}}}}
+                      responses: {'201': {content: {application/json: {schema: {properties: {id: {type: string}}}}}}}
+                """;
+        String document = """
+                openapi: 3.0.3
+                paths:
+                  /query/task-info/{id}: {get: {}}
+                  /progress/{trackingId}: {get: {}}
+                  /balances/{ownerId}: {get: {}}
+                  /carts/{cartId}: {put: {}, get: {}}
+                  /command/add-task:
+                """ + creation;
+        write("api.yaml", document);
+        assertHas(draft(project).text(), "set(\"taskId\", response.body.id)", "GET /query/task-info/{{taskId}}",
+                "GET /progress/{{taskId}}", "GET /balances/{{ownerId}}", "GET /carts/{{cartId}}");
+
+        write("api.yaml", document + "  /tags:\n" + creation);
+        assertHas(draft(project).text(), "GET /query/task-info/{{taskId}}", "GET /progress/{{trackingId}}");
+    }
+
+    @Test
+    void anUnreadableCollectionIsNamed() throws IOException {
+        write("notes.postman_collection", "{\"requests\": [");
+        RequestSearch search = search(project);
+        search.find();
+        assertHas(search.skipped().toString(), "notes.postman_collection, but cannot read it");
     }
 
     @Test
@@ -193,6 +283,11 @@ class RequestSearchTest {
 
     private static RequestDraft draft(Path directory) throws IOException {
         return ((NewFile) search(directory).find()).draft();
+    }
+
+    private RequestDraft springDraft(String properties) throws IOException {
+        write("application.properties", properties);
+        return ((NewFile) search(project, "spring-boot-3.5.0.jar").find()).draft();
     }
 
     private static RequestSearch search(Path directory, String... jars) throws IOException {
