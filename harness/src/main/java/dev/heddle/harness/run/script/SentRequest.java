@@ -95,7 +95,9 @@ final class SentRequest {
     }
 
     private Optional<HoldPoint> callPoint(Pending next) {
-        for (Call call : calls) {
+        // A driver may send BEGIN and a query without waiting. They share a reply, which is named after the query.
+        for (int i = calls.size() - 1; i >= 0; i--) {
+            Call call = calls.get(i);
             boolean isReply = call.reply() != null && call.reply().step() == next;
             boolean isRequest = call.request() != null && call.request().step() == next;
             if (call.cause() == cause && (isReply || isRequest)) {

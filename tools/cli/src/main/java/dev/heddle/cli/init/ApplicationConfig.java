@@ -37,7 +37,10 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
         REQUIRED_BY_CODE.matcher(sources).results().forEach(found -> read.require(found.group(1), guesses));
         if (module.uses("spring-boot")) {
             read.values.putAll(new SpringSettings(module).values(name -> read.require(name, guesses)));
-            return read;
+            // A Spring application may also have an actor system, with settings of its own.
+            if (module.files("application\\.conf").isEmpty()) {
+                return read;
+            }
         }
         try (URLClassLoader loader = module.resources()) {
             ConfigParseOptions options = ConfigParseOptions.defaults().setClassLoader(loader);
@@ -45,7 +48,7 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
             withoutDefault(all).forEach(name -> read.require(name, guesses));
             resolve(all, read.variables::get, name -> read.require(name, guesses))
                     .entrySet().stream().filter(setting -> !isDefault(setting.getValue()))
-                    .forEach(setting -> read.values.put(setting.getKey(), setting.getValue().unwrapped().toString()));
+                    .forEach(setting -> read.values.putIfAbsent(setting.getKey(), setting.getValue().unwrapped().toString()));
         } catch (ConfigException e) {
             throw new UsageException("cannot read the application's configuration: " + e.getMessage(), e);
         }
@@ -64,11 +67,13 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
 
     private static Config parse(BuiltModule module, ConfigParseOptions options) {
         Map<String, String> given = module.systemProperties();
+        // Spring's application.properties has placeholders that only Spring can resolve.
+        String standard = module.uses("spring-boot") ? "application.conf" : "application";
         Properties properties = new Properties();
         properties.putAll(given);
         return ConfigFactory.parseProperties(properties).withFallback(given.containsKey("config.file")
                 ? ConfigFactory.parseFile(module.project().resolve(given.get("config.file")).toFile(), options)
-                : ConfigFactory.parseResourcesAnySyntax(given.getOrDefault("config.resource", "application"), options));
+                : ConfigFactory.parseResourcesAnySyntax(given.getOrDefault("config.resource", standard), options));
     }
 
     /** Returns the essential variables that look optional, but are the only source of a setting. */

@@ -156,6 +156,20 @@ class RequestSearchTest {
     }
 
     @Test
+    void idsInDifferentRequestsShareOneThingSoThatTheyCanRace() throws IOException {
+        write("api.http", "POST /shows\n\n{}\n\n###\nPUT /shows/2/title\n\n{}\n\n###\nPUT /shows/7/price\n\n{}\n");
+        assertHas(draft(project).text(), "PUT /shows/{{showId}}/title", "PUT /shows/{{showId}}/price");
+    }
+
+    @Test
+    void aSpringServiceMayHaveItsDatabaseInTheSettingsOfItsActors() throws IOException {
+        write("application.properties", "server.port=${PORT:8080}");
+        write("application.conf", "db { host = db, url = \"jdbc:postgresql://\"${db.host}\":5432/shop\" }");
+        ServiceSurvey survey = ServiceSurvey.of(module(project, "spring-boot-3.5.0.jar", "postgresql-42.7.7.jar"));
+        assertEquals(Optional.of("jdbc:postgresql://db:5432/shop"), survey.postgres());
+    }
+
+    @Test
     void aPartnersCollectionIsSkipped() throws IOException {
         write("src/main/java/Notes.java", CONTROLLER);
         write("a.json", collection("https://bank.example/charges"));

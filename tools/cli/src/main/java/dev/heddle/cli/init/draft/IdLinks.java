@@ -40,6 +40,9 @@ public final class IdLinks {
     /** The requests that would create the ids which no request creates, by the index of the request to follow. */
     private final Map<Integer, List<DraftRequest>> missingCreators = new HashMap<>();
 
+    /** The stale id that each thing stands for, by the index of the request that uses it and by its noun. */
+    private final Map<List<Object>, Map<Integer, String>> instances = new HashMap<>();
+
     private IdLinks(RequestDraft draft) {
         this.draft = draft;
         requests = new ArrayList<>(draft.requests());
@@ -128,7 +131,13 @@ public final class IdLinks {
         if (!ids.contains(value)) {
             ids.add(value);
         }
-        int instance = ids.indexOf(value);
+        // Requests can race only if they share a thing, so a copy is made only if one request needs two things.
+        Map<Integer, String> taken = instances.computeIfAbsent(List.of(user, noun), any -> new HashMap<>());
+        int instance = Math.min(ids.indexOf(value), creators.size() - 1);
+        while (!taken.getOrDefault(instance, value).equals(value)) {
+            instance++;
+        }
+        taken.put(instance, value);
         if (instance >= creators.size()) {
             repeatLast(creators, instance + 1);
             return Optional.empty();
