@@ -19,6 +19,10 @@ record ProcessStarted(String subject) implements Obligation {
             // Another execution has shown that the symptom is harmless, such as a main method that awaits a shutdown.
             return Assessment.met(this);
         }
+        if (observed.has(cameUp) && !observed.texts(Remark.Topic.LIST_SURVEYED).isEmpty()) {
+            // The comparisons are the evidence, and each begins with a start that no fault disturbs.
+            return Assessment.met(this);
+        }
         long failed = failure.map(observed::count).orElse(0L);
         if (failed > 0 && failed >= observed.count(cameUp)) {
             String reason = subject + " did not come up in " + observed.share(failed) + ": " + failure.get().text();

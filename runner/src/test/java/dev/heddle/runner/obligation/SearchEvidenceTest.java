@@ -120,6 +120,15 @@ class SearchEvidenceTest {
     }
 
     @Test
+    void serialRunsShowThatAProcessStartsWhateverFaultsDoToIt() {
+        remarks.put(new Remark(Remark.Topic.NOT_UP, "n1", "it exited"), EXECUTIONS);
+        assertEquals(List.of(ObligationType.STARTED), unmet());
+
+        remarks.put(new Remark(Remark.Topic.LIST_SURVEYED, "starting again"), 1L);
+        assertEquals(List.of(), unmet());
+    }
+
+    @Test
     void listedRequestsOweTheirSerialRunsAndEachPlannedComparison() {
         hasList = true;
         assertEquals(List.of(ObligationType.COMPARED), unmet());

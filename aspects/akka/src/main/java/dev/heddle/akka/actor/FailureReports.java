@@ -108,8 +108,17 @@ final class FailureReports {
                         "create the scenario with Actors.cluster, or find the other nodes with NodeContext.ref",
                         thrown));
             }
-            port.failed(new Failure(actor.node().index(), actor.name(), root(thrown)));
+            port.failed(new Failure(actor.node().index(), actor.name(), reason(root(thrown))));
         }
+    }
+
+    /** Returns the exception for which a typed actor has stopped. Its wrapper has it as a field, and not as a cause. */
+    private static Throwable reason(Throwable thrown) {
+        if (isWrapper(thrown) && thrown instanceof scala.Product wrapper && wrapper.productArity() > 0
+                && wrapper.productElement(0) instanceof Throwable reason) {
+            return reason;
+        }
+        return thrown;
     }
 
     /** Returns the original exception, without the exceptions that Akka wraps around it. */

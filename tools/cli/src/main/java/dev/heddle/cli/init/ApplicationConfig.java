@@ -48,7 +48,8 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
             withoutDefault(all).forEach(name -> read.require(name, guesses));
             resolve(all, read.variables::get, name -> read.require(name, guesses))
                     .entrySet().stream().filter(setting -> !isDefault(setting.getValue()))
-                    .forEach(setting -> read.values.putIfAbsent(setting.getKey(), setting.getValue().unwrapped().toString()));
+                    .forEach(setting -> read.values.putIfAbsent(setting.getKey(),
+                            setting.getValue().unwrapped().toString()));
         } catch (ConfigException e) {
             throw new UsageException("cannot read the application's configuration: " + e.getMessage(), e);
         }
