@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The HTTP interface of a service, as its configuration, libraries and sources show it. */
@@ -17,6 +18,10 @@ record ServiceInterface(BuiltModule module, ApplicationConfig config) {
     private static final String CONTEXT_PATH = "server\\.(servlet\\.)?context-?path|spring\\.webflux\\.base-?path"
             + "|play\\.http\\.context|quarkus\\.http\\.root-path";
     private static final String SERVLET_PATH = "spring\\.mvc\\.servlet\\.path|quarkus\\.rest(easy)?\\.path";
+    private static final String OTHER_PORT = ".*(management|metrics|grpc|remote).*port";
+    /** Matches Javalin's setting, which is in the code. The group is the path. */
+    private static final Pattern JAVALIN_CONTEXT_PATH =
+            Pattern.compile("(?m)^[^/\n]*\\.contextPath\\s*=\\s*\"([^\"$]*)\"\\h*(?:[;)}]|//|$)");
     /** The usual paths of the OpenAPI document, by the pattern for the library that serves it. */
     private static final List<Map.Entry<String, List<String>>> DOCUMENT_PATHS = List.of(
             Map.entry("springdoc-openapi.*", List.of("/v3/api-docs")),
@@ -28,11 +33,11 @@ record ServiceInterface(BuiltModule module, ApplicationConfig config) {
             Map.entry("tapir-(swagger|redoc).*", List.of("/docs/docs.yaml")));
 
     OwnServer server() throws IOException {
-        String prefix = prefix(CONTEXT_PATH) + prefix(SERVLET_PATH);
         List<String> sources = new ArrayList<>();
         for (Path file : module.files(ServiceSurvey.SOURCE)) {
             sources.add(BuiltModule.read(file));
         }
+        String prefix = prefix(CONTEXT_PATH) + prefix(SERVLET_PATH) + javalinPrefix(sources);
         Map<String, String> routers = new HashMap<>();
         for (Path file : module.files("(.*\\.)?routes")) {
             routers.putIfAbsent(file.getFileName().toString(), BuiltModule.read(file));
@@ -40,7 +45,12 @@ record ServiceInterface(BuiltModule module, ApplicationConfig config) {
         String router = config.first("play\\.http\\.router").orElse("router.Routes");
         List<HttpRoute> routes =
                 SourceRoutes.in(sources, routers, router).stream().map(route -> route.below(prefix)).toList();
-        return new OwnServer(port(routes), prefix, routes);
+        Optional<String> port = port(routes);
+        if (config.first(OTHER_PORT).isPresent()) {
+            // A request for a port on which nothing listens could reach the other server.
+            port = port.or(this::defaultPort);
+        }
+        return new OwnServer(port, defaultPort(), prefix, routes);
     }
 
     /** Returns the paths at which the running service may serve an OpenAPI document. */
@@ -56,13 +66,25 @@ record ServiceInterface(BuiltModule module, ApplicationConfig config) {
     }
 
     private String prefix(String setting) {
-        return config.first(setting).map(path -> ("/" + path).replaceAll("/+", "/").replaceFirst("/$", "")).orElse("");
+        return config.first(setting).map(ServiceInterface::asPrefix).orElse("");
+    }
+
+    private String javalinPrefix(List<String> sources) {
+        if (!module.uses("javalin")) {
+            return "";
+        }
+        return sources.stream().flatMap(source -> JAVALIN_CONTEXT_PATH.matcher(source).results())
+                .map(found -> asPrefix(found.group(1))).findFirst().orElse("");
+    }
+
+    private static String asPrefix(String path) {
+        return ("/" + path).replaceAll("/+", "/").replaceFirst("/$", "");
     }
 
     /** Returns the port of the HTTP server. A service with several servers may name each port after its resource. */
     private Optional<String> port(List<HttpRoute> routes) {
         if (module.uses("spring-boot")) {
-            return config.first("server\\.port").or(() -> Optional.of("8080")).filter(port -> !port.equals("0"));
+            return config.first("server\\.port").filter(port -> !port.equals("0"));
         }
         Stream<String> resources = routes.stream().map(route -> route.target().replaceFirst("^/(\\w*).*", "$1"));
         return Stream.concat(Stream.of("http|server|rest"), resources.filter(name -> !name.isEmpty()))
@@ -70,7 +92,14 @@ record ServiceInterface(BuiltModule module, ApplicationConfig config) {
                         .first("(?!akka\\.|pekko\\.|.*(grpc|https|metrics|management|client|db|proxy|mail))"
                                 + ".*(" + name + ")[.-]?port")
                         .stream())
-                .filter(port -> port.matches("[1-9]\\d*")).findFirst()
-                .or(() -> module.version("play-server").map(any -> "9000"));
+                .filter(port -> port.matches("[1-9]\\d*")).findFirst();
+    }
+
+    private Optional<String> defaultPort() {
+        if (module.uses("spring-boot")) {
+            // The value 0 asks for a random port.
+            return config.first("server\\.port").isPresent() ? Optional.empty() : Optional.of("8080");
+        }
+        return module.version("play-server").map(any -> "9000");
     }
 }

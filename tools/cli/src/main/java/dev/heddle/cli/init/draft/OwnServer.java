@@ -15,18 +15,26 @@ import java.util.stream.Stream;
  * The HTTP server of the service. Other people's requests go to a deployment, perhaps through a gateway, and are
  * redirected to this server.
  *
+ * @param port the port that the configuration sets
+ * @param defaultPort the framework's port, which a profile or an option may replace on the author's machine
  * @param contextPath the prefix of all paths, or an empty string
  * @param routes the routes that are certain, with the context path
  */
-public record OwnServer(Optional<String> port, String contextPath, List<HttpRoute> routes) {
+public record OwnServer(Optional<String> port, Optional<String> defaultPort, String contextPath,
+        List<HttpRoute> routes) {
     /** Matches a URL. The groups are the host with its port, and the rest. */
     private static final Pattern URL = Pattern.compile(
             "(?s)(?:[\\w{}]+://)?(\\{\\{[^}]*}}(?=[a-zA-Z])|[^/?]*)(.*)");
+    /** Matches a host on the author's machine. The group is the port. */
+    private static final Pattern LOCAL_HOST =
+            Pattern.compile("(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0):(\\d+)");
     private static final int MAX_REMOVED_SEGMENTS = 2;
     private static final int MAX_NESTED_VARIABLES = 5;
 
     /** A change of all paths: the first segments are removed, and a prefix is added. */
     private record Shift(int removed, String prefix) {
+        static final Shift NONE = new Shift(0, "");
+
         String apply(String target) {
             return prefix + rest(target);
         }
@@ -40,13 +48,20 @@ public record OwnServer(Optional<String> port, String contextPath, List<HttpRout
     /**
      * A draft whose targets are paths.
      *
-     * @param prefix the part of the path that comes before each target
+     * @param baseUrl the text that comes before each target
+     * @param routed the number of requests for which this server has a route
      */
-    public record Localized(RequestDraft draft, String prefix) {}
+    public record Localized(RequestDraft draft, String baseUrl, long routed) {}
 
-    /** Returns the text that comes before a path with a prefix. */
-    public String baseUrl(String prefix) {
-        return port.map("http://localhost:"::concat).orElse("") + prefix;
+    /** Returns the text that comes before a path, or an empty string if the port is unknown. */
+    public String baseUrl() {
+        return baseUrl("");
+    }
+
+    /** Returns the base URL for requests that their author has sent to a host. */
+    private String baseUrl(String host) {
+        Optional<String> written = LOCAL_HOST.matcher(host).results().map(found -> found.group(1)).findFirst();
+        return port.or(() -> written).or(() -> defaultPort).map("http://localhost:"::concat).orElse("");
     }
 
     /** Removes the hosts from a draft's URLs, and comments out the requests to other servers. */
@@ -59,6 +74,7 @@ public record OwnServer(Optional<String> port, String contextPath, List<HttpRout
         String host = byHost.keySet().stream().max(Comparator.comparing((String name) -> hasOwnPort(name))
                 .thenComparing(name -> byHost.get(name).size())).orElse("");
         Shift shift = bestShift(byHost.getOrDefault(host, List.of()));
+        Shift applied = showsUnknownPrefix(host, shift) ? Shift.NONE : shift;
         List<DraftRequest> requests = new ArrayList<>();
         for (DraftRequest request : draft.requests()) {
             Matcher url = url(request, draft);
@@ -66,18 +82,23 @@ public record OwnServer(Optional<String> port, String contextPath, List<HttpRout
             if (followsLink(request, draft)) {
                 requests.add(request);
             } else if (url.group(1).equals(host) || url.group(1).isEmpty() || hasRoute(local, shift)) {
-                requests.add(request.with(local.withTarget(shift.rest(local.target()))));
+                requests.add(request.with(local.withTarget(applied.rest(local.target()))));
             } else {
                 requests.add(request.commentedOut("This request seems to go to another server."));
             }
         }
-        return new Localized(draft.with(requests), shift.prefix);
+        RequestDraft localized = draft.with(requests);
+        long routed = countRouted(localized.active().stream().map(DraftRequest::message).toList(),
+                new Shift(shift.removed - applied.removed, shift.prefix));
+        return new Localized(localized, baseUrl(host) + shift.prefix, routed);
     }
 
-    /** Returns the number of a draft's requests for which this server has a route. */
-    public long countRouted(Localized localized) {
-        return countRouted(localized.draft.active().stream().map(DraftRequest::message).toList(),
-                new Shift(0, localized.prefix));
+    /**
+     * Returns true if URLs have a prefix that the routes lack, although they pass no gateway. The service then adds the
+     * prefix in a way that the search for routes does not see.
+     */
+    private boolean showsUnknownPrefix(String host, Shift shift) {
+        return hasOwnPort(host) && shift.removed > 0 && shift.prefix.isEmpty();
     }
 
     /** Returns true if all of a draft's URLs lead to this server as they are. */
@@ -90,7 +111,9 @@ public record OwnServer(Optional<String> port, String contextPath, List<HttpRout
             }
             messages.add(local(request, url));
         }
-        return bestShift(messages).equals(new Shift(0, ""));
+        Shift shift = bestShift(messages);
+        return shift.equals(Shift.NONE) || addressed(draft).stream()
+                .allMatch(request -> showsUnknownPrefix(url(request, draft).group(1), shift));
     }
 
     private static List<DraftRequest> addressed(RequestDraft draft) {
@@ -103,7 +126,7 @@ public record OwnServer(Optional<String> port, String contextPath, List<HttpRout
     }
 
     private boolean hasOwnPort(String host) {
-        return port.map(own -> host.endsWith(":" + own)).orElse(host.startsWith("localhost"));
+        return port.or(() -> defaultPort).map(own -> host.endsWith(":" + own)).orElse(host.startsWith("localhost"));
     }
 
     private static DraftMessage local(DraftRequest request, Matcher url) {
