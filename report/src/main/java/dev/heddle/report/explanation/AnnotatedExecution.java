@@ -1,6 +1,8 @@
 package dev.heddle.report.explanation;
 
+import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.fault.Recover;
 import dev.heddle.harness.inject.phase.BeginRecovery;
 import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.inject.phase.NextRound;
@@ -32,6 +34,7 @@ import dev.heddle.harness.schedule.event.Run;
 import dev.heddle.harness.schedule.event.SpuriousWakeup;
 import dev.heddle.harness.schedule.event.StepId;
 import dev.heddle.harness.schedule.event.TaskKind;
+import dev.heddle.harness.schedule.event.TimerKind;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.Excerpt;
@@ -194,7 +197,7 @@ final class AnnotatedExecution implements StepListener {
     /** Describes the last two requests up to a step that were under way at once. One-way messages do not count. */
     Optional<String> overlapBefore(int step) {
         return Optional.ofNullable(overlaps.floorEntry(step)).map(Map.Entry::getValue)
-                .filter(pair -> !open.values().containsAll(pair))
+                .filter(pair -> !open.values().containsAll(pair) && step(step).nanos() != Event.UNTIMED)
                 .map(pair -> Secrets.mask(Excerpt.ofValue(pair.get(0)) + " overlaps " + Excerpt.ofValue(pair.get(1))));
     }
 
@@ -493,6 +496,14 @@ final class AnnotatedExecution implements StepListener {
         return isIntervention(step) && !event(step).faultFree() || has(step, Kind.FAILED_CALL);
     }
 
+    /** Returns true for a fault, but not for its end. */
+    boolean beginsFault(int step) {
+        Event event = event(step);
+        boolean isRepair = event instanceof Recover || event instanceof BeginRecovery
+                || event instanceof ExternalAction action && action.isRepair();
+        return isIntervention(step) && !event.faultFree() && !isRepair;
+    }
+
     /** Returns the step of the unanswered command that a violation refers to, or -1 if there is none. */
     int unanswered(Violation violation) {
         int step = unanswered.getOrDefault(violation.evidence().operation(), -1);
@@ -502,8 +513,20 @@ final class AnnotatedExecution implements StepListener {
     /** Returns true if a note is about a change to a value that the violation shows, or that its property reads. */
     boolean isShownBy(Violation violation, Note change) {
         List<String> shown = violation.evidence().values();
-        return change.kind() == Kind.CHANGE && (readIds.contains(change.about()) || shown.contains(change.about())
+        return change.kind() == Kind.CHANGE && (isRead(change) || shown.contains(change.about())
                 || shown.equals(change.clause().values()));
+    }
+
+    /** Returns true if the violated property is known to read a changed value. */
+    boolean isRead(Note change) {
+        return change.kind() == Kind.CHANGE && readIds.contains(change.about());
+    }
+
+    /** Returns true for a step of a process's main thread, which has the name of its node. */
+    boolean isOfMainThread(int step) {
+        boolean resumes = event(step) instanceof Run || event(step) instanceof Fire fire
+                && (fire.kind() == TimerKind.MAIN || fire.kind() == TimerKind.WAKE_UP);
+        return resumes && record().nodes().contains(owner(step));
     }
 
     boolean isOfService(int step) {

@@ -3,6 +3,7 @@ package dev.heddle.report.explanation;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,9 @@ public record Explanation(
         Optional<SideBySide> columns) {
     /** The number of steps up to which the {@link RequiredSteps} get context. */
     static final int MAX_STEPS = 16;
+
+    /** The number of steps of context that even a long list of required steps can get. */
+    private static final int MIN_CONTEXT = 6;
     /** The empty explanation, for executions that need none. */
     public static final Explanation NONE = new Explanation("", List.of(), List.of(), Conclusion.of());
 
@@ -78,6 +82,11 @@ public record Explanation(
     /** Creates an explanation with one column, and without an opening. */
     public Explanation(String headline, List<Line> failing, List<Line> passing, Conclusion conclusion) {
         this(headline, List.of(), failing, passing, conclusion, Optional.empty());
+    }
+
+    /** Returns the most steps that are told, given the required ones. */
+    static int maxSteps(Set<Integer> required) {
+        return Math.max(MAX_STEPS, required.size() + MIN_CONTEXT);
     }
 
     /** Returns a placeholder that says why no explanation is available. */

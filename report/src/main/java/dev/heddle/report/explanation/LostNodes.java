@@ -37,7 +37,10 @@ final class LostNodes {
     private Optional<String> neglect(String node, int crash) {
         long elapsedNanos = execution.step(end).nanos() - execution.step(crash).nanos();
         boolean wasMember = seenByOthers(node, Type.OBSERVATION).anyMatch(step -> step < crash);
-        if (!wasMember || elapsedNanos < REACTION_NANOS
+        boolean isDowned = sentences.steps().filter(step -> step > crash && step <= end)
+                .anyMatch(step -> sentences.of(step).effects().stream().anyMatch(
+                        effect -> effect.clause().values(Type.DOWNING).stream().anyMatch(Keys.mention(node))));
+        if (!wasMember || isDowned || elapsedNanos < REACTION_NANOS
                 || seenByOthers(node, Type.REMOVAL).anyMatch(step -> step > crash)) {
             return Optional.empty();
         }

@@ -161,7 +161,7 @@ public final class Narrator {
         execution.stepsCausedBy(ScriptClient.OF_PAIR.get(0)).findFirst().ifPresent(sent -> relevance.follow(sent, 2));
         required.removeIf(step -> reads.contains(step) && !failing.isAbsence(step) && step != stepOfViolation());
         SortedSet<Integer> told = relevance.choose(
-                required, Explanation.MAX_STEPS, step -> step >= firstRequest && !reads.contains(step));
+                required, Explanation.maxSteps(required), step -> step >= firstRequest && !reads.contains(step));
         failing.mergeAutocommits(told);
         List<String> ending = Stream.concat(stacks().stream(), violation.evidence().differences().stream()).toList();
         return new Explanation(violation.headline(), opening(Opening.lastEffect(failing, told)),
@@ -205,7 +205,7 @@ public final class Narrator {
         }
         int located = decisive.stream().limit(1).filter(step -> told.contains(step) && failing.of(step).isLocated())
                 .findFirst().orElse(-1);
-        boolean isInApplication = located >= 0 && !execution.isOfClient(located);
+        boolean isInApplication = located >= 0 && Opening.hasOwnLine(failing, located);
         return new Explanation(violation.headline(),
                 opening(isInApplication ? located : Opening.lastEffect(failing, told)),
                 new Lines(failing, told, contrast.map(found -> found.unique(told)).orElse(List.of())).all(),
@@ -240,7 +240,7 @@ public final class Narrator {
         relevance.addLandmarks(isContrasted);
         contrast.ifPresent(found -> found.addTo(relevance));
         relevance.spread();
-        SortedSet<Integer> told = relevance.choose(required, Explanation.MAX_STEPS, step -> true);
+        SortedSet<Integer> told = relevance.choose(required, Explanation.maxSteps(required), step -> true);
         failing.mergeAutocommits(told);
         told.addAll(required.stream().filter(given::contains).toList());
         return told;

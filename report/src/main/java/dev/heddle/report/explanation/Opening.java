@@ -1,11 +1,8 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.inject.ExternalAction;
-import dev.heddle.harness.inject.fault.Recover;
-import dev.heddle.harness.inject.phase.BeginRecovery;
-import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.support.text.Clause;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
@@ -32,10 +29,7 @@ final class Opening {
         AnnotatedExecution execution = sentences.execution();
         List<String> triggers = new ArrayList<>();
         for (int step = 0; step <= end; step++) {
-            Event event = execution.event(step);
-            boolean isRepair = event instanceof Recover || event instanceof BeginRecovery
-                    || event instanceof ExternalAction action && action.isRepair();
-            if (execution.isIntervention(step) && execution.isFault(step) && !isRepair) {
+            if (execution.beginsFault(step)) {
                 triggers.add(sentences.happeningIn(step));
             }
             String actor = sentences.of(step).actor();
@@ -46,20 +40,29 @@ final class Opening {
         if (triggers.isEmpty()) {
             return execution.overlapBefore(end).map(pair -> "no fault, but " + pair).orElse("no fault");
         }
-        int omitted = triggers.size() - MAX_TRIGGERS;
-        return triggers.stream().limit(MAX_TRIGGERS).collect(Collectors.joining("; "))
+        List<String> counted = triggers.stream().distinct().map(trigger -> {
+            int times = Collections.frequency(triggers, trigger);
+            return times == 1 ? trigger : trigger + " (" + times + " times)";
+        }).toList();
+        int omitted = counted.size() - MAX_TRIGGERS;
+        return counted.stream().limit(MAX_TRIGGERS).collect(Collectors.joining("; "))
                 + (omitted > 0 ? "; and " + omitted + " more" : "");
     }
 
     /** Returns the last told step in which the application fails or changes something at a known line, or -1. */
     static int lastEffect(Sentences sentences, SortedSet<Integer> told) {
+        return told.stream().filter(step -> hasOwnLine(sentences, step)).max(Comparator.naturalOrder()).orElse(-1);
+    }
+
+    /** Returns false if a step's line is unknown, or likely in a helper: one that sends, replies or commits. */
+    static boolean hasOwnLine(Sentences sentences, int step) {
+        Sentences.Sentence sentence = sentences.of(step);
         AnnotatedExecution execution = sentences.execution();
-        List<Integer> located = told.stream().sorted(Comparator.reverseOrder())
-                .filter(step -> sentences.of(step).isLocated() && !execution.isOfClient(step)).toList();
-        // The line that sends a reply, or catches an exception, is mostly in a helper that all requests share.
-        return located.stream().filter(step -> execution.replyIn(step).isEmpty() && sentences.of(step).effects()
-                .stream().noneMatch(effect -> effect.clause().is(Clause.Type.HTTP_RESPONSE)))
-                .filter(step -> sentences.isAbsence(step) || !sentences.endsTransaction(step)).findFirst()
-                .orElse(located.stream().findFirst().orElse(-1));
+        boolean replies = execution.replyIn(step).isPresent()
+                || sentence.effects().stream().anyMatch(effect -> effect.clause().is(Clause.Type.HTTP_RESPONSE));
+        boolean doesMoreThanSend = sentence.effects().stream().anyMatch(
+                effect -> effect.location().equals(sentence.location()) && !effect.clause().is(Clause.Type.SEND));
+        return sentence.isLocated() && doesMoreThanSend && !replies && !execution.isOfClient(step)
+                && !sentences.endsTransaction(step);
     }
 }

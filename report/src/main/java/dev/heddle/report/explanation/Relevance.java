@@ -28,7 +28,6 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The choice of the context for the {@link RequiredSteps}, by a weighted dynamic slice (Korel and Laski, 1988).
@@ -179,7 +178,7 @@ final class Relevance {
         for (int step = relevance.length - 1; step >= 0; step--) {
             String node = execution.step(step).nodeName();
             for (Note effect : sentences.of(step).effects()) {
-                if (effect.kind() == Kind.CHANGE && sentences.mayConcernViolation(step)) {
+                if (effect.kind() == Kind.CHANGE && sentences.mayConcernViolation(effect)) {
                     int age = changes.merge(node + effect.about(), 1, Integer::sum);
                     raise(step, ofChange(step, effect, violation) / age);
                 }
@@ -210,12 +209,12 @@ final class Relevance {
 
     /** Passes the relevance of each step on to the earlier steps that it depends on. */
     void spread() {
-        Map<String, List<Integer>> readers = new HashMap<>();
+        Map<String, List<Access>> readers = new HashMap<>();
         Map<String, Integer> successors = new HashMap<>();
         for (int step = relevance.length - 1; step >= 0; step--) {
             Sentences.Sentence sentence = sentences.of(step);
-            for (String variable : variables(step, Kind.WRITE)) {
-                passToWriter(step, readers.getOrDefault(variable, new ArrayList<>()));
+            for (Access write : accesses(step, Relevance::writes)) {
+                passTo(write, readers.getOrDefault(write.variable, new ArrayList<>()));
             }
             if (sentence.weight() == Sentences.OWN) {
                 Integer next = successors.put(sentence.actor(), step);
@@ -224,8 +223,9 @@ final class Relevance {
                 }
             }
             double own = Math.min(1, relevance[step]);
-            for (String variable : own * OF_WRITER < THRESHOLD ? List.<String>of() : dependencies(step)) {
-                readers.computeIfAbsent(variable, first -> new ArrayList<>()).add(step);
+            if (own * OF_WRITER >= THRESHOLD) {
+                accesses(step, Relevance::dependsOnLastWrite)
+                        .forEach(read -> readers.computeIfAbsent(read.variable, first -> new ArrayList<>()).add(read));
             }
             if (dependsOnCause(step)) {
                 raise(execution.cause(step), sentence.weight() <= Sentences.FAINT ? own : own * OF_CAUSE);
@@ -233,11 +233,13 @@ final class Relevance {
         }
     }
 
-    /** Lets a write serve the later steps that wait for one. Those about other rows or entries keep waiting. */
-    private void passToWriter(int writer, List<Integer> readers) {
-        List<Integer> served = readers.stream()
-                .filter(reader -> Keys.mayOverlap(sentences.keys(reader), sentences.keys(writer))).toList();
-        served.forEach(reader -> raise(writer, Math.min(1, relevance[reader]) * OF_WRITER));
+    /** @param keys the rows of a table or the entry of a collection, or none if they are unknown */
+    private record Access(int step, String variable, Set<String> keys) {}
+
+    /** Lets a write serve the later accesses that wait for one. Those to other rows or entries keep waiting. */
+    private void passTo(Access write, List<Access> readers) {
+        List<Access> served = readers.stream().filter(read -> Keys.mayOverlap(read.keys, write.keys)).toList();
+        served.forEach(read -> raise(write.step, Math.min(1, relevance[read.step]) * OF_WRITER));
         readers.removeAll(served);
     }
 
@@ -265,19 +267,21 @@ final class Relevance {
         return !isTick && !followsReply;
     }
 
-    /** Returns the variables whose last writes a step depends on. A write to a table does not depend on earlier ones. */
-    private List<String> dependencies(int step) {
-        return Stream.concat(variables(step, Kind.READ).stream(),
-                variables(step, Kind.WRITE).stream().filter(variable -> !variable.startsWith(Note.TABLE))).toList();
+    private List<Access> accesses(int step, Predicate<Note> wanted) {
+        return execution.notes(step).stream().filter(note -> !note.about().isEmpty()).filter(wanted)
+                .map(note -> new Access(step, note.about(), note.about().startsWith(Note.TABLE) ? sentences.keys(step)
+                        : Set.copyOf(note.clause().subjects())))
+                .distinct().toList();
     }
 
-    /** Returns the variables that a step reads or writes. A file or a probe that it uses counts as both. */
-    private List<String> variables(int step, Kind access) {
-        return execution.notes(step).stream()
-                .filter(note -> note.kind() == access || note.kind() == Kind.ACTION
-                        && (access == Kind.WRITE || !note.about().startsWith(Note.TABLE))
-                        || access == Kind.READ && note.kind() == Kind.SETBACK && note.about().startsWith(Note.TABLE))
-                .map(Note::about).filter(about -> !about.isEmpty()).toList();
+    /** The use of a file or a probe counts as a write, and as a read. */
+    private static boolean writes(Note note) {
+        return note.kind() == Kind.WRITE || note.kind() == Kind.ACTION;
+    }
+
+    /** A statement that writes to a table does not depend on the earlier ones. */
+    private static boolean dependsOnLastWrite(Note note) {
+        return note.about().startsWith(Note.TABLE) ? !writes(note) : writes(note) || note.kind() == Kind.READ;
     }
 
     /**
@@ -333,12 +337,18 @@ final class Relevance {
                 .anyMatch(step -> execution.event(step) instanceof Crash || execution.has(step, Kind.FAILED_CALL));
     }
 
+    private boolean onlyStartsLibraries(int step) {
+        return execution.isOfMainThread(step) && sentences.of(step).effects().stream()
+                .allMatch(effect -> effect.clause().is(Clause.Type.SEND) || effect.kind() == Kind.CREATION);
+    }
+
     /** @param starting true before the first command or fault */
     private double weight(int step, boolean starting) {
         Sentences.Sentence sentence = sentences.of(step);
         boolean automatic = !execution.step(step).chosen();
         boolean routine = automatic && sentences.alike(step).size() >= ROUTINE && !isFirstAbsence(step);
-        boolean setup = automatic && starting && (sentence.location().isEmpty() || sentence.effects().isEmpty());
+        boolean setup = automatic && starting
+                && (sentence.location().isEmpty() || sentence.effects().isEmpty() || onlyStartsLibraries(step));
         // A library's message counts in full if it causes a warning, or if there is no application code.
         boolean protocol = sentence.weight() == Sentences.MINOR && execution.event(step) instanceof Deliver
                 && (!sentences.runsApplication() || sentence.effects().stream().anyMatch(EffectWords::isWarning));

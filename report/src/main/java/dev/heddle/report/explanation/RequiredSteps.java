@@ -10,7 +10,6 @@ import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.Note.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -127,7 +126,7 @@ final class RequiredSteps {
         described().forEach(step -> effects(step).forEach(effect -> {
             String node = execution.step(step).nodeName();
             boolean isGuilty = violation.nodes().isEmpty() || node != null && violation.nodes().contains(node);
-            if (isGuilty && execution.isShownBy(violation, effect) && sentences.mayConcernViolation(step)) {
+            if (isGuilty && execution.isShownBy(violation, effect) && sentences.mayConcernViolation(effect)) {
                 last.put(Arrays.asList(node, effect.about()), step);
             } else if (effect.kind() == Kind.ACTION && effect.about().startsWith(Note.TABLE)) {
                 sentences.keys(step).stream().filter(keys::contains)
@@ -229,12 +228,13 @@ final class RequiredSteps {
 
     /** Adds the first sign that a cluster has noticed a fault, its decisions, and the first removal of each node. */
     private void addReactionsToLostNodes() {
-        List<Integer> faults = required.stream().filter(execution::isFault).toList();
+        List<Integer> faults = required.stream().filter(execution::beginsFault).toList();
         List<Integer> reactions = new ArrayList<>();
         for (int fault : faults) {
             List<String> nodes = execution.event(fault).nodes();
             for (Type type : List.of(Type.OBSERVATION, Type.REMOVAL)) {
-                described().filter(step -> step > fault && !Collections.disjoint(values(step, type), nodes))
+                described().filter(step -> step > fault && values(step, type).stream()
+                        .anyMatch(node -> nodes.contains(node) && !node.equals(execution.step(step).nodeName())))
                         .findFirst().ifPresent(reactions::add);
             }
         }

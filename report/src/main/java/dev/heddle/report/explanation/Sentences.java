@@ -149,9 +149,11 @@ final class Sentences {
         return keys.computeIfAbsent(step, any -> withoutParties(Keys.in(values(step))));
     }
 
-    /** Returns false if a step is about other keys than the last step, in which the violation occurs. */
-    boolean mayConcernViolation(int step) {
-        return Keys.mayOverlap(keys(step), keys(end));
+    /** Returns false for a change to a value that the property reads, if it is to another entry than the last one. */
+    boolean mayConcernViolation(Note change) {
+        Stream<Note> last = of(end).effects.stream().filter(execution::isRead);
+        return !execution.isRead(change) || Keys.mayOverlap(withoutParties(Keys.in(change.clause().values().stream())),
+                withoutParties(Keys.in(last.flatMap(effect -> effect.clause().values().stream()))));
     }
 
     /** Returns the keys that a violation names. */

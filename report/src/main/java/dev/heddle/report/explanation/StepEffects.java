@@ -238,7 +238,7 @@ final class StepEffects {
 
     /** Returns true for a step before the first command or fault, and for one of a process's main thread. */
     private boolean isStartup(int step) {
-        return step < firstIntervention || execution.owner(step).endsWith("/main");
+        return step < firstIntervention || execution.isOfMainThread(step);
     }
 
     /** Returns true for an expectation that is not met, despite a recovery phase or at least a second of time. */

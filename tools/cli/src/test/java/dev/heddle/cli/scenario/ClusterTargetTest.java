@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The target {@code cluster}, which tests the settings of a cluster. */
 @Tag("long")
 class ClusterTargetTest {
-    /** The headline, 16 steps, and the conclusions. */
-    private static final int MAX_LINES = 23;
+    /** The three opening lines, the steps, and the conclusions. */
+    private static final int MAX_LINES = 27;
     private static final Path SCHEDULES = Path.of("../../examples/cluster/schedules");
 
     @TempDir
