@@ -21,7 +21,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -111,13 +115,14 @@ public final class ListedServices {
     public static Scenario queueing() {
         return service(COUNTER, () -> {
             AtomicLong busyUntil = new AtomicLong();
+            AtomicInteger started = new AtomicInteger();
             AtomicInteger queued = new AtomicInteger();
             return request -> {
                 long now = System.currentTimeMillis();
-                if (isPost(request) && busyUntil.getAndSet(now + 400) > now) {
-                    queued.incrementAndGet();
+                if (isPost(request)) {
+                    (busyUntil.getAndSet(now + 400) > now ? queued : started).incrementAndGet();
                 }
-                return "{\"queued\": " + queued + "}";
+                return "{\"started\": " + started + ", \"queued\": " + queued + "}";
             };
         });
     }
@@ -125,15 +130,15 @@ public final class ListedServices {
     /** Shows the time between its last two writes, which no overlap has in common with a serial run. */
     public static Scenario stopwatch() {
         return service(COUNTER, () -> {
-            long[] lastAndLap = new long[2];
+            List<Long> times = new ArrayList<>();
             return request -> {
-                synchronized (lastAndLap) {
+                synchronized (times) {
                     if (isPost(request)) {
-                        long now = System.nanoTime();
-                        lastAndLap[1] = lastAndLap[0] == 0 ? 0 : now - lastAndLap[0];
-                        lastAndLap[0] = now;
+                        times.add(System.nanoTime());
                     }
-                    return "{\"lap\": " + lastAndLap[1] + "}";
+                    int count = times.size();
+                    long lap = count < 2 ? 0 : times.get(count - 1) - times.get(count - 2);
+                    return "{\"count\": " + count + ", \"lap\": " + lap + "}";
                 }
             };
         });
@@ -193,6 +198,25 @@ public final class ListedServices {
             }
             return "{\"count\": " + store.get() + "}";
         }).uses(register);
+    }
+
+    /** Sells five seats, which all trials in one execution share. Only the last seat can be sold twice. */
+    public static Scenario seats(Setup setup) {
+        boolean locks = !setup.bug("mistake", "the check and the sale are not atomic");
+        return service(COUNTER, () -> {
+            Queue<String> sold = new ConcurrentLinkedQueue<>();
+            return request -> {
+                synchronized (locks ? sold : new Object()) {
+                    if (isPost(request) && sold.size() >= 5) {
+                        return HttpURLConnection.HTTP_CONFLICT;
+                    }
+                    if (isPost(request)) {
+                        sold.add("{\"guest\": \"ann\"}");
+                    }
+                    return sold.toString();
+                }
+            };
+        });
     }
 
     /** Has a bug in its only read. */

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 public record CallRecord(CallId id, CallSite site, String statement, boolean writesFile,
         Map<CallFault, List<String>> moves) {
 
-    private static final Pattern QUERY = Pattern.compile(" from (?!pg_|information_schema)");
+    private static final Pattern QUERY = Pattern.compile("(?i)\\b(from|table)[\\s(]++(?!\"?(pg_|information_schema))");
     private static final Pattern WRITE = Pattern.compile("insert|update|delete|merge");
     private static final Pattern HOUSEKEEPING = Pattern.compile("login|show|set|begin|start|select|empty statement");
 
@@ -49,7 +49,7 @@ public record CallRecord(CallId id, CallSite site, String statement, boolean wri
 
     /** Returns true for a query of the application's tables, unlike those of a pool or a driver. */
     public boolean readsTable() {
-        return QUERY.matcher(id.route().purpose()).find();
+        return QUERY.matcher(statement).find();
     }
 
     /** Returns true for a statement that inserts, updates or deletes. */

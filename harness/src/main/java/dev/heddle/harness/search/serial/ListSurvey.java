@@ -6,10 +6,12 @@ import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.run.script.Transcript;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -70,6 +72,19 @@ record ListSurvey(SerialRun run, Masks masks, Resetting resetting, Reads reads, 
     private boolean involvesMemory(ListedSend send) {
         return reads.fromMemory.contains(send.name()) || effects.getOrDefault(indexOf(send), Set.of()).stream()
                 .anyMatch(source -> reads.fromMemory.contains(source.name()));
+    }
+
+    /** Returns true if a run has been refused what the serial run was granted, as when the last seat is gone. */
+    boolean isContradictedBy(Script script, Transcript run) {
+        Predicate<ListedSend> hasSucceeded = send -> exchange(indexOf(send)).succeeded();
+        if (run.setup().stream().anyMatch(exchange -> !exchange.succeeded() && hasSucceeded.test(exchange.send()))) {
+            return true;
+        }
+        boolean isFaultFree = script.perturbation() instanceof Perturbation.InOrder
+                || script.perturbation() instanceof Perturbation.Overlap;
+        boolean continuesList = script.perturbation().sends().stream().limit(1).anyMatch(first -> hasSucceeded
+                .test(first) && first.command().equals(first.name()) && script.setup().equals(before(indexOf(first))));
+        return isFaultFree && continuesList && run.compared().stream().noneMatch(Exchange::succeeded);
     }
 
     /** Returns the index of a request, or of the request that it is an edit of. */

@@ -409,6 +409,11 @@ final class TrialRunner {
             });
             return next.map(Order::script);
         }, transcript -> {
+            if (reset == DataReset.NEW_VALUES && plan.survey.isContradictedBy(running.element().script, transcript)) {
+                // The trials share something that new values do not renew. This one stays, to run from a fresh start.
+                needsRestart = true;
+                return;
+            }
             Order done = running.remove();
             needsRestart |= transcript.progress() == Transcript.Progress.NO_EFFECT;
             played.addFirst(done.script);

@@ -47,7 +47,7 @@ class EarnedPassTest {
             handlesAFailedFuture      |  0 | no violation
             handlesAFailedTask        |  0 | no violation
             oneOfTwoFails             | 14 | worker did not come up
-            servesOnlyErrors          | 14 | never succeeded: all its replies were errors
+            servesOnlyErrors          | 10 | no-server-error violated
             findsNoPage               | 14 | never succeeded: it got
             onlyRedirects             | 14 | never succeeded: it got
             findsSomePages            |  0 | no violation
@@ -64,6 +64,12 @@ class EarnedPassTest {
             """)
     void theApplicationMustComeUp(String scenario, int exit, String words) {
         expect("Starts#" + scenario, "--executions 5", exit, words);
+    }
+
+    @Test
+    void errorRepliesEarnNoPassEvenIfTheyAreAllowed() {
+        expect("Starts#servesOnlyErrors", "--executions 5 --skip-invariant no-server-error", ExitCode.INCONCLUSIVE,
+                "never succeeded: all its replies were errors");
     }
 
     @Test

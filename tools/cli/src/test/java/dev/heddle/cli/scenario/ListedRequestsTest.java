@@ -49,6 +49,7 @@ class ListedRequestsTest {
     @CsvSource(delimiter = '|', textBlock = """
             counter     | isolation              | GET /count: count is 1, not 2
             shop        | isolation              | warehouse: left is -1, not 0
+            seats       | isolation              | also has {guest="ann"}
             stored      | survives-restart       | GET /count: count is 0, not 1
             stuckWorker | no-recurring-exception | FileAlreadyExistsException
             """)
@@ -68,7 +69,7 @@ class ListedRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"counter", "shop", "stored", "charging", "stuckWorker", "queueing", "stopwatch",
-        "retrying"})
+        "retrying", "seats"})
     void aCorrectServicePassesWithoutWarnings(String scenario) {
         CliRun run = fuzz(scenario, "--json");
         assertEquals(ExitCode.OK, run.exit(), run::toString);
