@@ -23,7 +23,7 @@ public record Explanation(
     static final int MAX_STEPS = 16;
 
     /** The number of steps of context that even a long list of required steps can get. */
-    private static final int MIN_CONTEXT = 6;
+    private static final int MIN_CONTEXT = 8;
     /** The empty explanation, for executions that need none. */
     public static final Explanation NONE = new Explanation("", List.of(), List.of(), Conclusion.of());
 

@@ -228,7 +228,9 @@ final class RequiredSteps {
 
     /** Adds the first sign that a cluster has noticed a fault, its decisions, and the first removal of each node. */
     private void addReactionsToLostNodes() {
-        List<Integer> faults = required.stream().filter(execution::beginsFault).toList();
+        // A node that shuts down leaves its cluster in order, and so is not lost.
+        List<Integer> faults = required.stream().filter(execution::beginsFault)
+                .filter(step -> !execution.event(step).keyword().equals("shutdown")).toList();
         List<Integer> reactions = new ArrayList<>();
         for (int fault : faults) {
             List<String> nodes = execution.event(fault).nodes();

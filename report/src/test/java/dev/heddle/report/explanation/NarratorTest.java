@@ -25,6 +25,7 @@ import dev.heddle.minimizer.engine.Relay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -115,6 +116,32 @@ class NarratorTest {
         Explanation explanation = explanation(Relay.of(2, 820), BOOT + commands(additions));
         long shown = explanation.told().stream().filter(line -> line.text().startsWith("n1 gets add")).count();
         assertTells(explanation, "gets add 39 .*\\[\\+" + (40 - shown) + " similar earlier]", "\n  … +\\d+\\. ");
+    }
+
+    @Test
+    void neverFoldsTheEventsOfAShortSchedule() {
+        String[] additions = IntStream.rangeClosed(1, 12).mapToObj(n -> "add " + n).toArray(String[]::new);
+        Explanation explanation = explanation(Relay.of(2, 78), BOOT + commands(additions));
+        assertEquals(12, explanation.told().stream().filter(line -> line.text().startsWith("n1 gets add")).count());
+    }
+
+    @Test
+    void opensWithTheFaults() {
+        Explanation explanation =
+                explanation(Relay.of(2, 9), BOOT + "crash n2\nrecover n2\n".repeat(2) + commands("add 9"));
+        assertEquals("  Trigger: n2 crashes (2 times)", explanation.lines().get(1));
+    }
+
+    @Test
+    void opensWithAPreemption() {
+        assertTells(explanation(new Racy(), LOST_UPDATE), "\n  Trigger: n1 is preempted at Racy.java:7\n");
+    }
+
+    @Test
+    void doesNotSayThatItPassesWithoutItsOnlyRequest() {
+        Explanation explanation = explanation(Relay.of(2, 5), BOOT + commands("add 5"));
+        assertEquals(List.of(), explanation.ending());
+        assertEquals(Optional.empty(), explanation.passCondition());
     }
 
     @Test

@@ -85,7 +85,8 @@ class ListedRequestsTest {
     @Test
     void anOverlapIsShownInTwoColumnsWithItsDifferences() {
         List<String> lines = fuzz("shop", MISTAKE + " --json").explanation();
-        assertTrue(lines.get(1).matches(" +A: buy +\\| B: buy"), lines::toString);
+        assertTrue(lines.get(1).startsWith("  Trigger: no fault, but buy "), lines::toString);
+        assertTrue(lines.stream().anyMatch(line -> line.matches(" +A: buy +\\| B: buy")), lines::toString);
         assertTrue(lines.stream().anyMatch(line -> line.matches(" +\\d+\\. +\\| warehouse gets take.*")));
         assertEquals("  Compared with A then B: warehouse: left is -1, not 0.", lines.get(lines.size() - 1));
     }
