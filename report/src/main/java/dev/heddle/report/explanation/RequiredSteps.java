@@ -1,6 +1,7 @@
 package dev.heddle.report.explanation;
 
 import dev.heddle.harness.inject.command.Command;
+import dev.heddle.harness.inject.fault.Shutdown;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.support.text.Clause.Type;
@@ -230,7 +231,7 @@ final class RequiredSteps {
     private void addReactionsToLostNodes() {
         // A node that shuts down leaves its cluster in order, and so is not lost.
         List<Integer> faults = required.stream().filter(execution::beginsFault)
-                .filter(step -> !execution.event(step).keyword().equals("shutdown")).toList();
+                .filter(step -> !(execution.event(step) instanceof Shutdown)).toList();
         List<Integer> reactions = new ArrayList<>();
         for (int fault : faults) {
             List<String> nodes = execution.event(fault).nodes();

@@ -365,11 +365,11 @@ final class Sentences {
     String happeningIn(int step) {
         Event event = execution.event(step);
         return execution.callOf(step).map(call -> call.words(event, happening(event)))
-                .or(() -> execution.hitBy(step).flatMap(this::nameOfExchange).flatMap(event::wordsAbout))
+                .or(() -> execution.hitBy(step).flatMap(hit -> nameOfExchange(hit, event)).flatMap(event::wordsAbout))
                 .orElse(happening(event));
     }
 
-    private Optional<String> nameOfExchange(Event hit) {
+    private static Optional<String> nameOfExchange(Event hit, Event fault) {
         if (hit instanceof Deliver deliver) {
             Event.Envelope message = deliver.message();
             return Optional.of("'" + brief(plain(message.text())) + "' from " + Event.nodeOf(message.from()) + " to "
@@ -377,7 +377,9 @@ final class Sentences {
         }
         if (hit instanceof Run run) {
             String label = run.kind() == TaskKind.CALLBACK ? run.kind().subject(run.task()) : run.task();
-            return Optional.of("'" + Excerpt.ofValue(label) + "' of " + Event.nodeOf(run.owner()));
+            String ends = Stream.concat(fault.nodes().stream(), Stream.of(Event.nodeOf(run.owner()))).distinct()
+                    .collect(Collectors.joining(" to "));
+            return Optional.of("'" + Excerpt.ofValue(label) + "' from " + ends);
         }
         return Optional.empty();
     }

@@ -209,9 +209,9 @@ public final class ExplanationAdvice {
         }
     }
 
-    /** Called when an element is offered to a stream's queue. */
+    /** Called when an element is offered to a stream's queue. Libraries have queues of their own, which say little. */
     public static void offers(Object element) {
-        elementText(element).ifPresent(
+        elementText(element).filter(text -> !StepNotes.current().site().location().isEmpty()).ifPresent(
                 text -> StepNotes.note(Note.Kind.ACTION, () -> Clause.of("sends %s into a stream", text)));
     }
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The target {@code cluster}, which tests the settings of a cluster. */
 @Tag("long")
 class ClusterTargetTest {
-    /** The three opening lines, the steps, and the conclusions. */
-    private static final int MAX_LINES = 27;
+    /** The opening, the events of the schedule with the cluster's reactions and their context, and the conclusions. */
+    private static final int MAX_LINES = 30;
     private static final Path SCHEDULES = Path.of("../../examples/cluster/schedules");
 
     @TempDir
