@@ -91,6 +91,8 @@ public final class SimulatedJvm {
                 Frames::siteOfLiteral,
                 thrown -> Frames.siteOf(thrown,
                         Objects.requireNonNullElse(SimulatedProcess.current(), background)::isApplication));
+        port.log().notes().recognizeLibrariesBy(() -> Optional.ofNullable(SimulatedProcess.current())
+                .flatMap(process -> Frames.libraryMethod(process::isApplication)).isPresent());
         port.calls().locateBy(SimulatedJvm::captureStack);
     }
 

@@ -213,11 +213,6 @@ public final class SimulatedProcess {
         return loader instanceof RewriterOwner own && own.scope(className) == Scope.APPLICATION;
     }
 
-    /** Returns true if the calling thread has entered the JDK from a library, and not from the application. */
-    public boolean isInLibrary() {
-        return Frames.libraryMethod(this::isApplication).isPresent();
-    }
-
     public SimulatedMachine machine() {
         return isContainer() ? containerMachine : jvm.machine(node);
     }

@@ -3,7 +3,6 @@ package dev.heddle.jvm.files;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
-import dev.heddle.jvm.SimulatedProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.StandardWatchEventKinds;
 import java.util.ArrayDeque;
@@ -88,15 +87,14 @@ public record Location(Directory directory, String name, Inode inode) {
 
     void note(Function<String, Clause> ofPath) {
         StepNotes notes = StepNotes.current();
-        if (notes != null && !isPrivateToLibrary()) {
+        if (notes != null && !isPrivateToLibrary(notes)) {
             notes.add(Note.Kind.ACTION, ofPath.apply(shownPath()), shownPath());
         }
     }
 
     /** Returns true if a library uses a system file, or a temporary file such as a copy of its native code. */
-    private boolean isPrivateToLibrary() {
-        SimulatedProcess process = SimulatedProcess.current();
-        return shownPath().matches("/(tmp/[^/]*|(proc|sys|etc|dev)/.*)") && process != null && process.isInLibrary();
+    private boolean isPrivateToLibrary(StepNotes notes) {
+        return shownPath().matches("/(tmp/[^/]*|(proc|sys|etc|dev)/.*)") && notes.isInLibrary();
     }
 
     /** Records the outcome of a lookup by which the application tests whether a file exists. */

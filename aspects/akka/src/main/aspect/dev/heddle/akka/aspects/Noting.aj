@@ -64,7 +64,8 @@ public aspect Noting {
     }
 
     @Advises(value = "akka.stream.impl.QueueSource$$anon$*", method = {}, optional = true)
-    before(Object element) : execution(* akka.stream..*.offer(Object)) && this(akka.stream.stage.GraphStageLogic) && args(element) {
+    before(Object element) :
+            execution(* akka.stream..*.offer(Object)) && this(akka.stream.stage.GraphStageLogic) && args(element) {
         ExplanationAdvice.offers(element);
     }
 

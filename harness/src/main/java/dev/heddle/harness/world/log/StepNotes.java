@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
@@ -33,6 +34,7 @@ public final class StepNotes {
     private Function<String, Optional<Note.Site>> literalSites = text -> Optional.empty();
     private Function<Throwable, Optional<Note.Site>> throwSites = thrown -> Optional.empty();
     private ObjIntConsumer<boolean[]> branches = (flags, probe) -> {};
+    private BooleanSupplier inLibrary = () -> false;
     private boolean wanted;
     private String prolonged = "";
     /** The unmet expectations. They are in a list, because asking for an identity hash would change the execution. */
@@ -79,6 +81,16 @@ public final class StepNotes {
         throwSites = ofException;
         sites = innermost;
         literalSites = ofText;
+    }
+
+    /** Sets the function that implements {@link #isInLibrary}. */
+    public void recognizeLibrariesBy(BooleanSupplier test) {
+        inLibrary = test;
+    }
+
+    /** Returns true if the calling thread has entered the JDK from a library, and not from the application. */
+    public boolean isInLibrary() {
+        return inLibrary.getAsBoolean();
     }
 
     /** @param setting the path of the configured duration to extend, or an empty string */
