@@ -134,7 +134,8 @@ final class OverlapNarrator {
     /** Returns true if a step's request has written something before it. The commit of mere queries says nothing. */
     private boolean followsWrite(int step) {
         return IntStream.range(0, step).filter(earlier -> execution.request(earlier) == execution.request(step))
-                .anyMatch(earlier -> roleOf(earlier) == Role.WRITE && !sentences.endsTransaction(earlier));
+                .filter(earlier -> !sentences.endsTransaction(earlier)).mapToObj(this::statementsOf)
+                .flatMap(List::stream).anyMatch(statement -> statement.kind() == Note.Kind.ACTION);
     }
 
     private boolean isWritten(String table) {
