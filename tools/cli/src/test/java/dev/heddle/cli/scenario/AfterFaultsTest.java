@@ -75,7 +75,7 @@ class AfterFaultsTest {
     @ParameterizedTest
     @CsvSource({"forgetsCrashedPeer", "leaksDuringOutage"})
     void theSweepCrashesACalledProcess(String scenario) {
-        CliRun run = fuzz(scenario, "--executions 3");
+        CliRun run = fuzz(scenario, "--executions 3 --debug");
         assertEquals(ExitCode.VIOLATION, run.exit(), run::toString);
         assertTrue(run.out().contains("sweep, 'peer crash'"), run::toString);
     }
