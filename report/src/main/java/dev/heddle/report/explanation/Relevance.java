@@ -138,7 +138,7 @@ final class Relevance {
             }
             raise(step, step >= preempted && !sentences.of(step).location().isEmpty() ? OF_PREDECESSOR : 0);
             raise(step, execution.isOverdue(step) || isDuplicated(step) ? IMPORTANT : 0);
-            // What has gone wrong during the startup, and has not stopped it, is no cause of a later failure.
+            // Skip errors before the first command or fault, because the startup has recovered from them.
             boolean isOver = step < Math.min(firstCommand, firstFault) && !hasUnmetExpectation(step);
             raise(step, isFirstAbsence(step) && !isOver ? ofAbsence : 0);
             // A message that the application begins to handle over and over after a fault shows where it is stuck.
