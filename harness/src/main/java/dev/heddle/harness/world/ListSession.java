@@ -49,4 +49,7 @@ public interface ListSession {
      * false if it fails, or empty if some of the data cannot be restored.
      */
     Optional<BooleanSupplier> checkpoint();
+
+    /** Makes each sequence of each database skip some values. */
+    void advanceSequences();
 }

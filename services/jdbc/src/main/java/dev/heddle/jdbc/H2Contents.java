@@ -24,6 +24,12 @@ public record H2Contents(Connection admin) implements OutcomeSource {
             + " C.TABLE_SCHEMA = T.TABLE_SCHEMA WHERE C.TABLE_SCHEMA = CURRENT_SCHEMA AND TABLE_TYPE = 'BASE TABLE'"
             + " ORDER BY C.TABLE_NAME, ORDINAL_POSITION";
 
+    /** Selects the quoted name of each sequence that is far from its end, and the number of values to skip. */
+    private static final String SEQUENCES = "SELECT QUOTE_IDENT(SEQUENCE_SCHEMA) || '.' || QUOTE_IDENT(SEQUENCE_NAME),"
+            + " 100 * ROW_NUMBER() OVER (ORDER BY SEQUENCE_SCHEMA, SEQUENCE_NAME) AS SKIPPED"
+            + " FROM INFORMATION_SCHEMA.SEQUENCES"
+            + " QUALIFY BASE_VALUE + 2.0 * SKIPPED * INCREMENT BETWEEN MINIMUM_VALUE AND MAXIMUM_VALUE";
+
     private record Column(String name, boolean generated) {}
 
     @Override
@@ -59,5 +65,13 @@ public record H2Contents(Connection admin) implements OutcomeSource {
     @Override
     public Optional<BooleanSupplier> checkpoint() {
         return Optional.empty();
+    }
+
+    @Override
+    public void advanceSequences() {
+        for (List<Object> sequence : H2Server.rows(admin, SEQUENCES)) {
+            H2Server.rows(admin,
+                    "SELECT NEXT VALUE FOR " + sequence.get(0) + " FROM SYSTEM_RANGE(1, " + sequence.get(1) + ")");
+        }
     }
 }

@@ -132,6 +132,13 @@ public final class PostgresServer implements OutcomeSource {
         return service != null && service.isServing() ? tables.checkpoint() : Optional.empty();
     }
 
+    @Override
+    public void advanceSequences() {
+        if (service != null && service.isServing()) {
+            tables.advanceSequences();
+        }
+    }
+
     private void createUser(String name) throws IOException {
         long nowMicros = LockstepService.nowMicros(host);
         LockstepProcess backend = tree.connect(ProcessTree.LOCAL_CLIENT, nowMicros).orElseThrow();

@@ -44,6 +44,16 @@ final class TableContents {
             SELECT format('SELECT setval(%L, %s, %L);', format('%I.%I', schemaname, sequencename),
               coalesce(last_value, start_value), last_value IS NOT NULL) FROM pg_sequences""";
 
+    private static final String ADVANCE_SEQUENCES = """
+            BEGIN READ WRITE;
+            SELECT setval(name, (position + skipped)::bigint) FROM (
+                SELECT format('%I.%I', schemaname, sequencename) AS name, min_value, max_value,
+                    coalesce(last_value, start_value) AS position,
+                    100.0 * increment_by * row_number() OVER (ORDER BY schemaname, sequencename) AS skipped
+                FROM pg_sequences) sequences
+            WHERE position + 2 * skipped BETWEEN min_value AND max_value;
+            COMMIT""";
+
     private final ProcessTree server;
     private final ServiceProcess host;
     private final String database;
@@ -90,6 +100,15 @@ final class TableContents {
             return Optional.of(() -> restore(saved, sequences));
         } catch (UnreadableTablesException locked) {
             return Optional.empty();
+        }
+    }
+
+    /** See {@link OutcomeSource#advanceSequences}. */
+    void advanceSequences() {
+        try {
+            query(ADVANCE_SEQUENCES);
+        } catch (UnreadableTablesException locked) {
+            // Only a change of the schema locks a sequence, and then no request can use it either.
         }
     }
 

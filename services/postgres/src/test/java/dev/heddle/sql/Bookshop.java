@@ -1,5 +1,6 @@
 package dev.heddle.sql;
 
+import static dev.heddle.sql.Jdbc.first;
 import static dev.heddle.sql.Jdbc.run;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -13,7 +14,6 @@ import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -143,11 +143,5 @@ final class Bookshop {
         run(connection, "INSERT INTO sales (book) VALUES (" + id + ")");
         connection.setAutoCommit(true);
         return 201;
-    }
-
-    private static String first(Connection connection, String query) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            return statement.executeQuery(query).next() ? statement.getResultSet().getString(1) : "";
-        }
     }
 }

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,5 +40,12 @@ final class Jdbc {
             rows.add(row);
         }
         return rows;
+    }
+
+    /** Returns the first value of a result, or an empty string if it has no rows. */
+    static String first(Connection connection, String query) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return statement.executeQuery(query).next() ? statement.getResultSet().getString(1) : "";
+        }
     }
 }

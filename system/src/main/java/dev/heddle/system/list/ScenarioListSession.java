@@ -134,4 +134,9 @@ public final class ScenarioListSession implements ListSession {
             return saved.stream().allMatch(restore -> restore.orElseThrow().getAsBoolean());
         });
     }
+
+    @Override
+    public void advanceSequences() {
+        data.sources().forEach(OutcomeSource::advanceSequences);
+    }
 }

@@ -12,4 +12,10 @@ public interface OutcomeSource {
 
     /** Saves the data. Returns the action that restores it and returns true, or empty if that is not possible. */
     Optional<BooleanSupplier> checkpoint();
+
+    /**
+     * Makes each sequence skip some values, unless it would run out. The sequences skip different amounts, so that the
+     * values of one are not mistaken for those of another.
+     */
+    default void advanceSequences() {}
 }

@@ -39,16 +39,26 @@ public sealed interface Perturbation {
     }
 
     /**
-     * Requests one after another. Schedules can express only the forms of {@link Slot#ofPair}, without a gap.
+     * Requests one after another. Schedules can express only the forms of {@link Slot#ofPair}, without options.
      *
      * @param gap the time from a reply to the next request, in place of the script's pace. Messages and calls that are
      *     under way still finish first.
+     * @param renumbered true if the databases' sequences skip some values first, as they do after a rollback
      */
-    record InOrder(List<Slot> slots, Optional<Duration> gap) implements Perturbation {
+    record InOrder(List<Slot> slots, Optional<Duration> gap, boolean renumbered) implements Perturbation {
 
         public InOrder(List<Slot> slots) {
-            this(slots, Optional.empty());
+            this(slots, Optional.empty(), false);
         }
+
+        public InOrder withGap(Duration time) {
+            return new InOrder(slots, Optional.of(time), renumbered);
+        }
+
+        public InOrder withRenumbering() {
+            return new InOrder(slots, gap, true);
+        }
+
         @Override
         public List<ListedSend> sends() {
             return slots.stream().map(Slot::send).toList();

@@ -1,18 +1,23 @@
 package dev.heddle.harness.run.compare;
 
 import dev.heddle.harness.inject.command.RequestList;
-import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Perturbation.InOrder;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Masks;
+import dev.heddle.harness.invariant.outcome.OutcomeDiff;
+import dev.heddle.harness.invariant.outcome.ReadFacts;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -49,11 +54,26 @@ public final class Comparison {
         }
         needed.addAll(expectation.references().stream().map(Comparison::repetitionOf).toList());
         needed.addAll(expectation.retimedReferences());
+        closestOrder().map(Comparison::renumbered).ifPresent(needed::add);
         return needed.stream().filter(reference -> !runs.containsKey(reference)).findFirst();
     }
 
     private static Script repetitionOf(Script reference) {
         return reference.with(reference.waits().withShift(Script.Waits.SHIFT_SECONDS));
+    }
+
+    private static Script renumbered(Script order) {
+        return order.with(new InOrder(SerialOrders.slotsOf(order)).withRenumbering());
+    }
+
+    /** Returns the serial order that is most like the trial, among those that have other values in some field. */
+    private Optional<Script> closestOrder() {
+        Function<Script, OutcomeDiff> difference =
+                order -> given.difference(expectation.outcomeOf(trial), expectation.outcomeOf(runs.get(order)));
+        return expectation.references().stream()
+                .filter(script -> script.perturbation() instanceof InOrder order && !order.slots().isEmpty())
+                .filter(order -> completeRun(order).isPresent() && !difference.apply(order).changedValues().isEmpty())
+                .min(Comparator.comparingInt(order -> difference.apply(order).size()));
     }
 
     private boolean anyReferenceFailed() {
@@ -76,21 +96,38 @@ public final class Comparison {
         Map<Script, Transcript> retimed = new LinkedHashMap<>();
         expectation.retimedReferences()
                 .forEach(reference -> completeRun(reference).ifPresent(run -> retimed.put(reference, run)));
-        return new References(complete, retimed, withDurations(masks, retimed));
+        return new References(complete, retimed, withSequenceValues(withDurations(masks, retimed)));
     }
 
     /** Adds masks for the fields that depend on the time between two requests, such as the length of a rental. */
     private Masks withDurations(Masks masks, Map<Script, Transcript> retimed) {
         Masks all = masks;
-        for (Map.Entry<Script, Transcript> run : retimed.entrySet()) {
-            Script paced = run.getKey().with(new Perturbation.InOrder(SerialOrders.slotsOf(run.getKey())));
-            Optional<Transcript> other = completeRun(paced)
-                    .filter(serial -> disagreement(serial.compared(), run.getValue().compared()).isEmpty());
-            if (other.isPresent()) {
-                all = all.learnFieldsFrom(expectation.outcomeOf(other.get()), expectation.outcomeOf(run.getValue()));
-            }
+        for (Script order : retimed.keySet()) {
+            all = learnFromVariant(all, order.with(new InOrder(SerialOrders.slotsOf(order))), order);
         }
         return all;
+    }
+
+    /**
+     * Adds masks for the fields that are computed from a sequence. Its values depend on the order in which they are
+     * taken, and a rollback leaves a gap, even among serializable transactions.
+     */
+    private Masks withSequenceValues(Masks masks) {
+        return closestOrder().map(order -> learnFromVariant(masks, order, renumbered(order))).orElse(masks);
+    }
+
+    /** Adds masks for the fields that differ in a variant of a serial order, if its requests end alike there. */
+    private Masks learnFromVariant(Masks masks, Script order, Script variant) {
+        if (completeRun(order).isEmpty() || completeRun(variant).isEmpty()) {
+            return masks;
+        }
+        if (disagreement(runs.get(order).compared(), runs.get(variant).compared()).isPresent()) {
+            return masks;
+        }
+        // A read with a literal id gets 404 if its row has another number. That must not hide a 404 in the trial.
+        Predicate<FactSource> isData = source -> !source.part().equals(ReadFacts.STATUS);
+        return masks.learnFieldsFrom(expectation.outcomeOf(runs.get(order)).only(isData),
+                expectation.outcomeOf(runs.get(variant)).only(isData));
     }
 
     /** Returns true if the trial has tested nothing, because its requests fail even one after another. */

@@ -75,7 +75,7 @@ final class Isolation extends SerialOrders {
         Duration pace = Duration.ofSeconds(run.script().waits().pace());
         Duration gap = between.compareTo(SHORTEST_GAP) < 0 ? Duration.ZERO : Collections.min(List.of(between, pace));
         return references().stream().map(SerialOrders::slotsOf).filter(order -> order.size() == slots.size())
-                .map(order -> run.script().with(new InOrder(order, Optional.of(gap)))).toList();
+                .map(order -> run.script().with(new InOrder(order).withGap(gap))).toList();
     }
 
     private boolean orderMatters() {

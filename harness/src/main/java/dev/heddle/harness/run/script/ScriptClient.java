@@ -301,6 +301,10 @@ public final class ScriptClient {
         });
     }
 
+    void advanceSequences() {
+        session.advanceSequences();
+    }
+
     /** See {@link ListSession#startOver}. */
     public void startOver() {
         history = new ArrayList<>();

@@ -176,7 +176,8 @@ public final class ScriptPlayer {
             Routine requests = Routine.forEach(attempts, attempt -> Routine.of(
                     attempt == attempts.get(0) ? Routine.NOTHING : awaitTurn(order),
                     attempt.send(), Routine.run(() -> watchLines(attempt, never -> false)), attempt.awaitReply()));
-            return Routine.of(requests, conclude(order.slots(), attempts));
+            Routine renumbering = order.renumbered() ? Routine.run(client::advanceSequences) : Routine.NOTHING;
+            return Routine.of(renumbering, requests, conclude(order.slots(), attempts));
         }
 
         private Routine awaitTurn(InOrder order) {
