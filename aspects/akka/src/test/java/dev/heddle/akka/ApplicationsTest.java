@@ -113,8 +113,8 @@ class ApplicationsTest {
 
     @Test
     void queriesReadTheSimulatedJournal() throws ScheduleException {
-        assertEquals("id [a2]; ids [Cart|a, Cart|b]; slices [b1, a2]; tag [b1, a2]; unsupported: n1 sent the simulated"
-                + " read journal an unsupported request: events by tag from a TimestampOffset",
+        assertEquals("id [a2]; ids [Cart|a, Cart|b]; own [Cart|a, Cart|b]; slices [b1, a2]; tag [b1, a2]; unsupported:"
+                + " n1 sent the simulated read journal an unsupported request: events by tag from a TimestampOffset",
                 run(MODULES, "Networked", Map.of("case", "queries"), null));
     }
 

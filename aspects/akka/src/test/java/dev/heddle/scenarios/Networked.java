@@ -1,5 +1,6 @@
 package dev.heddle.scenarios;
 
+import akka.NotUsed;
 import akka.actor.ActorRef;
 import akka.actor.ActorSelection;
 import akka.actor.ActorSystem;
@@ -16,6 +17,7 @@ import akka.persistence.journal.Tagged;
 import akka.persistence.query.EventEnvelope;
 import akka.persistence.query.Offset;
 import akka.persistence.query.PersistenceQuery;
+import akka.persistence.query.ReadJournalProvider;
 import akka.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import akka.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import akka.persistence.query.javadsl.EventsByTagQuery;
@@ -47,6 +49,7 @@ final class Networked {
             }
             database.class = Journal
             queries.class = Queries
+            own-queries.class = "dev.heddle.scenarios.Networked$OwnPlugin"
             """;
 
     private Networked() {}
@@ -157,11 +160,31 @@ final class Networked {
         print("id", ((CurrentEventsByPersistenceIdQuery) journal).currentEventsByPersistenceId("Cart|a", 2, 9)
                 .map(EventEnvelope::event), system);
         print("ids", ((CurrentPersistenceIdsQuery) journal).currentPersistenceIds(), system);
+        OwnPlugin own = PersistenceQuery.get(system).getReadJournalFor(OwnPlugin.class, "own-queries");
+        print("own", own.currentPersistenceIds(), system);
         CurrentEventsBySliceQuery slices = (CurrentEventsBySliceQuery) journal;
         Offset first = slices.currentEventsBySlices("Cart", 0, 1023, Offset.noOffset()).runWith(Sink.head(), system)
                 .toCompletableFuture().get().offset();
         print("slices", slices.currentEventsBySlices("Cart", 0, 1023, first).map(one -> one.event()), system);
         ((EventsByTagQuery) journal).eventsByTag("all", first);
+    }
+
+    /** A query plugin outside of Akka's packages, whose classes each process initializes for itself. */
+    public static class OwnPlugin implements ReadJournalProvider, CurrentPersistenceIdsQuery {
+        @Override
+        public akka.persistence.query.scaladsl.ReadJournal scaladslReadJournal() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public OwnPlugin javadslReadJournal() {
+            return this;
+        }
+
+        @Override
+        public Source<String, NotUsed> currentPersistenceIds() {
+            return Source.empty();
+        }
     }
 
     private static <T> void print(String name, Source<T, ?> source, ActorSystem system) throws Exception {

@@ -3,6 +3,7 @@ package dev.heddle.akka.persistence;
 import akka.actor.ExtendedActorSystem;
 import akka.persistence.query.ReadJournalProvider;
 import com.typesafe.config.Config;
+import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.system.reflection.Internals;
 import java.lang.reflect.InvocationHandler;
@@ -56,6 +57,8 @@ final class ReadJournals {
                 .filter(type -> Stream.of(type.getInterfaces()).anyMatch(one -> one.getName().startsWith(PACKAGE)))
                 .findFirst().orElse(null);
         if (own != null) {
+            // The constructor would initialize the class, and with it the fields that the aspect needs.
+            Instructions.useStatics(own);
             return Memory.UNSAFE.allocateInstance(own);
         }
         return proxy(INTERFACES.stream().<Class<?>>map(one -> load(PACKAGE + one.formatted(api)))
