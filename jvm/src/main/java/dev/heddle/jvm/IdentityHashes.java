@@ -98,8 +98,17 @@ public final class IdentityHashes {
         assign(type, Mix64.mix(type.getName().hashCode()));
     }
 
-    /** Gives a class loader's unnamed module a fixed hash, which the JDK shows in access error messages. */
-    public static void assignToModuleOf(ClassLoader loader) {
+    /**
+     * Gives a new class loader and its unnamed module fixed hashes. Libraries put the first into the names of threads,
+     * and the JDK shows the second in access error messages.
+     */
+    public static void assignToNewLoader(ClassLoader loader) {
+        // The constructor of ClassLoader has asked for a hash, but only to make a name of it.
+        long header = Memory.UNSAFE.getLong(loader, HEADER);
+        if (SHIFT > 0 && (header & LOCK_BITS) == UNLOCKED) {
+            Memory.UNSAFE.compareAndSetLong(loader, HEADER, header, header & ~(HASH_BITS << SHIFT));
+        }
+        assign(loader, 1);
         assign(loader.getUnnamedModule(), 1);
     }
 

@@ -68,7 +68,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
         setDefaultAssertionStatus(true);
         // If a connection breaks during a batch, this driver fails an assertion instead of throwing an SQLException.
         setPackageAssertionStatus("org.postgresql", false);
-        IdentityHashes.assignToModuleOf(this);
+        IdentityHashes.assignToNewLoader(this);
         this.classPath = classPath;
         classPathText = String.join(
                 File.pathSeparator, classPath.entries().stream().map(entry -> entry.path().toString()).toList());
