@@ -29,7 +29,7 @@ final class OverlapNarrator {
     private static final int MAX_SETUP_NAMES = 4;
     private static final int MAX_REPLY_LENGTH = 80;
     /** Matches the parts of a statement that take much room, and say nothing about an overlap. */
-    private static final Pattern TIMESTAMP = Pattern.compile("'\\d{4}-\\d\\d-\\d\\d[ T][\\d:.+]*'");
+    private static final Pattern TIMESTAMP = Pattern.compile("'\\d{4}-\\d\\d-\\d\\d[ T][\\d:.+…]*'");
     private static final Pattern END_OF_UUID =
             Pattern.compile("(?<=\\p{XDigit}{8})(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
@@ -76,7 +76,8 @@ final class OverlapNarrator {
         String trigger = "no fault, but " + overlap.second().name() + overlap.hold()
                 .map(point -> " runs while " + overlap.first().name() + " is held " + point.words())
                 .orElse(" is sent at the same time as " + overlap.first().name());
-        int lastWrite = told.stream().filter(step -> roleOf(step) == Role.WRITE && isAboutDifference(step))
+        int lastWrite = told.stream().filter(this::isAboutDifference)
+                .filter(step -> statementsOf(step).stream().anyMatch(note -> note.kind() == Note.Kind.ACTION))
                 .filter(step -> !sentences.endsTransaction(step) && !sentences.of(step).location().isEmpty())
                 .max(Comparator.naturalOrder()).orElseGet(() -> Opening.lastEffect(sentences, told));
         return new Explanation(violation.headline(), Opening.of(trigger, sentences, lastWrite), all, List.of(),
@@ -101,7 +102,6 @@ final class OverlapNarrator {
                 .filter(step -> sentences.of(step).weight() > Sentences.FAINT).boxed().toList();
         boolean hasStatements = own.stream().anyMatch(step -> !statementsOf(step).isEmpty());
         return own.stream().filter(step -> !hasStatements || mattersBesideStatements(step))
-
                 .sorted(Comparator.comparing(this::roleOf).thenComparing(step -> !isAboutDifference(step))
                         .thenComparing(step -> -sentences.of(step).weight())
                         .thenComparing(step -> Math.abs(step - meeting)))

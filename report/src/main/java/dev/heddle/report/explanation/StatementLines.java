@@ -6,7 +6,9 @@ import dev.heddle.harness.world.log.Note;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The source lines of SQL statements, where the line that has sent one does not tell it from others. */
 final class StatementLines {
@@ -20,6 +22,9 @@ final class StatementLines {
     private final Map<String, Set<String>> statements = new HashMap<>();
     private final Map<String, Set<String>> callers = new HashMap<>();
 
+    /** The line of each statement that waits for a lock, by step. */
+    private final NavigableMap<Integer, Note.Site> lockWaits = new TreeMap<>();
+
     StatementLines(AnnotatedExecution execution) {
         this.execution = execution;
         for (int step = 0; step < execution.size(); step++) {
@@ -29,6 +34,9 @@ final class StatementLines {
                     statements.computeIfAbsent(site.location(), first -> new HashSet<>())
                             .add(note.about() + note.kind());
                     callers.computeIfAbsent(site.location(), first -> new HashSet<>()).add(site.caller());
+                    if (note.clause().is(Clause.Type.LOCK_WAIT)) {
+                        lockWaits.put(step, site);
+                    }
                 }
             }
         }
@@ -57,6 +65,14 @@ final class StatementLines {
         }
         return execution.causes(step).limit(MAX_CAUSES).takeWhile(cause -> execution.request(cause) == request)
                 .mapToObj(cause -> execution.origin(execution.event(cause)).site())
-                .filter(site -> !site.location().isEmpty()).findFirst().orElse(Note.Site.NONE);
+                .filter(site -> !site.location().isEmpty()).findFirst()
+                .orElseGet(() -> siteOfWait(request, step));
+    }
+
+    /** After a wait for a lock, the causes lead to its holder. The transaction still has the line that has waited. */
+    private Note.Site siteOfWait(ClientRequest request, int step) {
+        return lockWaits.headMap(step, false).descendingMap().entrySet().stream()
+                .filter(wait -> execution.request(wait.getKey()) == request).map(Map.Entry::getValue).findFirst()
+                .orElse(Note.Site.NONE);
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.postgres;
 
+import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.jdbc.SqlText;
@@ -21,6 +22,11 @@ record SqlStatement(ParsedSql parsed, ByteBuffer bind, int batch, Note.Site site
     /** Matches a long list of column names, which would push the values out of an explanation. */
     private static final Pattern COLUMNS = Pattern.compile("[A-Za-z_][\\w.]*+(, ?[A-Za-z_][\\w.]*+){4,}+");
 
+    private static final Pattern STRING = Pattern.compile("'([^']*+)'");
+    private static final Pattern WITH_CONDITION = Pattern.compile("(?is)(.*?)( where .*)");
+    private static final int MAX_PROSE = 19;
+    private static final int MAX_CONDITION = 160;
+
     /** The text of a statement, with the type OIDs that the client or the server specified for it. */
     static final class ParsedSql {
         final String sql;
@@ -39,10 +45,25 @@ record SqlStatement(ParsedSql parsed, ByteBuffer bind, int batch, Note.Site site
     String quoted() {
         List<String> values = bind == null ? List.of() : parameters();
         String sql = COLUMNS.matcher(parsed.sql.replace("\"", "").strip().replaceAll("\\s+", " ")).replaceAll("…");
-        return '"' + Excerpt.ofValue(PARAMETER.matcher(sql).replaceAll(parameter -> {
+        return '"' + shortened(PARAMETER.matcher(sql).replaceAll(parameter -> {
             int index = Integer.parseInt(parameter.group(1)) - 1;
             return Matcher.quoteReplacement(index < values.size() ? values.get(index) : parameter.group());
         })) + '"';
+    }
+
+    /** Cuts the prose and the times of a long statement first, and keeps its condition, which names the row. */
+    static String shortened(String sql) {
+        String masked = Secrets.mask(sql);
+        if (Excerpt.ofValue(masked).equals(masked)) {
+            return masked;
+        }
+        String brief = STRING.matcher(masked).replaceAll(string -> Matcher.quoteReplacement(
+                string.group().contains(" ") ? "'" + Excerpt.of(string.group(1), MAX_PROSE) + "'" : string.group()));
+        Matcher parts = WITH_CONDITION.matcher(brief);
+        if (parts.matches()) {
+            return Excerpt.ofValue(parts.group(1)) + Excerpt.of(parts.group(2), MAX_CONDITION);
+        }
+        return Excerpt.ofValue(brief);
     }
 
     private List<String> parameters() {

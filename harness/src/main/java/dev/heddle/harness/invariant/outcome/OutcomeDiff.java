@@ -181,6 +181,9 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
         List<String> telling = fact.fields().keySet().stream()
                 .filter(field -> !fact.fields().get(field).matches("\"?<\\w+>\"?|" + Fact.NULL))
                 .map(field -> field + "=" + shown(fact, field)).toList();
+        if (telling.isEmpty()) {
+            return "with " + Excerpt.ofList(List.copyOf(fact.fields().keySet()), MAX_FIELDS);
+        }
         return "{" + Excerpt.ofList(telling, MAX_FIELDS) + "}";
     }
 
