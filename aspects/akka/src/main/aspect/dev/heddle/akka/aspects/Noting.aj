@@ -95,6 +95,17 @@ public aspect Noting {
         ExplanationAdvice.emits(buffer, element);
     }
 
+    @Advises(value = {"akka.stream.UniqueKillSwitch", "akka.stream.SharedKillSwitch"}, method = "shutdown",
+            optional = true)
+    before() : execution(void akka.stream..*KillSwitch.shutdown()) {
+        ExplanationAdvice.stopsStream();
+    }
+
+    @Advises(value = "akka.stream.impl.fusing.GraphInterpreter", method = "runAsyncInput", optional = true)
+    before(Object event) : execution(void akka.stream..GraphInterpreter.runAsyncInput(..)) && args(*, event, ..) {
+        ExplanationAdvice.signalsStage(event);
+    }
+
     @Advises(value = "com.typesafe.config.impl.SimpleConfig", method = "find", optional = true)
     Object around(String path) : execution(* com.typesafe.config.impl.SimpleConfig.find(String, *)) && args(path, *) {
         return ExplanationAdvice.reads(path, (ConfigValue) proceed(path));

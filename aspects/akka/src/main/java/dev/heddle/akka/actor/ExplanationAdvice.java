@@ -22,10 +22,14 @@ import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.system.reflection.Internals;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -35,6 +39,10 @@ public final class ExplanationAdvice {
             Pattern.compile("\\d+(\\.\\d+)? ?(ms|millis|(milli)?seconds?|s|m|minutes?|h|hours?)");
 
     private static final Pattern ASKS = Pattern.compile("(ask|\\$qmark).*");
+
+    /** Matches the events with which streams join and leave a hub. The groups are the hub and the event. */
+    private static final Pattern HUB_EVENT = Pattern.compile(
+            ".*\\.stream\\.scaladsl\\.(\\w+Hub)\\$.*?(RegistrationPending|Initialize|UnRegister|HubCompleted)\\$?");
 
     private ExplanationAdvice() {}
 
@@ -241,6 +249,34 @@ public final class ExplanationAdvice {
         if (StepNotes.current() != null) {
             StepNotes.current().complete(buffer, element);
         }
+    }
+
+    /** Called before a kill switch completes its streams. */
+    public static void stopsStream() {
+        if (isWanted() && StepNotes.current().site().callee().equals("shutdown")) {
+            StepNotes.current().add(Note.Kind.ACTION, Clause.of("stops a stream with its kill switch"), "");
+        }
+    }
+
+    /** Called before a stage handles an event from outside of its stream. Streams that share a hub race by these. */
+    public static void signalsStage(Object event) {
+        if (event == null || !isWanted()) {
+            return;
+        }
+        Matcher name = HUB_EVENT.matcher(event.getClass().getName());
+        if (name.matches()) {
+            String numbers = SimulatedJvm.withoutEffect(() -> numbersIn(event));
+            StepNotes.current().add(Note.Kind.ACTION,
+                    Clause.of("handles the %s's %s%s", name.group(1), name.group(2), numbers), name.group(1));
+        }
+    }
+
+    /** Returns the ids and offsets of a case class with their names, as in {@code (id=1)}, or an empty string. */
+    private static String numbersIn(Object event) {
+        StringJoiner numbers = new StringJoiner(", ", "(", ")").setEmptyValue("");
+        Stream.of(event.getClass().getDeclaredFields()).filter(field -> field.getType().isPrimitive())
+                .map(Field::getName).forEach(name -> numbers.add(name + "=" + Internals.read(event, name)));
+        return numbers.toString();
     }
 
     /** Returns the text of a stream's element, if notes are enabled and the element is the application's. */
