@@ -6,6 +6,7 @@ import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.harness.world.call.CallStack;
 import dev.heddle.harness.world.call.CallingTool;
+import dev.heddle.harness.world.log.LogLine;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.jvm.lines.Literals;
 import dev.heddle.jvm.rewriting.StaticFields;
@@ -14,7 +15,9 @@ import java.io.FilterOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +60,9 @@ final class Frames {
     /** The number of stack frames needed to distinguish the callers of a helper method. */
     private static final int INNERMOST_CALLS = 4;
 
+    /** The number of a library's methods that an explanation names for one operation. */
+    private static final int LIBRARY_CALLS = 3;
+
     private Frames() {}
 
     /**
@@ -70,11 +76,26 @@ final class Frames {
 
     /** Returns the application's frames, innermost first. They are the same on every JDK. */
     static List<String> ofApplication(Thread thread) {
-        return elementsOfApplication(thread)
-                .map(frame -> frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
-                        + OriginalStack.originalName(frame.getMethodName())
-                        + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
-                .toList();
+        return elementsOfApplication(thread).map(frame -> methodOf(frame) + "(" + lineOf(frame) + ")").toList();
+    }
+
+    private static String methodOf(StackTraceElement frame) {
+        return frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
+                + OriginalStack.originalName(frame.getMethodName());
+    }
+
+    /** Names the library methods at the top of a stack, as in {@code Deque.take:81 < Pool.borrow:40}, if it has any. */
+    static Optional<String> inLibrary(StackTraceElement[] stack, Predicate<String> isApplication) {
+        return callChain(own(stack).takeWhile(frame -> !isApplication.test(frame.getClassName())));
+    }
+
+    /** Names the innermost methods, and leaves out the overloads and accessors that only delegate. */
+    private static Optional<String> callChain(Stream<StackTraceElement> frames) {
+        Map<String, Integer> lines = new LinkedHashMap<>();
+        frames.filter(frame -> !frame.getMethodName().startsWith("access$"))
+                .forEach(frame -> lines.putIfAbsent(methodOf(frame), frame.getLineNumber()));
+        return lines.keySet().stream().limit(LIBRARY_CALLS).map(method -> method + ":" + lines.get(method))
+                .reduce((inner, outer) -> inner + LogLine.CALLED_BY + outer);
     }
 
     /** Returns the application's line at which a suspended thread waits, or else the thread's name. */
@@ -263,6 +284,17 @@ final class Frames {
     /** Returns the innermost application line in an exception's stack trace. */
     static Optional<Note.Site> siteOf(Throwable thrown, Predicate<String> isApplication) {
         return siteIn(SimulatedJvm.withoutEffect(thrown::getStackTrace), isApplication);
+    }
+
+    /** Like {@link #siteOf}, but names the methods of libraries if the application is not on the stack. */
+    static Optional<Note.Site> originOf(Throwable thrown, Predicate<String> isApplication) {
+        StackTraceElement[] stack = SimulatedJvm.withoutEffect(thrown::getStackTrace);
+        Stream<StackTraceElement> ofLibraries = Stream.ofNullable(stack).flatMap(Stream::of)
+                .takeWhile(frame -> !beginsEngine(frame))
+                .filter(frame -> frame.getModuleName() == null && frame.getLineNumber() > 0)
+                .filter(frame -> !frame.getClassName().matches("(scala|kotlin|dev\\.heddle)\\..*"));
+        return siteIn(stack, isApplication)
+                .or(() -> SimulatedJvm.outside(() -> callChain(ofLibraries).map(chain -> new Note.Site("", chain))));
     }
 
     private static Optional<Note.Site> siteIn(StackTraceElement[] stack, Predicate<String> isApplication) {

@@ -157,10 +157,16 @@ public final class PoolCalls {
         }
         if (!notes.site().location().isEmpty()) {
             notes.expect(executor, task, Clause.of("submits a task that its pool never starts"), notes.site());
-        } else if (thread != null && thread.process.jvm.port.calls().request().isOpen()) {
+        } else if (thread != null && worksForRequest(thread)) {
             notes.expect(executor, task, Clause.of("never gets a thread for a request, as its pool (size %s) stays"
                     + " busy", ((ThreadPoolExecutor) executor).getMaximumPoolSize()), Note.Site.NONE);
         }
+    }
+
+    /** A periodic task keeps the request that happened to start it, but does not work for that request. */
+    private static boolean worksForRequest(SimulatedThread thread) {
+        return thread.process.jvm.port.calls().request().isOpen()
+                && !(thread.executor instanceof ScheduledThreadPoolExecutor);
     }
 
     private static void reportDelay(SimulatedProcess process, RunnableScheduledFuture<?> task) {

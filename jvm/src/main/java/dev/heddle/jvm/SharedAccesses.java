@@ -44,6 +44,7 @@ final class SharedAccesses {
     final UnsafeObjects unsafe = new UnsafeObjects(SimulatedJvm::outside);
     final NearMisses nearMisses;
     final AccessNotes notes;
+    final LibraryNotes libraryNotes;
 
     private final ConcurrentObjects threadSafe = new ConcurrentObjects(SimulatedJvm::outside);
     private final SimulatedJvm jvm;
@@ -63,12 +64,14 @@ final class SharedAccesses {
         nearMisses = new NearMisses(preemptions.sharedVariables());
         notes = new AccessNotes(jvm.port.log().notes(), jvm.world.history()::steps,
                 value -> SimulatedJvm.withoutEffect(() -> ObjectText.of(value)), Frames::callerOfAccessor);
+        libraryNotes = new LibraryNotes(jvm);
         jvm.port.log().notes().onBranch(this::noteBranch);
     }
 
     void reset() {
         nearMisses.clear();
         notes.clear();
+        libraryNotes.clear();
         reported.clear();
         unsafe.forgetOrigins();
         concurrent = false;
@@ -250,7 +253,15 @@ final class SharedAccesses {
     }
 
     private void reach(SimulatedThread thread, Preemptions.Reached operation, Access access) {
+        boolean isNotedInside = thread.atInnerPoint && jvm.port.log().notes().areWanted()
+                && Depth.of(operation.site().location()) == Depth.LIBRARIES;
+        if (isNotedInside) {
+            SimulatedJvm.runOutside(() -> libraryNotes.reach(thread, operation.target(), operation.site()));
+        }
         if (preemptions.reach(operation, () -> Frames.canBePreempted(thread))) {
+            if (isNotedInside) {
+                SimulatedJvm.runOutside(() -> libraryNotes.preempt(thread));
+            }
             thread.nextAccess = access;
             thread.preemptedAtStep = jvm.world.history().steps();
             try {
@@ -258,6 +269,9 @@ final class SharedAccesses {
             } finally {
                 thread.nextAccess = null;
             }
+        }
+        if (isNotedInside && jvm.isPreempted()) {
+            SimulatedJvm.runOutside(() -> libraryNotes.perform(thread, operation.target(), operation.site()));
         }
     }
 

@@ -89,7 +89,7 @@ public final class SimulatedJvm {
         port.log().notes().locateBy(
                 () -> world.cluster().ranApplication() || accesses.notes.hasAny() ? site() : Note.Site.NONE,
                 Frames::siteOfLiteral,
-                thrown -> Frames.siteOf(thrown,
+                thrown -> Frames.originOf(thrown,
                         Objects.requireNonNullElse(SimulatedProcess.current(), background)::isApplication));
         port.log().notes().recognizeLibrariesBy(() -> Optional.ofNullable(SimulatedProcess.current())
                 .flatMap(process -> Frames.libraryMethod(process::isApplication)).isPresent());
@@ -317,6 +317,7 @@ public final class SimulatedJvm {
         accesses.nearMisses.clear();
         world.preemptions().forgetObjects();
         runOutside(accesses.notes::clear);
+        accesses.libraryNotes.clear();
     }
 
     /**

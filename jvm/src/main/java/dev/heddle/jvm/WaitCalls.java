@@ -71,8 +71,7 @@ public final class WaitCalls {
                 ? thread.process.jvm.locks.holder(thread.lock)
                 : SimulatedThread.on(RealThread.ownerOf(thread.blocker));
         boolean locked = holder != null && holder != thread && holder.owner() != null;
-        notes.add(Note.Kind.WAIT,
-                locked ? Clause.of("waits for a lock held by %s", nameOf(holder, thread)) : Clause.NONE, "", site);
+        notes.add(Note.Kind.WAIT, locked ? describeLockWait(thread, holder) : Clause.NONE, "", site);
         // A server that waits for work is merely idle. In a test, that wait may be the bug.
         boolean isInTest = thread.owner() != null && Event.nodeOf(thread.owner().name()).equals(TestNode.NAME);
         boolean servesRequest = thread.process.jvm.port.calls().request().isOpen();
@@ -81,9 +80,24 @@ public final class WaitCalls {
         if (thread.waitsForever() && !site.location().isEmpty() && !isIdle) {
             notes.expect(thread, null,
                     locked ? Clause.of("never gets the lock")
-                            : Clause.of("never returns from %s", site.callee()),
+                            : Clause.of("never returns from %s%s", site.callee(), placeInLibrary(thread)),
                     site);
         }
+    }
+
+    private static Clause describeLockWait(SimulatedThread waiter, SimulatedThread holder) {
+        if (waiter.state != SimulatedThread.State.BLOCKED || waiter.lock.getClass() == Object.class) {
+            return Clause.of("waits for a lock held by %s", nameOf(holder, waiter));
+        }
+        Class<?> type = waiter.lock instanceof Class<?> locked ? locked : waiter.lock.getClass();
+        return Clause.of("waits for the monitor of the %s that %s holds",
+                type.getName().replaceAll(".*\\.|\\$\\$.*", ""), nameOf(holder, waiter));
+    }
+
+    private static Clause placeInLibrary(SimulatedThread waiter) {
+        return SimulatedJvm
+                .outside(() -> Frames.inLibrary(new Throwable().getStackTrace(), waiter.process::isApplication))
+                .map(methods -> Clause.of(" (it waits in %s)", methods)).orElse(Clause.NONE);
     }
 
     /** Records for explanations that the application interrupts another thread. */
@@ -95,10 +109,14 @@ public final class WaitCalls {
         }
     }
 
-    private static Clause nameOf(SimulatedThread holder, SimulatedThread waiter) {
-        String owner = holder.owner().name();
-        Clause name = TestNode.isTestThread(owner) ? Clause.of("the test")
+    static Clause nameOf(SimulatedThread thread) {
+        String owner = thread.owner().name();
+        return TestNode.isTestThread(owner) ? Clause.of("the test")
                 : Clause.value(owner.replaceFirst("^" + TestNode.NAME + "/", ""));
+    }
+
+    private static Clause nameOf(SimulatedThread holder, SimulatedThread waiter) {
+        Clause name = nameOf(holder);
         return holder.owner() == waiter.owner() ? Clause.of("another task of %s", name) : name;
     }
 

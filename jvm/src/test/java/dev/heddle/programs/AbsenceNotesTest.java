@@ -82,6 +82,23 @@ class AbsenceNotesTest {
     }
 
     @Test
+    void aWaitForAMonitorNamesItsClass() {
+        class Account {}
+        assertNotes(new Simulation(() -> {
+            Account account = new Account();
+            start("keeper", () -> {
+                synchronized (account) {
+                    Thread.sleep(2_000);
+                }
+            });
+            Thread.sleep(1_000);
+            synchronized (account) {
+                Thread.yield();
+            }
+        }), "Account that n1/keeper holds");
+    }
+
+    @Test
     void filesAndSocketsShowTheirTextButNoTokens() {
         assertNotes(new Simulation(() -> {
             Files.writeString(Path.of("notes"), "1;eggs;0123456789abcdef01\n");

@@ -101,6 +101,17 @@ class PreemptionPointsTest {
     }
 
     @Test
+    void theNotesShowBothSidesOfARaceInALibrary() {
+        String notes = String.join("\n", new Simulation(() -> {
+            Library library = new Library();
+            together(library::increment, library::increment);
+        }).with("at 0s preempt n1/a at " + Library.INCREMENT).withStepNotes().distinctTranscripts(10));
+
+        assertTrue(notes.contains("reads the field count that n1/a is about to change (in Library.count:"), notes);
+        assertTrue(notes.contains("that n1/a is about to change (in Library.increment:17)"), notes);
+    }
+
+    @Test
     void aLibraryLosesAnUpdateWithoutADataRace() {
         assertEquals(Set.of("1", "2"), counts(false));
     }

@@ -30,6 +30,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The notes about the application's memory accesses, which let an explanation trace a value back to its writer. */
 public final class AccessNotes {
@@ -206,6 +207,19 @@ public final class AccessNotes {
             boolean same = value == before || old.isPresent() && old.equals(text(value));
             return Clause.of(same ? "tries to update %s, which stays %s" : "sets %s to %s", name, shown);
         });
+    }
+
+    /** Returns the variable through which the running line calls an object, if that is certain. */
+    public Optional<String> nameOf(Object receiver, String location) {
+        return withSupertypes(receiver.getClass()).map(type -> names.find(location, type.getName()))
+                .filter(name -> !name.isEmpty()).findFirst();
+    }
+
+    private static Stream<Class<?>> withSupertypes(Class<?> type) {
+        Stream<Class<?>> direct =
+                Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+        return Stream.concat(Stream.of(type),
+                direct.filter(parent -> parent != Object.class).flatMap(AccessNotes::withSupertypes));
     }
 
     /** Like {@link #valueOf}, for an atomic variable. */

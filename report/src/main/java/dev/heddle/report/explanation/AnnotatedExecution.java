@@ -340,6 +340,26 @@ final class AnnotatedExecution implements StepListener {
                 .orElse(Note.Site.NONE);
     }
 
+    /** Returns the library methods in which a step is preempted, if it is. */
+    Optional<String> libraryStack(int step) {
+        return notes(step).stream().filter(note -> note.about().equals(Note.LIBRARY_STACK)).map(Note::value).findAny();
+    }
+
+    /** Returns the requests with which the recovery phase has probed the system, except for the last of each kind. */
+    Set<ClientRequest> repeatedProbes() {
+        Set<ClientRequest> repeated = new HashSet<>();
+        Map<List<String>, ClientRequest> latest = new HashMap<>();
+        IntStream.range(0, size()).dropWhile(step -> !(event(step) instanceof BeginRecovery)).forEach(step -> {
+            if (event(step) instanceof Command probe && !step(step).chosen()) {
+                ClientRequest earlier = latest.put(List.of(probe.node(), probe.text()), request(step));
+                if (earlier != null && earlier.hasReply()) {
+                    repeated.add(earlier);
+                }
+            }
+        });
+        return repeated;
+    }
+
     boolean has(int step, Kind kind) {
         return notes(step).stream().anyMatch(note -> note.kind() == kind);
     }

@@ -22,6 +22,8 @@ final class LibraryLog {
 
     private static final Pattern LOGGING_METHOD = Pattern.compile("info|log|print.*|format|write");
 
+    private static final Pattern START = Pattern.compile("\\b(Starting\\.\\.|Start completed|Initializing )");
+
     private LibraryLog() {}
 
     /** Returns true for a line that explains nothing, or only repeats what other notes say. */
@@ -42,6 +44,11 @@ final class LibraryLog {
     /** Returns true for an ordinary line that the application has not logged or printed itself. */
     static boolean isOfLibrary(Note line) {
         return !isWarning(line) && !LOGGING_METHOD.matcher(line.site().callee()).matches();
+    }
+
+    /** Returns true if a line only says that something starts. A pool may do so as late as the first request. */
+    static boolean announcesStart(Note line) {
+        return START.matcher(line.value()).find();
     }
 
     static boolean isWarning(Note line) {

@@ -48,7 +48,9 @@ final class LostNodes {
         int restart = IntStream.rangeClosed(crash, end).filter(step -> execution.event(step).equals(new Recover(node)))
                 .findFirst().orElse(end);
         long changes = seenByOthers(node, Type.OBSERVATION).filter(step -> step > restart)
-                .filter(step -> sentences.values(step).anyMatch(status -> status.matches("Down|Joining|Up"))).count();
+                .filter(step -> sentences.of(step).effects().stream()
+                        .anyMatch(effect -> !effect.clause().values(Type.MEMBER_STATUS).isEmpty()))
+                .count();
         if (changes > 0) {
             return Optional.empty();
         }

@@ -16,6 +16,7 @@ import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.log.LogLine;
 import dev.heddle.harness.world.log.Note;
@@ -207,7 +208,7 @@ public final class Narrator {
                 .findFirst().orElse(-1);
         boolean isInApplication = located >= 0 && Opening.hasOwnLine(failing, located);
         return new Explanation(violation.headline(),
-                opening(isInApplication ? located : Opening.lastEffect(failing, told)),
+                opening(isInApplication ? located : Opening.likeliestSource(failing, told)),
                 new Lines(failing, told, contrast.map(found -> found.unique(told)).orElse(List.of())).all(),
                 contrast.map(found -> found.counterparts(told)).orElse(List.of()),
                 new Explanation.Conclusion(ending, pass.isPresent() && !isTrivial, difference, located + 1),
@@ -240,7 +241,9 @@ public final class Narrator {
         relevance.addLandmarks(isContrasted);
         contrast.ifPresent(found -> found.addTo(relevance));
         relevance.spread();
-        SortedSet<Integer> told = relevance.choose(required, Explanation.maxSteps(required), step -> true);
+        Set<ClientRequest> repeatedProbes = execution.repeatedProbes();
+        SortedSet<Integer> told = relevance.choose(required, Explanation.maxSteps(required),
+                step -> !repeatedProbes.contains(execution.request(step)));
         failing.mergeAutocommits(told);
         told.addAll(required.stream().filter(given::contains).toList());
         return told;

@@ -1,10 +1,12 @@
 package dev.heddle.report.explanation;
 
 import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.log.Note;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 
@@ -18,10 +20,29 @@ final class Opening {
     /** @param step the step whose source line is named, or -1 */
     static List<String> of(String trigger, Sentences sentences, int step) {
         List<String> lines = new ArrayList<>(List.of("Trigger: " + trigger));
-        if (step >= 0 && !sentences.of(step).location().isEmpty()) {
-            lines.add("Source: " + sentences.of(step).location() + " (step " + (step + 1) + ")");
+        if (step >= 0 && !sourceOf(sentences, step).isEmpty()) {
+            lines.add("Source: " + sourceOf(sentences, step) + " (step " + (step + 1) + ")");
         }
         return lines;
+    }
+
+    private static String sourceOf(Sentences sentences, int step) {
+        Sentences.Sentence sentence = sentences.of(step);
+        if (sentence.location().isEmpty()) {
+            return sentences.execution().libraryStack(step).orElse("");
+        }
+        return (sentence.isLocated() ? "" : "near ") + sentence.location();
+    }
+
+    /** Returns the told step that is most likely at fault if the passing execution does not tell, or -1. */
+    static int likeliestSource(Sentences sentences, SortedSet<Integer> told) {
+        AnnotatedExecution execution = sentences.execution();
+        Optional<Integer> inLibrary =
+                told.stream().filter(step -> execution.libraryStack(step).isPresent()).max(Comparator.naturalOrder());
+        int step = inLibrary.orElseGet(() -> lastEffect(sentences, told));
+        boolean endsWithChange = !told.isEmpty() && execution.runsApplication(told.last())
+                && sentences.of(told.last()).effects().stream().anyMatch(execution::isRead);
+        return step < 0 && endsWithChange ? told.last() : step;
     }
 
     /** Names the faults and preemptions up to a step. Without any, tells whether requests have overlapped. */
@@ -54,15 +75,15 @@ final class Opening {
         return told.stream().filter(step -> hasOwnLine(sentences, step)).max(Comparator.naturalOrder()).orElse(-1);
     }
 
-    /** Returns false if a step's line is unknown, or likely in a helper: one that sends, replies or commits. */
+    /** Returns false if a step's line is unknown, or says little: it only sends, waits, replies or commits. */
     static boolean hasOwnLine(Sentences sentences, int step) {
         Sentences.Sentence sentence = sentences.of(step);
         AnnotatedExecution execution = sentences.execution();
         boolean replies = execution.replyIn(step).isPresent()
                 || sentence.effects().stream().anyMatch(effect -> effect.clause().is(Clause.Type.HTTP_RESPONSE));
-        boolean doesMoreThanSend = sentence.effects().stream().anyMatch(
-                effect -> effect.location().equals(sentence.location()) && !effect.clause().is(Clause.Type.SEND));
-        return sentence.isLocated() && doesMoreThanSend && !replies && !execution.isOfClient(step)
+        boolean acts = sentence.effects().stream().filter(effect -> effect.location().equals(sentence.location()))
+                .anyMatch(effect -> !effect.clause().is(Clause.Type.SEND) && effect.kind() != Note.Kind.WAIT);
+        return sentence.isLocated() && acts && !replies && !execution.isOfClient(step)
                 && !sentences.endsTransaction(step);
     }
 }

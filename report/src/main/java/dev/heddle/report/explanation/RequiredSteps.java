@@ -99,8 +99,9 @@ final class RequiredSteps {
 
     /** Adds each command, fault and preemption, and each call that a fault has hit. */
     private void addScheduledEvents() {
+        Set<ClientRequest> repeatedProbes = execution.repeatedProbes();
         List<Integer> events = described().filter(step -> execution.isIntervention(step) || has(step, Type.PREEMPTION))
-                .boxed().toList();
+                .filter(step -> !repeatedProbes.contains(execution.request(step))).boxed().toList();
         if (events.size() <= MAX_EVENTS) {
             events.forEach(step -> add(arrivalOf(step).orElse(step)));
             addLatest(described().filter(step -> execution.has(step, Kind.FAILED_CALL)));
@@ -137,8 +138,9 @@ final class RequiredSteps {
         addLatest(last.values().stream().mapToInt(step -> step));
     }
 
-    /** Adds the last step of each thread in a data race or a deadlock. */
+    /** Adds the last step of each thread in a data race or a deadlock, and the steps that race within a library. */
     private void addContenders() {
+        addLatest(described().filter(step -> has(step, Type.CONFLICT)));
         for (String thread : execution.contenders()) {
             described().filter(step -> execution.owner(step).equals(thread)).max().ifPresent(this::add);
         }

@@ -63,6 +63,9 @@ final class StepEffects {
     /** The last step in which each node goes down. Only the writes and syncs before that step matter. */
     private final Map<String, Integer> lastCrashes = new HashMap<>();
 
+    /** The last step so far in which each sender has had each send as an effect. */
+    private final Map<List<Object>, Integer> lastSends = new HashMap<>();
+
     StepEffects(AnnotatedExecution execution, Violation violation) {
         this.execution = execution;
         this.violation = violation;
@@ -109,7 +112,7 @@ final class StepEffects {
                 || execution.isExternal(handover);
     }
 
-    /** Returns the effects of a step in order, each as a note with its final wording. */
+    /** Returns the effects of a step, each with its final wording. Must be called for each step in turn. */
     List<Note> of(int step) {
         List<Note> effects = new ArrayList<>();
         String owner = execution.owner(step);
@@ -139,6 +142,7 @@ final class StepEffects {
         if (effects.stream().anyMatch(effect -> effect.clause().is(Type.HTTP_RESPONSE))) {
             effects.removeIf(effect -> effect.clause().is(Type.SEND) && effect.value().startsWith("HTTP"));
         }
+        effects.replaceAll(effect -> markedIfResent(effect, step));
         if (effects.stream().anyMatch(effect -> variables.usersOfKey(effect) > 1)) {
             effects.replaceAll(
                     effect -> variables.usersOfKey(effect) == 1 ? with(effect, Kind.LOG, effect.clause()) : effect);
@@ -147,10 +151,8 @@ final class StepEffects {
                 effect -> effect.clause().is(Type.RECOVERY) ? -1 : effect.clause().is(Type.UNMET) ? 1 : 0));
         replies.forEach(reply -> effects.add(plain(Kind.CHANGE, reply)));
         int restart = (int) effects.stream().takeWhile(effect -> !effect.clause().is(Type.RESTART)).count();
-        Stream.ofNullable(record.output().uncaught()).forEach(thrown -> effects.add(restart, new Note(Kind.LOSS,
-                Clause.of(Type.EXCEPTION, "throws %s", step != end ? thrown.exception()
-                        : thrown.exception().replaceFirst("(?s):.*", "").replaceAll(".*\\.", "")),
-                "", execution.locationOfThrow(step))));
+        Stream.ofNullable(record.output().uncaught())
+                .forEach(thrown -> effects.add(restart, uncaught(thrown.exception(), step)));
         if (execution.isIntervention(step)) {
             addLosses(step, effects);
         }
@@ -165,6 +167,35 @@ final class StepEffects {
                     .forEach(access -> effects.add(variables.distinguished(access)));
         }
         return effects;
+    }
+
+    private Note uncaught(String exception, int step) {
+        // The headline has the message of the last exception.
+        String text = step != end ? exception : exception.replaceFirst("(?s):.*", "").replaceAll(".*\\.", "");
+        Note.Site origin = execution.locationOfThrow(step);
+        boolean isOfLibrary = origin.location().isEmpty() && !origin.callee().isEmpty();
+        Clause place = isOfLibrary ? Clause.of(" in %s", origin.callee()) : Clause.NONE;
+        return new Note(Kind.LOSS, Clause.of(Type.EXCEPTION, "throws %s%s", text, place), "", origin);
+    }
+
+    /** Says so if a library repeats a send after an error, before the application's call has returned. */
+    private Note markedIfResent(Note effect, int step) {
+        if (!effect.clause().is(Type.SEND) || effect.site().callee().isEmpty()) {
+            return effect;
+        }
+        String sender = execution.owner(step);
+        Integer earlier = lastSends.put(List.of(sender, effect), step);
+        if (earlier == null) {
+            return effect;
+        }
+        List<Note> since = IntStream.rangeClosed(earlier + 1, step).filter(one -> execution.owner(one).equals(sender))
+                .mapToObj(execution::notes).flatMap(List::stream).filter(note -> !note.location().isEmpty()).toList();
+        boolean staysInCall = since.stream().allMatch(note -> note.site().equals(effect.site()));
+        if (!staysInCall || since.stream().noneMatch(note -> note.kind() == Kind.SETBACK)) {
+            return effect;
+        }
+        return with(effect, Kind.EVENT, Clause.of("%s again, as the library retries within the same call to %s",
+                effect.clause(), effect.site().callee()));
     }
 
     private Optional<Note> lastAccess(int step, Kind kind) {
@@ -227,7 +258,7 @@ final class StepEffects {
             case READ -> note.about().startsWith(Note.TABLE)
                     || variables.isShared(note) && variables.changes(note)
                             && !execution.has(step, Kind.CHANGE) ? note : null;
-            case LOG -> LibraryLog.isNoise(note) || LibraryLog.isOfLibrary(note) && isStartup(step) ? null
+            case LOG -> LibraryLog.isNoise(note) || isStartupOfLibrary(note, step) ? null
                     : with(note, LibraryLog.isWarning(note) ? Kind.EVENT : Kind.LOG,
                             Clause.of(Type.LOG, "logs \"%s\"", LibraryLog.excerpt(note)));
             case WAIT -> !placed || isImplied(note, step) ? null : !note.clause().isEmpty() ? note
@@ -236,9 +267,9 @@ final class StepEffects {
         };
     }
 
-    /** Returns true for a step before the first command or fault, and for one of a process's main thread. */
-    private boolean isStartup(int step) {
-        return step < firstIntervention || execution.isOfMainThread(step);
+    private boolean isStartupOfLibrary(Note line, int step) {
+        boolean isStartup = step < firstIntervention || execution.isOfMainThread(step);
+        return LibraryLog.isOfLibrary(line) && (isStartup || LibraryLog.announcesStart(line));
     }
 
     /** Returns true for an expectation that is not met, despite a recovery phase or at least a second of time. */
@@ -308,9 +339,9 @@ final class StepEffects {
         Handover created = message.delivery();
         if (created instanceof Run run && run.resumesAt() != null) {
             if (Depth.of(run.resumesAt()) != Depth.APPLICATION) {
-                return new Note(Kind.EVENT,
-                        Clause.of(Type.PREEMPTION, "is preempted inside %s", Depth.source(run.resumesAt())), "",
-                        note.site());
+                String place = execution.libraryStack(message.sent() - 1).orElse(Depth.source(run.resumesAt()));
+                Clause preemption = Clause.of(Type.PREEMPTION, "is preempted inside %s", place);
+                return new Note(Kind.EVENT, preemption, "", note.site());
             }
             return run.resumesAt().equals(Deviations.AFTER_SEND) ? null
                     : new Note(Kind.EVENT, Clause.of(Type.PREEMPTION, "is preempted"), "",

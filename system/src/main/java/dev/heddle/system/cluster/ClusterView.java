@@ -144,8 +144,8 @@ public final class ClusterView implements ProcessView {
                 members.all().stream().filter(member -> added.contains(member.toString())).toList();
         Stream<Clause> seen = changed.stream().map(member -> {
             boolean sameStatus = removed.contains(member.withOtherReachability().toString());
-            Object state = sameStatus ? Clause.of(member.reachable() ? "reachable again" : "unreachable")
-                    : member.status();
+            Clause state = sameStatus ? Clause.of(member.reachable() ? "reachable again" : "unreachable")
+                    : Clause.of(Clause.Type.MEMBER_STATUS, "%s", member.status());
             return Clause.of(Clause.Type.OBSERVATION, "sees %s", Clause.of("%s as %s", member.node(), state));
         });
         return Stream.concat(seen, removed.stream().map(ClusterMember::nodeIn)

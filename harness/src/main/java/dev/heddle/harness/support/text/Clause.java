@@ -51,6 +51,8 @@ public record Clause(Type type, String template, List<Object> arguments) {
         /** Code throws or catches an exception, or a database rejects a statement. */
         EXCEPTION,
         PREEMPTION,
+        /** Library code uses an object that a preempted thread is in the middle of using. */
+        CONFLICT,
         /** A session begins a request. */
         REQUEST,
         /** A singleton or an entity starts or stops. The argument is its name. */
@@ -59,6 +61,8 @@ public record Clause(Type type, String template, List<Object> arguments) {
         STREAM_START,
         /** A split-brain resolver decides. */
         DOWNING,
+        /** The new status of a cluster member, as opposed to its reachability. The argument is that status. */
+        MEMBER_STATUS,
         /** A node removes a member from its cluster. The argument is that member. */
         REMOVAL,
         REPLY,

@@ -25,6 +25,9 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
     /** The id of the {@link Kind#LINE} note that marks the position of a reply to a client. */
     public static final String REPLY = "<reply>";
 
+    /** The id of the {@link Kind#LINE} note whose value names the library methods in which a thread is preempted. */
+    public static final String LIBRARY_STACK = "<library-stack>";
+
     /** The kinds of note. If a step has too many for one sentence, those that come first here are kept. */
     public enum Kind {
         /** A message or data that is lost. */
@@ -77,7 +80,8 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
      * A source location in the application's code.
      *
      * @param location the file and the line, such as {@code Cart.java:41}, or an empty string
-     * @param callee the name of the method that the line called, or an empty string
+     * @param callee the name of the method that the line called, or an empty string. For an exception
+     *     without a line, it names the library methods that have thrown it.
      * @param caller the nearest line in another of the application's files that has led here, or an empty string
      */
     public record Site(String location, String callee, String caller) {

@@ -1,0 +1,143 @@
+package dev.heddle.jvm;
+
+import dev.heddle.harness.schedule.event.Depth;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
+import dev.heddle.harness.world.thread.Site;
+import dev.heddle.jvm.race.AccessNotes;
+import dev.heddle.jvm.rewriting.Handlers;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+
+/**
+ * The notes about a race within a library. A library has far too many operations to show, so these notes name only
+ * those that get between the operations of a preempted thread.
+ */
+final class LibraryNotes {
+    /** The number of operations before a preemption whose results the thread may still rely on. */
+    private static final int RECENT_OPERATIONS = 8;
+
+    /** The number of conflicts in a step whose stacks are examined. */
+    private static final int MAX_CONFLICTS = 50;
+
+    private final SimulatedJvm jvm;
+
+    /** The last operations of each actor or thread, by name, the latest first. */
+    private final Map<String, Deque<Operation>> recent = new HashMap<>();
+
+    /** The methods in which the current step has had a conflict, with repeats. */
+    private final List<String> conflicts = new ArrayList<>();
+    private long step;
+
+    /** @param target null for a static field */
+    private record Operation(Object target, Site site) {
+        boolean conflictsWith(Operation other) {
+            return target == other.target && site.variable().equals(other.site.variable())
+                    && (site.writes() || other.site.writes());
+        }
+
+        boolean isLocking() {
+            return site.variable().equals(Handlers.MONITOR) || target instanceof Lock;
+        }
+
+        /** Returns the words for what is accessed. A field is written as {@code com/example/Pool.size}. */
+        Clause subject(AccessNotes names) {
+            String variable = site.variable();
+            if (variable.contains("/") && variable.contains(".")) {
+                return Clause.of("the field %s", variable.substring(variable.lastIndexOf('.') + 1));
+            }
+            String type = target == null ? variable : target.getClass().getName();
+            String simpleType = type.replaceAll(".*[./]|\\$(\\$|\\d).*", "");
+            if (variable.equals(Handlers.MONITOR)) {
+                return Clause.of("the monitor of the %s", simpleType);
+            }
+            return Clause.of("the %s", Optional.ofNullable(target)
+                    .flatMap(object -> names.nameOf(object, Depth.source(site.location()))).orElse(simpleType));
+        }
+
+        String verb(String reading, String writing, String locking) {
+            if (isLocking()) {
+                return locking;
+            }
+            return site.writes() ? writing : reading;
+        }
+    }
+
+    LibraryNotes(SimulatedJvm jvm) {
+        this.jvm = jvm;
+    }
+
+    /** Releases the libraries' objects. */
+    void clear() {
+        recent.clear();
+    }
+
+    /** Records the operation that a thread is about to perform, unless it is preempted first. */
+    void reach(SimulatedThread thread, Object target, Site site) {
+        Deque<Operation> own = recent.computeIfAbsent(thread.owner().name(), first -> new ArrayDeque<>());
+        own.addFirst(new Operation(target, site));
+        if (own.size() > RECENT_OPERATIONS) {
+            own.removeLast();
+        }
+    }
+
+    /** Notes where the calling thread is preempted. */
+    void preempt(SimulatedThread thread) {
+        Frames.inLibrary(new Throwable().getStackTrace(), thread.process::isApplication).ifPresent(methods -> notes()
+                .add(Note.Kind.LINE, Clause.value(methods), Note.LIBRARY_STACK, Note.Site.NONE));
+    }
+
+    /** Notes the operation that the calling thread performs now, if it conflicts with a preempted thread. */
+    void perform(SimulatedThread thread, Object target, Site site) {
+        if (step != jvm.world.history().steps()) {
+            step = jvm.world.history().steps();
+            conflicts.clear();
+        }
+        Operation own = new Operation(target, site);
+        for (SimulatedThread other : jvm.suspended) {
+            boolean isRival = other.state == SimulatedThread.State.PREEMPTED && other.process == thread.process
+                    && other.owner() != thread.owner();
+            if (isRival && conflicts.size() < MAX_CONFLICTS) {
+                useBy(other, own).ifPresent(use -> noteConflict(thread, own, use));
+            }
+        }
+    }
+
+    /** Describes how a preempted thread uses the target of an operation, if the two conflict. */
+    private Optional<Clause> useBy(SimulatedThread other, Operation operation) {
+        Deque<Operation> earlier = recent.getOrDefault(other.owner().name(), new ArrayDeque<>());
+        return earlier.stream().filter(operation::conflictsWith).findFirst().map(use -> {
+            Clause name = WaitCalls.nameOf(other);
+            if (use == earlier.getFirst() && other.atInnerPoint) {
+                return Clause.of("%s is about to " + use.verb("read", "change", "use"), name);
+            }
+            return Clause.of("%s has just " + use.verb("read", "changed", "used") + " at %s", name,
+                    Depth.source(use.site.location()));
+        });
+    }
+
+    private void noteConflict(SimulatedThread thread, Operation own, Clause use) {
+        Frames.inLibrary(new Throwable().getStackTrace(), thread.process::isApplication).ifPresent(methods -> {
+            // A method that locks also unlocks, a few lines later.
+            String method = own.site.variable() + methods.replaceAll(":\\d+", "");
+            if (!conflicts.contains(method)) {
+                String template = own.verb("reads", "changes", "uses") + " %s that %s (in %s)";
+                Clause subject = own.subject(jvm.accesses.notes);
+                Clause clause = Clause.of(Clause.Type.CONFLICT, template, subject, use, methods);
+                notes().add(Note.Kind.ACTION, clause, "", Frames.site(thread.process::isApplication));
+            }
+            conflicts.add(method);
+        });
+    }
+
+    private StepNotes notes() {
+        return jvm.port.log().notes();
+    }
+}
