@@ -10,6 +10,7 @@ import dev.heddle.cli.init.draft.IdLinks;
 import dev.heddle.cli.init.draft.OwnServer;
 import dev.heddle.cli.init.draft.OwnServer.Localized;
 import dev.heddle.cli.init.draft.RequestDraft;
+import dev.heddle.cli.init.draft.RequestOrder.Source;
 import dev.heddle.system.httpfile.HttpFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,9 +61,10 @@ public final class RequestSearch {
         if (files.size() == 1 && isUsable(files.get(0), joined)) {
             return new UsableFile(module.project().relativize(files.get(0)));
         }
-        Optional<RequestDraft> draft = best(List.of(joined)).map(this::linked);
+        Source source = files.size() == 1 ? Source.SINGLE_FILE : Source.COLLECTION;
+        Optional<RequestDraft> draft = best(List.of(joined)).map(found -> linked(found, source));
         if (draft.isEmpty()) {
-            draft = best(collections()).map(this::linked);
+            draft = best(collections()).map(found -> linked(found, Source.COLLECTION));
         }
         if (draft.isEmpty()) {
             draft = best(documents()).map(this::finished);
@@ -108,8 +110,9 @@ public final class RequestSearch {
         return RouteList.of(server.routes(), documents).completed(server.baseUrl());
     }
 
-    private RequestDraft linked(Localized localized) {
-        return finished(new Localized(IdLinks.link(localized.draft()), localized.baseUrl(), localized.routed()));
+    private RequestDraft linked(Localized localized, Source source) {
+        RequestDraft linked = IdLinks.link(localized.draft(), source);
+        return finished(new Localized(linked, localized.baseUrl(), localized.routed()));
     }
 
     private RequestDraft finished(Localized localized) {
@@ -141,7 +144,7 @@ public final class RequestSearch {
             return false;
         }
         RequestDraft local = server.localize(draft).draft();
-        return server.isAddressedBy(draft) && IdLinks.link(local).equals(local);
+        return server.isAddressedBy(draft) && IdLinks.link(local, Source.SINGLE_FILE).equals(local);
     }
 
     private List<RequestFiles.Original> originals(List<Path> files) throws IOException {

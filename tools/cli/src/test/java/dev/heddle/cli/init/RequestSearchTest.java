@@ -148,6 +148,26 @@ class RequestSearchTest {
     }
 
     @Test
+    void aSingleFileKeepsItsOrder() throws IOException {
+        String requests = String.join("\n\n###\n", "POST /login", "POST /register", "# @name tea\nPOST /products",
+                "DELETE /cart/{{tea.response.body.$.id}}", "POST /logout", "GET /products/{{tea.response.body.$.id}}");
+        write("api.http", requests);
+        assertEquals(new UsableFile(Path.of("api.http")), search(project).find());
+
+        write("api.http", requests + "\n\n###\nPUT /products/17\n");
+        assertEquals(List.of("POST /login", "POST /register", "POST /products",
+                "DELETE /cart/{{tea.response.body.$.id}}", "POST /logout", "GET /products/{{tea.response.body.$.id}}",
+                "PUT /products/{{productId}}"), requestLines());
+    }
+
+    @Test
+    void aFileThatMustBeReorderedSaysSo() throws IOException {
+        write("api.http", "GET /notes/17\n\n###\nPOST /notes\n");
+        assertEquals(List.of("POST /notes", "GET /notes/{{noteId}}"), requestLines());
+        assertHas(draft(project).origin(), "api.http, reordered");
+    }
+
+    @Test
     void anUnreadableCollectionIsNamed() throws IOException {
         write("notes.postman_collection", "{\"requests\": [");
         RequestSearch search = search(project);
@@ -297,6 +317,10 @@ class RequestSearchTest {
 
     private static RequestDraft draft(Path directory) throws IOException {
         return ((NewFile) search(directory).find()).draft();
+    }
+
+    private List<String> requestLines() throws IOException {
+        return draft(project).text().lines().filter(line -> line.matches("[A-Z]+ /.*")).toList();
     }
 
     private RequestDraft springDraft(String properties) throws IOException {

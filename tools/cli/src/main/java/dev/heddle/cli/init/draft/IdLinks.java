@@ -50,7 +50,7 @@ public final class IdLinks {
     }
 
     /** Returns a draft, whose targets must be paths, with its ids linked and its requests in an order that works. */
-    public static RequestDraft link(RequestDraft draft) {
+    public static RequestDraft link(RequestDraft draft, RequestOrder.Source source) {
         // The first pass only finds out how many things of each kind are needed.
         IdLinks links = of(of(draft).withMissingCreators());
         links.added.forEach((index, captures) -> {
@@ -58,7 +58,7 @@ public final class IdLinks {
             links.requests.set(index,
                     creator.withCaptures(Stream.concat(creator.captures().stream(), captures.stream()).toList()));
         });
-        return RequestOrder.of(new RequestDraft(draft.origin(), links.variables, links.requests));
+        return RequestOrder.of(new RequestDraft(draft.origin(), links.variables, links.requests), source);
     }
 
     private static IdLinks of(RequestDraft draft) {

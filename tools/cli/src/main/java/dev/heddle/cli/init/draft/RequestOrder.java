@@ -9,20 +9,37 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The order of handwritten requests. It stays the author's, except that values are created before they are used. */
-final class RequestOrder {
+public final class RequestOrder {
     private final RequestDraft draft;
+    private final Source source;
     private final Set<Integer> visited = new HashSet<>();
     private final Set<String> provided = new HashSet<>();
     private final List<DraftRequest> ordered = new ArrayList<>();
 
-    private RequestOrder(RequestDraft draft) {
-        this.draft = draft;
+    /** The kind of source, which tells how much its order means. */
+    public enum Source {
+        /** One request file. Its author has chosen the state that each request meets. */
+        SINGLE_FILE,
+        /** Requests that are grouped by topic, so a registration may come too late, and a deletion too early. */
+        COLLECTION
     }
 
-    static RequestDraft of(RequestDraft draft) {
-        RequestOrder order = new RequestOrder(draft);
+    private RequestOrder(RequestDraft draft, Source source) {
+        this.draft = draft;
+        this.source = source;
+    }
+
+    static RequestDraft of(RequestDraft draft, Source source) {
+        RequestOrder order = new RequestOrder(draft, source);
         IntStream.range(0, draft.requests().size()).forEach(order::add);
-        return draft.with(order.withDeletionsLast());
+        if (source == Source.COLLECTION) {
+            return draft.with(order.withDeletionsLast());
+        }
+        if (order.ordered.equals(draft.requests())) {
+            return draft;
+        }
+        return new RequestDraft(draft.origin() + ", reordered to create each value before its use", draft.variables(),
+                order.ordered);
     }
 
     private void add(int index) {
@@ -31,7 +48,7 @@ final class RequestOrder {
         }
         DraftRequest request = draft.requests().get(index);
         if (request.isActive()) {
-            if (request.has("POST") && request.message().path().isLogin()) {
+            if (source == Source.COLLECTION && request.has("POST") && request.message().path().isLogin()) {
                 firstRegistration().ifPresent(this::add);
             }
             for (String variable : draft.needs(request)) {
