@@ -168,6 +168,36 @@ class RequestSearchTest {
     }
 
     @Test
+    void aPostComesBeforeTheWritesBelowIt() throws IOException {
+        write("api.yaml", """
+                openapi: 3.0.3
+                paths:
+                  /teams/{id}/scores: {post: {}}
+                  /teams/{teamId}: {post: {}}
+                  /teams: {post: {}}
+                """);
+        assertEquals(List.of("POST /teams", "POST /teams/{{teamId}}", "POST /teams/{{teamId}}/scores"), requestLines());
+    }
+
+    @Test
+    void aUserInAPathIsTheOneThatWasCreatedThere() throws IOException {
+        write("api.yaml", """
+                openapi: 3.0.3
+                paths:
+                  /teams: {post: USER}
+                  /teams/{id}/users: {post: USER}
+                  /teams/{id}/users/{username}: {put: USER, delete: {}}
+                  /profiles/{username}: {get: {}}
+                """.replace("USER", "{requestBody: {content: {application/json: {schema: {properties:"
+                + " {username: {type: string}, password: {type: string}}}}}}}"));
+        RequestDraft draft = draft(project);
+        assertHas(draft.text(), "DELETE /teams/{{teamId}}/users/new{{username}}", "GET /profiles/{{username}}");
+        assertEquals(List.of("POST", "PUT"), draft.active().stream()
+                .filter(request -> request.message().body().contains("\"new{{username}}\""))
+                .map(request -> request.message().method()).toList());
+    }
+
+    @Test
     void anUnreadableCollectionIsNamed() throws IOException {
         write("notes.postman_collection", "{\"requests\": [");
         RequestSearch search = search(project);

@@ -27,7 +27,7 @@ record ApiLogin(OpenApiDocument document, Optional<ApiOperation> registration, O
         return new ApiLogin(document, registration, login);
     }
 
-    private static boolean hasPassword(OpenApiDocument document, ApiOperation operation) {
+    static boolean hasPassword(OpenApiDocument document, ApiOperation operation) {
         return document.body(operation).flatMap(body -> PASSWORD.findIn(document.outline(body.getValue()))).isPresent()
                 || operation.parameters().stream().anyMatch(one -> one.get("name").text().equals("password"));
     }

@@ -54,6 +54,27 @@ record ApiResources(List<ApiOperation> operations, ApiLogin login) {
                 .anyMatch(other -> other.first(path.size()).shape().equals(path.shape()));
     }
 
+    /** Returns the POST operations on the parents of a path, outermost first. */
+    List<ApiOperation> postsAbove(UrlPath path) {
+        return operations.stream().filter(operation -> operation.has("POST") && operation.path().size() < path.size())
+                .filter(operation -> path.first(operation.path().size()).shape().equals(operation.path().shape()))
+                .sorted(Comparator.comparing(operation -> operation.path().size())).toList();
+    }
+
+    /** Returns true if an operation creates users other than the login's, whom paths identify by a credential. */
+    boolean createsOtherUser(ApiOperation creator, String credential) {
+        // A POST without a password, such as one that adds a member, refers to a user who must exist already.
+        if (!creates(creator) || login.isPart(creator) || !ApiLogin.hasPassword(login.document(), creator)) {
+            return false;
+        }
+        UrlPath parent = creator.path();
+        return operations.stream().map(ApiOperation::path)
+                .filter(path -> path.size() > parent.size() && path.first(parent.size()).shape().equals(parent.shape()))
+                .map(path -> path.segments().get(parent.size())).filter(UrlPath::isValue)
+                .flatMap(segment -> ApiLogin.credential(segment.replaceAll("[{}]", "")).stream())
+                .anyMatch(credential::equals);
+    }
+
     /** Prefers the registration, because a client may usually change only its own user, and then a short path. */
     private Optional<ApiOperation> creator(Predicate<ApiOperation> wanted) {
         return operations.stream().filter(this::creates).filter(wanted).min(Comparator

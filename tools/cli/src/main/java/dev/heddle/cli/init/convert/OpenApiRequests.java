@@ -65,7 +65,7 @@ public final class OpenApiRequests {
         operations.sort(Comparator.comparing(converter::phase));
         for (ApiOperation operation : operations) {
             if (converter.phase(operation).compareTo(Phase.DELETE) < 0) {
-                converter.write(operation, 0);
+                converter.writeAfterParents(operation, 0);
             }
         }
         operations.sort(Comparator.comparing(converter::phase)
@@ -139,6 +139,18 @@ public final class OpenApiRequests {
         return written.containsKey(new Call(creator.key(), 1));
     }
 
+    /** Writes an operation after the POSTs above it, which may add something that it needs although no id shows it. */
+    private void writeAfterParents(ApiOperation operation, int instance) {
+        for (ApiOperation parent : resources.postsAbove(operation.path())) {
+            // Otherwise the phases decide: /users/login comes before /users, and /orders/cart before /orders.
+            boolean isOnSameThing = parent.path().hasValues();
+            if (isOnSameThing || phase(parent) == phase(operation)) {
+                write(parent, 0);
+            }
+        }
+        write(operation, instance);
+    }
+
     private void write(ApiOperation operation, int instance) {
         Call call = new Call(operation.key(), instance);
         if (started.add(call)) {
@@ -151,7 +163,7 @@ public final class OpenApiRequests {
      * for the current request.
      */
     private Optional<String> created(ApiOperation creator, int instance, String member) {
-        write(creator, instance);
+        writeAfterParents(creator, instance);
         Call call = new Call(creator.key(), instance);
         if (!written.containsKey(call) || !written.get(call).isActive()) {
             return Optional.empty();
@@ -251,7 +263,7 @@ public final class OpenApiRequests {
                     .findFirst().orElse(DataTree.MISSING);
             Optional<String> credential = ApiLogin.credential(name).filter(any -> login.issuer().isPresent());
             if (credential.isPresent()) {
-                return Placeholders.of(credential.get());
+                return userAt(parent, credential.get());
             }
             Optional<ApiOperation> creator = Nouns.ofIdName(name).flatMap(resources::creatorOf)
                     .filter(named -> parent.noun().filter(noun -> Nouns.isKindOf(noun, resources.noun(named)))
@@ -260,6 +272,28 @@ public final class OpenApiRequests {
                     .or(() -> likelyCreator(name, parent))
                     .filter(any -> !document.schema(parameter.get("schema")).has("enum"));
             return creator.flatMap(found -> reference(found, name)).orElseGet(() -> chosen(name, parent, parameter));
+        }
+
+        /** Returns a credential of the user whom a POST to a path creates, or else of the logged-in user. */
+        private String userAt(UrlPath parent, String credential) {
+            Optional<ApiOperation> creator = resources.creatorAt(parent);
+            creator.ifPresent(found -> writeAfterParents(found, 0));
+            String other = otherUser(credential, 0);
+            boolean isCreated = creator.map(found -> written.get(new Call(found.key(), 0)))
+                    .filter(request -> request.isActive() && request.message().body().contains(other)).isPresent();
+            return isCreated ? other : Placeholders.of(credential);
+        }
+
+        /** Returns the value for a member that identifies another user, whom this request creates or edits. */
+        private Optional<String> ofOtherUser(String member) {
+            Optional<String> credential = ApiLogin.credential(member).filter(any -> login.issuer().isPresent());
+            if (credential.isEmpty()) {
+                return Optional.empty();
+            }
+            if (resources.createsOtherUser(operation, credential.get())) {
+                return Optional.of(otherUser(credential.get(), instance));
+            }
+            return ownId.filter(otherUser(credential.get(), 0)::equals);
         }
 
         /**
@@ -325,6 +359,10 @@ public final class OpenApiRequests {
             if (sendsCredentials && ApiLogin.credential(member).isPresent()) {
                 return ApiLogin.credential(member).map(name -> "b".repeat(instance) + Placeholders.of(name));
             }
+            Optional<String> otherUser = ofOtherUser(member);
+            if (otherUser.isPresent()) {
+                return otherUser;
+            }
             if (member.equals("id") && isTopLevel && phase(operation) == Phase.EDIT) {
                 return ownId.or(() -> operation.path().noun().flatMap(noun -> variable(noun + "Id", false)));
             }
@@ -346,6 +384,11 @@ public final class OpenApiRequests {
             boolean deletesSecond = operation.has("DELETE") && instance == 1 && hasSecondThing(creator);
             return created(creator, roles.indexOf(role) > 0 || deletesSecond ? 1 : 0, member);
         }
+    }
+
+    /** Returns a name or an address that differs from the logged-in user's. */
+    private static String otherUser(String credential, int instance) {
+        return "new" + "b".repeat(instance) + Placeholders.of(credential);
     }
 
     private static String plain(Object value) {
