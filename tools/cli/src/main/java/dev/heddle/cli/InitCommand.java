@@ -8,6 +8,8 @@ import dev.heddle.cli.init.MainClass;
 import dev.heddle.cli.init.ProjectBuild;
 import dev.heddle.cli.init.RequestOutcomes;
 import dev.heddle.cli.init.RequestSearch.NewFile;
+import dev.heddle.cli.init.ScenarioFile;
+import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.WholeFile;
@@ -78,32 +80,56 @@ final class InitCommand extends Subcommand {
             report = run(scenario, new Compiled(entries, flags, build.output()));
         }
         String search = Launch.commandLine(flags, List.of("fuzz", scenario.file().path().toString()));
-        if (report.exit() == ExitCode.OK) {
-            output().detail(nextStep(scenario, report) + ", then search for failures with");
-            output().verbatim(search);
-        }
-        return result(scenario, report, List.of(search));
+        return suggestSearch(scenario, report, search);
     }
 
     /** Writes the scenario or, once the user or sbt has compiled it, runs it. */
     private int withinBuild() throws IOException {
         MainClass main = MainClass.named(compiled, wanted);
-        FirstScenario scenario = new FirstScenario(main, new BuiltModule(Path.of(""), compiled, classPath, jvmOptions));
+        BuiltModule module = new BuiltModule(Path.of(""), compiled, classPath, jvmOptions);
+        FirstScenario scenario = new FirstScenario(main, module);
         if (!noRun && Files.exists(scenario.file().path())) {
-            Report report = run(scenario, new Compiled(classPath, List.of(), compiled.resolve("target/heddle")));
-            if (report.exit() == ExitCode.OK) {
-                output().detail(nextStep(scenario, report));
-            }
-            return result(scenario, report, List.of());
+            return runCompiled(scenario, module);
         }
         output().detail("found " + main.description());
         write(scenario);
         if (!noRun) {
-            output().line("compile it, add its classes to --classpath, and run this command again");
+            explainCompilation(scenario, module);
         } else if (!scenario.hasRequests()) {
             output().detail(nextStep(scenario, NOT_RUN));
         }
         return result(scenario, NOT_RUN, List.of());
+    }
+
+    private void explainCompilation(FirstScenario scenario, BuiltModule module) {
+        ScenarioFile.extraJars(module).forEach(jar -> output().line("add " + jar + " to your classpath"));
+        output().line("compile " + scenario.file().path() + " against your classpath and");
+        output().verbatim("  " + ScenarioFile.join(Launch.classPath()));
+        output().line("then add its classes to --classpath, and run this command again");
+    }
+
+    private int runCompiled(FirstScenario scenario, BuiltModule module) throws IOException {
+        Path out = compiled.resolve("target/heddle");
+        Report report = run(scenario, new Compiled(classPath, module.jdkOptions(), out));
+        if (report.exit() != ExitCode.OK) {
+            return result(scenario, report, List.of());
+        }
+        if (Launch.isInBuild()) {
+            // The build names its own task for the search.
+            output().detail(nextStep(scenario, report));
+            return result(scenario, report, List.of());
+        }
+        List<String> arguments = new ArrayList<>(List.of("fuzz", scenario.file().className()));
+        arguments.addAll(ClassPathOption.of(classPath).shortArguments(out));
+        return suggestSearch(scenario, report, Launch.commandLine(module.jdkOptions(), arguments));
+    }
+
+    private int suggestSearch(FirstScenario scenario, Report report, String search) {
+        if (report.exit() == ExitCode.OK) {
+            output().detail(nextStep(scenario, report) + ", then search for failures with");
+            output().verbatim(search);
+        }
+        return result(scenario, report, List.of(search));
     }
 
     private Report run(FirstScenario scenario, Compiled classes) throws IOException {

@@ -131,6 +131,27 @@ class InitCommandTest {
     }
 
     @Test
+    void aScalaScenarioNeedsOnlyTheJavaApi() throws IOException {
+        application("");
+        write("src/main/scala/Note.scala", "class Note");
+        String text = scenario("", "scala-library-2.13.16.jar");
+        assertHas(text, "object AppScenario");
+        assertFalse(text.contains("scaladsl"), text);
+    }
+
+    @Test
+    @Tag("long")
+    void withoutABuildToolEachStepNamesTheNext() throws IOException {
+        application(NOTES);
+        write("api.http", "POST /notes\n");
+        String[] init = {"init", "shop.App", "--module", ".", "--classpath", "classes"};
+        assertHas(heddle(ExitCode.OK, init), "against your classpath and", "picocli");
+
+        compile(project.resolve(SCENARIO));
+        assertHas(heddle(ExitCode.OK, init), "heddle fuzz shop.AppScenario --classpath classes\n");
+    }
+
+    @Test
     void anExistingScenarioIsKept() throws IOException {
         application("");
         Path edited = write(SCENARIO, "edited");

@@ -26,8 +26,7 @@ public final class FirstScenario {
             Pattern.compile("(?s)(?<!:)//[^\n]*|(?<!\\S)/\\*.*?\\*/|\\.requests\\(\\s*\"([^\"]+)\"\\s*[,)]");
     private static final String SCALA = """
             import dev.heddle.api.{Fault, Scenario}
-            %simport dev.heddle.scaladsl._
-
+            %s
             /** Checks that overlapping requests and faults lead to an outcome that a serial run also has. */
             object %s {
               def scenario: Scenario = {

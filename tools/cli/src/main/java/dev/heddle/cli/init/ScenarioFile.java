@@ -58,9 +58,7 @@ public record ScenarioFile(Path path) {
         }
         List<Path> classPath = new ArrayList<>(List.of(classes));
         classPath.addAll(module.classPath());
-        Stream.of("heddle-kafka.jar", "../../../services/kafka/target/heddle-kafka.jar")
-                .map(name -> Launch.classPath().get(0).resolveSibling(name).normalize())
-                .filter(jar -> module.uses("kafka-clients") && Files.exists(jar)).forEach(classPath::add);
+        classPath.addAll(extraJars(module));
 
         List<String> command = new ArrayList<>(scala ? scalac(module, build) : List.of(jdk("javac"), "-proc:none"));
         if (!scala && module.jdkOptions().contains(BuiltModule.PREVIEW)) {
@@ -74,6 +72,13 @@ public record ScenarioFile(Path path) {
         }
         build.run(command, log);
         return classPath;
+    }
+
+    /** Returns the parts of Heddle that link to a module's libraries, and so belong on its classpath. */
+    public static List<Path> extraJars(BuiltModule module) {
+        return Stream.of("heddle-kafka.jar", "../../../services/kafka/target/heddle-kafka.jar")
+                .map(name -> Launch.classPath().get(0).resolveSibling(name).normalize())
+                .filter(jar -> module.uses("kafka-clients") && Files.exists(jar)).toList();
     }
 
     private static List<String> scalac(BuiltModule module, ProjectBuild build) throws IOException {
@@ -96,7 +101,8 @@ public record ScenarioFile(Path path) {
         return Path.of(System.getProperty("java.home"), "bin", program).toString();
     }
 
-    private static String join(List<Path> classPath) {
+    /** Returns a classpath as a compiler takes it. */
+    public static String join(List<Path> classPath) {
         return classPath.stream().map(entry -> entry.toAbsolutePath().toString())
                 .collect(Collectors.joining(File.pathSeparator));
     }
