@@ -96,10 +96,11 @@ final class SendCommand extends Subcommand {
         return replies;
     }
 
-    /** Returns the first exception that was logged between two client events. */
+    /** Returns the first exception that was logged for a request. A framework may log just after its reply. */
     private static Optional<String> exceptionBetween(int request, int reply, World world) {
         return world.loggedExceptions().all().stream()
-                .filter(logged -> request < logged.moment().clientEvents() && logged.moment().clientEvents() <= reply)
+                .filter(logged -> request < logged.moment().clientEvents())
+                .filter(logged -> logged.moment().clientEvents() <= reply + 1)
                 .map(logged -> logged.quote()).findFirst();
     }
 }

@@ -152,6 +152,25 @@ class InitCommandTest {
     }
 
     @Test
+    @Tag("long")
+    void anExceptionThatIsLoggedAfterTheReplyIsQuoted() throws IOException {
+        application("""
+                var server = com.sun.net.httpserver.HttpServer.create(new java.net.InetSocketAddress(8080), 0);
+                server.createContext("/", exchange -> {
+                    exchange.sendResponseHeaders(500, -1);
+                    exchange.close();
+                    if (exchange.getRequestMethod().equals("POST")) {
+                        java.util.concurrent.locks.LockSupport.parkNanos(50_000_000);
+                        new IllegalStateException("no shelf").printStackTrace();
+                    }
+                });
+                server.start();""");
+        write("api.http", "GET /notes\n\n###\nPOST /notes\n");
+        assertHas(heddle(ExitCode.INCONCLUSIVE, "init"), "the service logs java.lang.IllegalStateException: no shelf",
+                "log it to the console");
+    }
+
+    @Test
     void anExistingScenarioIsKept() throws IOException {
         application("");
         Path edited = write(SCENARIO, "edited");

@@ -112,6 +112,9 @@ public record RequestOutcomes(List<Row> rows, Map<String, Integer> lines) {
                 row.exception.ifPresent(exception -> table.add(INDENT + "the service logs " + exception));
             }
         }
+        if (rows.stream().anyMatch(row -> row.status >= FIRST_SERVER_ERROR_STATUS && row.exception.isEmpty())) {
+            table.add("to see the exception behind a server error, make the service log it to the console");
+        }
         return table;
     }
 
