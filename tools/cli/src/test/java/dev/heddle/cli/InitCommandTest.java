@@ -171,6 +171,14 @@ class InitCommandTest {
     }
 
     @Test
+    void gradleLeavesNoDaemon() throws IOException {
+        write("settings.gradle", "");
+        write("gradlew", "#!/bin/sh\necho $* > arguments").toFile().setExecutable(true);
+        ProjectBuild.in(project).build(Path.of(""), line -> {});
+        assertHas(Files.readString(project.resolve("arguments")), "--no-daemon");
+    }
+
+    @Test
     void anExistingScenarioIsKept() throws IOException {
         application("");
         Path edited = write(SCENARIO, "edited");

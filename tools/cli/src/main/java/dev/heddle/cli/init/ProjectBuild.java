@@ -87,7 +87,7 @@ public record ProjectBuild(Path project, BuildTool tool) {
                     "dependency:build-classpath", "-Dmdep.outputFile=target/class-path");
         } else if (tool == BuildTool.GRADLE) {
             Path script = Files.writeString(Files.createDirectories(output()).resolve("init.gradle"), GRADLE_SCRIPT);
-            return List.of(program("gradlew", "gradle"), "-q", "-p", directory, "-I",
+            return List.of(program("gradlew", "gradle"), "--no-daemon", "-q", "-p", directory, "-I",
                     script.toAbsolutePath().toString(), "describeForHeddle");
         }
         String scope = directory.equals(".") ? "" : sbtProject(module) + "/";
