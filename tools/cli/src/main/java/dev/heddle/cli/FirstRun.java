@@ -166,7 +166,7 @@ final class FirstRun {
 
     private void advise(Report report) throws IOException {
         if (report.exit != ExitCode.OK) {
-            output.line("the first run did not pass; edit " + scenario.file().path() + ", and run this command again:");
+            output.line("the first run of " + scenario.file().path() + " did not pass; before you run it again:");
             scenario.startupHints().lines(errors.toString()).forEach(hint -> output.line("  " + hint));
         } else if (report.requests.rows().isEmpty()) {
             output.line("the service starts, but the scenario sends nothing yet");

@@ -21,10 +21,14 @@ public record StartupHints(String sources, String scenario) {
     private static final Pattern PROFILES = Pattern.compile("@Profile\\(([^\\n]*)\\)");
     /** Matches a profile in such an argument, unless it is negated or is the name of a constant. */
     private static final Pattern PROFILE = Pattern.compile("(?<=[\"&|(])\\s*([a-zA-Z][\\w.-]*)(?=\\s*[\"&|)])");
+    private static final Pattern MISSING_SCENARIO = Pattern.compile("cannot find class '[^']*Scenario'");
     private static final int MAX_NAMES = 20;
 
     /** Returns a line for each fix that may help against an error. */
     public List<String> lines(String error) {
+        if (MISSING_SCENARIO.matcher(error).find()) {
+            return List.of("compile the scenario against heddle.jar, and add its classes to --classpath");
+        }
         List<String> hints = new ArrayList<>();
         if (MISSING_BEAN.matcher(error).find()) {
             hints.add("for a missing bean, add its profile to .property(\"" + SpringSettings.ACTIVE + "\", ...)");

@@ -1,8 +1,10 @@
 package dev.heddle.cli.init;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StartupHintsTest {
@@ -16,6 +18,12 @@ class StartupHintsTest {
 
         assertTrue(hints.contains("does not set: DEPLOYED, PORT, REGION, for a missing server"), hints);
         assertFalse(new StartupHints("", "").lines("").toString().contains("does not set"));
+    }
+
+    @Test
+    void aScenarioThatIsNotCompiledGetsOnlyThatHint() {
+        assertEquals(List.of("compile the scenario against heddle.jar, and add its classes to --classpath"),
+                new StartupHints("", "").lines("heddle: cannot find class 'shop.AppScenario' on the classpath"));
     }
 
     @Test
