@@ -67,6 +67,14 @@ final class FirstRun {
         }
         report = new Report(report.exit, located(report.requests));
         report.requests.table(scenario.requestFile()).forEach(output::verbatim);
+        // A service that connects on demand starts, and only its requests fail.
+        String causes = report.exit == ExitCode.OK ? report.requests.exceptions() : errors.toString();
+        if (scenario.needsSqlite(causes)) {
+            output.line("SQLite is unsupported, because Heddle blocks its native library");
+            output.line("point the service to PostgreSQL or H2 with .property(NAME, VALUE) or .env(NAME, VALUE) in "
+                    + scenario.file().path() + ", and add .uses(Postgres.at(URL)) for PostgreSQL");
+            return new Report(ExitCode.UNSUPPORTED, report.requests);
+        }
         if (report.exit == ExitCode.OK && report.requests.haveAllFailed()) {
             output.line("the service starts, but " + report.requests.summary() + ", so a search would check nothing");
             output.line(report.requests.remedy() + "; the requests are in " + scenario.requestFile()

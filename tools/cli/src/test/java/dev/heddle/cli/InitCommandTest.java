@@ -179,6 +179,15 @@ class InitCommandTest {
     }
 
     @Test
+    void sqliteIsBlamedOnlyIfNativeCodeIsMissing() throws IOException {
+        application("");
+        String blocked = "java.lang.UnsatisfiedLinkError: Operation not permitted (blocked by Heddle)";
+        assertTrue(firstScenario("", "sqlite-jdbc-3.47.1.0.jar").needsSqlite(blocked));
+        assertFalse(firstScenario("", "sqlite-jdbc-3.47.1.0.jar").needsSqlite("Connection refused"));
+        assertFalse(firstScenario("").needsSqlite(blocked));
+    }
+
+    @Test
     void anExistingScenarioIsKept() throws IOException {
         application("");
         Path edited = write(SCENARIO, "edited");

@@ -24,6 +24,8 @@ public final class FirstScenario {
     /** Matches a comment, or a call that adds a request file. The group is the file. */
     private static final Pattern COMMENT_OR_REQUESTS =
             Pattern.compile("(?s)(?<!:)//[^\n]*|(?<!\\S)/\\*.*?\\*/|\\.requests\\(\\s*\"([^\"]+)\"\\s*[,)]");
+    private static final Pattern MISSING_NATIVE_CODE =
+            Pattern.compile("UnsatisfiedLinkError|NativeLibraryNotFound|SQLiteJDBCLoader");
     private static final String SCALA = """
             import dev.heddle.api.{Fault, Scenario}
             %s
@@ -107,6 +109,11 @@ public final class FirstScenario {
 
     public StartupHints startupHints() throws IOException {
         return new StartupHints(service.sources, savedText());
+    }
+
+    /** Returns true if a run's errors show that the service needs SQLite. Many have its driver only as an option. */
+    public boolean needsSqlite(String errors) {
+        return service.module.uses("sqlite-jdbc") && MISSING_NATIVE_CODE.matcher(errors).find();
     }
 
     public RequestSearch search() {

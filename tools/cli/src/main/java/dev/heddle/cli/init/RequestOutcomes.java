@@ -89,6 +89,12 @@ public record RequestOutcomes(List<Row> rows, Map<String, Integer> lines) {
         };
     }
 
+    /** Returns the exceptions that were logged for the failed requests, one on each line. */
+    public String exceptions() {
+        return rows.stream().filter(row -> !row.hasSucceeded()).flatMap(row -> row.exception.stream())
+                .collect(Collectors.joining("\n"));
+    }
+
     /** Returns the successful replies, by the index of their request. */
     public Map<Integer, SeenReply> successes() {
         Map<Integer, SeenReply> replies = new LinkedHashMap<>();
