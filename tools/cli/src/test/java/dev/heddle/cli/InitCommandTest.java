@@ -131,6 +131,63 @@ class InitCommandTest {
     }
 
     @Test
+    void aScalaScenarioNeedsOnlyTheJavaApi() throws IOException {
+        application("");
+        write("src/main/scala/Note.scala", "class Note");
+        String text = scenario("", "scala-library-2.13.16.jar");
+        assertHas(text, "object AppScenario");
+        assertFalse(text.contains("scaladsl"), text);
+    }
+
+    @Test
+    @Tag("long")
+    void withoutABuildToolEachStepNamesTheNext() throws IOException {
+        application(NOTES);
+        write("api.http", "POST /notes\n");
+        String[] init = {"init", "shop.App", "--module", ".", "--classpath", "classes"};
+        assertHas(heddle(ExitCode.OK, init), "against your classpath and", "picocli");
+
+        compile(project.resolve(SCENARIO));
+        assertHas(heddle(ExitCode.OK, init), "heddle fuzz shop.AppScenario --classpath classes\n");
+    }
+
+    @Test
+    @Tag("long")
+    void anExceptionThatIsLoggedAfterTheReplyIsQuoted() throws IOException {
+        application("""
+                var server = com.sun.net.httpserver.HttpServer.create(new java.net.InetSocketAddress(8080), 0);
+                server.createContext("/", exchange -> {
+                    exchange.sendResponseHeaders(500, -1);
+                    exchange.close();
+                    if (exchange.getRequestMethod().equals("POST")) {
+                        java.util.concurrent.locks.LockSupport.parkNanos(50_000_000);
+                        new IllegalStateException("no shelf").printStackTrace();
+                    }
+                });
+                server.start();""");
+        write("api.http", "GET /notes\n\n###\nPOST /notes\n");
+        assertHas(heddle(ExitCode.INCONCLUSIVE, "init"), "the service logs java.lang.IllegalStateException: no shelf",
+                "log it to the console");
+    }
+
+    @Test
+    void gradleLeavesNoDaemon() throws IOException {
+        write("settings.gradle", "");
+        write("gradlew", "#!/bin/sh\necho $* > arguments").toFile().setExecutable(true);
+        ProjectBuild.in(project).build(Path.of(""), line -> {});
+        assertHas(Files.readString(project.resolve("arguments")), "--no-daemon");
+    }
+
+    @Test
+    void sqliteIsBlamedOnlyIfNativeCodeIsMissing() throws IOException {
+        application("");
+        String blocked = "java.lang.UnsatisfiedLinkError: Operation not permitted (blocked by Heddle)";
+        assertTrue(firstScenario("", "sqlite-jdbc-3.47.1.0.jar").needsSqlite(blocked));
+        assertFalse(firstScenario("", "sqlite-jdbc-3.47.1.0.jar").needsSqlite("Connection refused"));
+        assertFalse(firstScenario("").needsSqlite(blocked));
+    }
+
+    @Test
     void anExistingScenarioIsKept() throws IOException {
         application("");
         Path edited = write(SCENARIO, "edited");

@@ -148,6 +148,56 @@ class RequestSearchTest {
     }
 
     @Test
+    void aSingleFileKeepsItsOrder() throws IOException {
+        String requests = String.join("\n\n###\n", "POST /login", "POST /register", "# @name tea\nPOST /products",
+                "DELETE /cart/{{tea.response.body.$.id}}", "POST /logout", "GET /products/{{tea.response.body.$.id}}");
+        write("api.http", requests);
+        assertEquals(new UsableFile(Path.of("api.http")), search(project).find());
+
+        write("api.http", requests + "\n\n###\nPUT /products/17\n");
+        assertEquals(List.of("POST /login", "POST /register", "POST /products",
+                "DELETE /cart/{{tea.response.body.$.id}}", "POST /logout", "GET /products/{{tea.response.body.$.id}}",
+                "PUT /products/{{productId}}"), requestLines());
+    }
+
+    @Test
+    void aFileThatMustBeReorderedSaysSo() throws IOException {
+        write("api.http", "GET /notes/17\n\n###\nPOST /notes\n");
+        assertEquals(List.of("POST /notes", "GET /notes/{{noteId}}"), requestLines());
+        assertHas(draft(project).origin(), "api.http, reordered");
+    }
+
+    @Test
+    void aPostComesBeforeTheWritesBelowIt() throws IOException {
+        write("api.yaml", """
+                openapi: 3.0.3
+                paths:
+                  /teams/{id}/scores: {post: {}}
+                  /teams/{teamId}: {post: {}}
+                  /teams: {post: {}}
+                """);
+        assertEquals(List.of("POST /teams", "POST /teams/{{teamId}}", "POST /teams/{{teamId}}/scores"), requestLines());
+    }
+
+    @Test
+    void aUserInAPathIsTheOneThatWasCreatedThere() throws IOException {
+        write("api.yaml", """
+                openapi: 3.0.3
+                paths:
+                  /teams: {post: USER}
+                  /teams/{id}/users: {post: USER}
+                  /teams/{id}/users/{username}: {put: USER, delete: {}}
+                  /profiles/{username}: {get: {}}
+                """.replace("USER", "{requestBody: {content: {application/json: {schema: {properties:"
+                + " {username: {type: string}, password: {type: string}}}}}}}"));
+        RequestDraft draft = draft(project);
+        assertHas(draft.text(), "DELETE /teams/{{teamId}}/users/new{{username}}", "GET /profiles/{{username}}");
+        assertEquals(List.of("POST", "PUT"), draft.active().stream()
+                .filter(request -> request.message().body().contains("\"new{{username}}\""))
+                .map(request -> request.message().method()).toList());
+    }
+
+    @Test
     void anUnreadableCollectionIsNamed() throws IOException {
         write("notes.postman_collection", "{\"requests\": [");
         RequestSearch search = search(project);
@@ -297,6 +347,10 @@ class RequestSearchTest {
 
     private static RequestDraft draft(Path directory) throws IOException {
         return ((NewFile) search(directory).find()).draft();
+    }
+
+    private List<String> requestLines() throws IOException {
+        return draft(project).text().lines().filter(line -> line.matches("[A-Z]+ /.*")).toList();
     }
 
     private RequestDraft springDraft(String properties) throws IOException {
