@@ -11,6 +11,10 @@ import java.util.function.UnaryOperator;
 
 /** A message to an actor, in the network or in a mailbox. */
 public class AkkaMessage extends Message {
+    /** The message with which a stream continues after a thousand events, and about the time that those take. */
+    private static final String STREAM_RESUMPTION = "stream.impl.fusing.ActorGraphInterpreter$Resume$";
+    private static final int STREAM_BATCH_MICROS = 20;
+
     /** The receiver, or null for a message within a node, which Akka has already enqueued. */
     private final Receiver receiver;
     private final Envelope envelope;
@@ -63,6 +67,11 @@ public class AkkaMessage extends Message {
     @Override
     public boolean isInternal() {
         return internal;
+    }
+
+    @Override
+    protected int workMicros() {
+        return envelope.message().getClass().getName().endsWith(STREAM_RESUMPTION) ? STREAM_BATCH_MICROS : 0;
     }
 
     /**

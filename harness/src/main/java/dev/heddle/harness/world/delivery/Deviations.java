@@ -152,8 +152,13 @@ public final class Deviations {
         }
         pending.wasReady = true;
         String label = pending instanceof Timer ? "timer-message" : pending.label();
-        long usual = label.equals(RESUME) ? RESUME_MICROS : Math.max(STEP_MICROS, pending.leftoverMicros);
-        return postponed(pending, label, nowNanos + usual * NANOS_PER_MICRO);
+        if (label.equals(RESUME)) {
+            pending.busyMicros = 0;
+            return postponed(pending, label, nowNanos + USUAL_WAIT_NANOS);
+        }
+        long workMicros = throttle.stretch(Math.max(STEP_MICROS, pending.workMicros()), pending.busyMicros);
+        pending.busyMicros += workMicros;
+        return postponed(pending, label, nowNanos + Math.max(workMicros, pending.leftoverMicros) * NANOS_PER_MICRO);
     }
 
     /**
@@ -161,6 +166,7 @@ public final class Deviations {
      * little late, as on a real machine. Otherwise a millisecond clock would measure exactly the delay.
      */
     long firingNanos(Timer timer, long nowNanos) {
+        timer.busyMicros = 0;
         long delayMicros = (timer.dueNanos - nowNanos) / NANOS_PER_MICRO;
         long slackMicros = Math.min(delayMicros / SLACK_DIVISOR, MAX_SLACK_MICROS);
         return postponed(timer, timer.label(), timer.dueNanos + slackMicros * NANOS_PER_MICRO);

@@ -54,6 +54,9 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** The shortest wait of an event that is {@linkplain #isLeftover left over}, or 0. */
     int leftoverMicros;
 
+    /** The time for which actors and tasks have kept each other busy up to this event, without any waiting. */
+    long busyMicros;
+
     private ChoicePoint choicePoint;
 
     Pending(Endpoint receiver) {
@@ -119,6 +122,16 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** Returns the position among all messages, timers and tasks created in the execution. */
     public final long serial() {
         return serial;
+    }
+
+    /** Records that the step of another event has created this one. */
+    public final void continues(Pending cause) {
+        busyMicros = cause.busyMicros;
+    }
+
+    /** Returns the time that a real machine needs for this step, if it is known to be long; otherwise 0. */
+    protected int workMicros() {
+        return 0;
     }
 
     /** Returns true if this event was created by work that an earlier test left behind. */

@@ -1,11 +1,19 @@
 package dev.heddle.harness.world.thread;
 
 /**
- * The policy by which one execution omits iterations of slow loops, such as those that poll a mock. Throttling saves
- * CPU time, but a loop that does real work may miss its deadline. A failure must therefore be confirmed without it.
+ * The policy by which one execution omits iterations of slow loops, such as those that poll a mock, and slows down
+ * actors that never rest. Throttling saves CPU time, but a loop that does real work may miss its deadline. A failure
+ * must therefore be confirmed without it.
  */
 public final class LoopThrottle {
     private static final long LONG_LOOP_NANOS = 2_000_000_000;
+
+    /** The time after which actors count as busy: 20,000 messages in a row, or a million events in a stream. */
+    private static final long BUSY_MICROS = 20_000;
+
+    /** The ratio of the time for which actors have been busy to their next step, as for a thread that spins. */
+    private static final int PRECISION = 100;
+    private static final long LONGEST_STEP_MICROS = 20_000;
 
     private final Mode mode;
     private volatile boolean used;
@@ -33,6 +41,20 @@ public final class LoopThrottle {
         boolean skips = mode == Mode.EAGER && alone || mode != Mode.OFF && loopNanos >= LONG_LOOP_NANOS;
         used |= skips;
         return skips;
+    }
+
+    /**
+     * Returns the time that a step takes.
+     *
+     * @param stepMicros its time without throttling
+     * @param busyMicros the time of the steps that have led to it without any waiting
+     */
+    public long stretch(long stepMicros, long busyMicros) {
+        if (mode == Mode.OFF || busyMicros < BUSY_MICROS) {
+            return stepMicros;
+        }
+        used = true;
+        return Math.min(busyMicros / PRECISION, LONGEST_STEP_MICROS);
     }
 
     /** Records that a loop ended or woke a thread in iterations that {@link Mode#EAGER} would have omitted. */
