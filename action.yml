@@ -6,7 +6,10 @@ inputs:
   version:
     description: The Heddle version, for Maven and for merging. The default is that of the action's tag.
   time:
-    description: A time budget, such as 10m. Without one, each test runs in 100 schedules.
+    description: A time budget, such as 10m. By default, each test runs once, and the search then takes up to 5m.
+  since:
+    description: Search only the tests that run lines changed since this commit. Empty searches all tests.
+    default: ${{ github.event.pull_request.base.sha }}
   seed:
     description: The seed for generating schedules.
   shard:
@@ -59,6 +62,7 @@ runs:
         HEDDLE_CACHE: ${{ runner.temp }}/heddle-cache
         INPUT_VERSION: ${{ inputs.version }}
         INPUT_TIME: ${{ inputs.time }}
+        INPUT_SINCE: ${{ inputs.since }}
         INPUT_SEED: ${{ inputs.seed }}
         INPUT_SHARD: ${{ inputs.shard }}
         INPUT_ACCEPT_UNSUPPORTED: ${{ inputs.accept-unsupported }}

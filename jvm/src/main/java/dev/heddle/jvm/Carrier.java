@@ -95,6 +95,7 @@ public final class Carrier {
         } else if (running == null) {
             return process().statics.drawAside();
         }
+        running.process.recordVariation();
         return running.process.node() == null ? running.process.drawAside() : jvm.port.random().nextLong();
     }
 

@@ -142,6 +142,9 @@ public final class IdentityHashes {
             Kind kind = KINDS.get(object.getClass());
             if (always || kind.byIdentity()) {
                 assign(object, next(carrier, running == null ? jvm.observed : running.process, running, kind.name()));
+                if (running != null) {
+                    running.process.recordHashOf(kind.name());
+                }
             }
         } finally {
             carrier.jvm = jvm;

@@ -1,6 +1,7 @@
 package dev.heddle.jvm;
 
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.delivery.Endpoint;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
@@ -49,6 +51,8 @@ public final class SimulatedProcess {
     Consumer<UncontrolledBehavior> onRefusal;
     private Consumer<UncontrolledBehavior> onDenial = denial -> {};
     Consumer<Throwable> onCatch;
+    /** The listener in the form that {@link SimulatedJvm#outside} takes. Linking a lambda is a variation itself. */
+    private Optional<Supplier<?>> onVariation = Optional.empty();
     Runnable onThreadEnd = () -> {};
     private final Node node;
     private final int incarnation;
@@ -321,6 +325,28 @@ public final class SimulatedProcess {
     /** Reports each exception that reaches a {@code finally} block, or a {@code catch} block for all exceptions. */
     public void onCatch(Consumer<Throwable> listener) {
         onCatch = listener;
+    }
+
+    /** Reports each use of a clock or of a random value. The listener runs outside of the simulation. */
+    public void onVariation(Runnable listener) {
+        onVariation = Optional.of(() -> {
+            listener.run();
+            return null;
+        });
+    }
+
+    /** Records a new identity hash. Those of a library's objects seldom decide an order that the application sees. */
+    void recordHashOf(String className) {
+        if (onVariation.isPresent() && ApplicationCode.contains(className) && isApplication(className)) {
+            onVariation.get().get();
+        }
+    }
+
+    /** Records that the running code uses a value which differs between executions. */
+    public void recordVariation() {
+        if (onVariation.isPresent()) {
+            SimulatedJvm.outside(onVariation.get());
+        }
     }
 
     /**

@@ -263,6 +263,7 @@ public final class SimulatedThread {
 
     /** Records a clock read, which may be part of a busy-wait loop. */
     public void readsClock() {
+        process.recordVariation();
         spinning.countClockRead();
     }
 

@@ -3,6 +3,7 @@ package dev.heddle.loading;
 import static dev.heddle.loading.ClassPath.packageOf;
 
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.invariant.coverage.CodeUnderTest;
 import dev.heddle.harness.invariant.coverage.SourceFile;
 import dev.heddle.harness.support.library.ApplicationCode;
@@ -28,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -193,5 +195,10 @@ final class LoadedCode implements CodeUnderTest {
                 inherited.stream().filter(name -> !own.contains(name)).map(name -> name + " (if the scenario uses it)");
         return Stream.concat(own.stream(), uncertain)
                 .map(name -> new Remark(Remark.Topic.NOT_PREEMPTED, name)).toList();
+    }
+
+    @Override
+    public BooleanSupplier watch(ChangedLines changes) {
+        return new ChangeWatch(changes, classPath, application)::poll;
     }
 }

@@ -61,7 +61,7 @@ public final class LineAnalysis {
      * @param flags null if the class has not run
      */
     public void add(String name, byte[] original, boolean[] flags) {
-        if (flags == null && original.length > LARGE_BYTES && BranchProbes.addTo(original) == original) {
+        if (flags == null && lacksProbes(original)) {
             // The class has no probes, so nothing is known about its lines.
             return;
         }
@@ -69,6 +69,11 @@ public final class LineAnalysis {
         if (flags != null) {
             data.put(new ExecutionData(CRC64.classId(original), name, flags));
         }
+    }
+
+    /** Returns true for a class that is too large to get probes. */
+    public static boolean lacksProbes(byte[] original) {
+        return original.length > LARGE_BYTES && BranchProbes.addTo(original) == original;
     }
 
     /** Returns the contents of an {@code .exec} file. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
@@ -26,6 +27,13 @@ public final class MethodLines {
         }
         return type.methods.stream().filter(method -> method.name.equals(frame.getMethodName())).map(MethodLines::of)
                 .filter(lines -> lines.contains(frame.getLineNumber())).map(Collections::min).findFirst().orElse(0);
+    }
+
+    /** Returns the name of a class's source file, such as {@code Cart.java}, or an empty string. */
+    public static String sourceFile(byte[] classFile) {
+        ClassNode type = new ClassNode();
+        new ClassReader(classFile).accept(type, ClassReader.SKIP_CODE);
+        return Objects.toString(type.sourceFile, "");
     }
 
     private static List<Integer> of(MethodNode method) {

@@ -140,6 +140,10 @@ public final class RandomCalls {
      * results may be kept for later executions.
      */
     private static long salt(Carrier carrier) {
-        return Mix64.mix(carrier.outlivesExecution() ? 1 : carrier.process().statics().seed() + 1) >>> Integer.SIZE;
+        if (carrier.outlivesExecution()) {
+            return Mix64.mix(1) >>> Integer.SIZE;
+        }
+        carrier.process().recordVariation();
+        return Mix64.mix(carrier.process().statics().seed() + 1) >>> Integer.SIZE;
     }
 }

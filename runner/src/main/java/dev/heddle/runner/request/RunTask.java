@@ -83,8 +83,17 @@ public sealed interface RunTask {
      */
     record ByName(List<String> names, List<String> excluded, List<Path> scanned) implements Selection {}
 
-    /** The tests that a build tool has listed, each as {@code CLASS} or {@code CLASS#TEST}. */
-    record ByBuild(List<String> tests, List<Unrunnable> unrunnable) implements Selection {}
+    /**
+     * The tests that a build tool has listed, each as {@code CLASS} or {@code CLASS#TEST}.
+     *
+     * @param fractionOfBuild the part of the default budget that these tests get, from 0 to 1
+     */
+    record ByBuild(List<String> tests, List<Unrunnable> unrunnable, double fractionOfBuild) implements Selection {
+
+        public ByBuild(List<String> tests, List<Unrunnable> unrunnable) {
+            this(tests, unrunnable, 1);
+        }
+    }
 
     /**
      * A test that a build tool has selected, but Heddle cannot run. It counts as unsupported.

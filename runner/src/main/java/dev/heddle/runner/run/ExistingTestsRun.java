@@ -42,6 +42,9 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
         RunSummary.claim(out, settings().shard());
         requireValidSettings();
         SuiteOptions options = options(TestClasses.on(request.classPath()), out);
+        if (task.selection() instanceof RunTask.ByBuild listed) {
+            options = options.with(options.plan().budget().forModule(listed.fractionOfBuild()));
+        }
 
         List<TestSelection> all = select(task.selection(), options);
         List<String> names = all.stream().map(TestSelection::className).toList();
@@ -59,6 +62,7 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
         if (task.selection() instanceof RunTask.ByBuild listed) {
             verdicts.addAll(report(listed.unrunnable(), policy));
         }
+        observer.testsEnded();
         boolean interrupted = host.context().control().stopRequested();
         if (typed && !interrupted) {
             requireAll(classes, verdicts);
@@ -117,7 +121,17 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
     }
 
     private SuiteOptions options(TestClasses classes, Path out) {
-        return SuiteOptions.of(classes, settings(), out, host.context().verifier()::command);
+        SuiteOptions options = SuiteOptions.of(classes, settings(), out, host.context().verifier()::command);
+        if (isReplay() || !settings().has(Settings.SINCE)) {
+            return options;
+        }
+        GitChanges changes = new GitChanges(Path.of("").toAbsolutePath(), settings().get(Settings.SINCE));
+        Optional<String> configuration = changes.configuration();
+        if (configuration.isPresent()) {
+            note(configuration.get() + " has changed and may affect any test, so all tests are searched");
+            return options;
+        }
+        return options.with(changes.lines());
     }
 
     private SuiteRun suiteRun(SuiteOptions options, TestPolicy policy) {
@@ -133,7 +147,7 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
         if (selection instanceof RunTask.ByBuild listed) {
             return new TestDiscovery(request.classPath(), request.classPath()).resolve(listed.tests());
         }
-        return discover((RunTask.ByName) selection);
+        return TestFilter.expandWildcards(options.classes(), discover((RunTask.ByName) selection));
     }
 
     private List<TestSelection> discover(RunTask.ByName wanted) {

@@ -13,6 +13,9 @@ public interface RunObserver extends SuiteRun.Verdicts {
 
     default void caseEnded(TestCase ended) {}
 
+    /** Called after the last verdict of existing tests. */
+    default void testsEnded() {}
+
     /** Called once a scenario is loaded and its settings are valid. */
     default void searchStarted(ResolvedTarget target) {}
 

@@ -82,7 +82,7 @@ public final class Settings {
             "The clock's start time, such as 2028-02-29 or 2028-02-29T23:59:30Z. Default: the"
                     + " scenario's, or else 2026-01-01.",
             TEST_PLAN.bind((plan, date) -> new InterleavingPlan(
-                    plan.seed(), date, plan.executions(), plan.nanos(), plan.spuriousWakeups(), plan.waivers())));
+                    plan.seed(), date, plan.budget(), plan.spuriousWakeups(), plan.waivers())));
 
     public static final Setting<List<String>> FAULTS = add("faults", new Role(SCENARIOS, EXECUTION),
             names("LIST|none|all", LIST),
@@ -136,13 +136,19 @@ public final class Settings {
 
     public static final Setting<Long> EXECUTIONS = add("executions", new Role(BOTH, SEARCH),
             number(1),
-            "The maximum number of executions. Default: no limit if a time is given; otherwise 100 for an"
+            "The maximum number of executions. Default: no limit if a time is given; otherwise 500 for an"
                     + " existing test, 1,000 for a scenario in a build, and 20 for an audit.");
 
     public static final Setting<Long> TIME = add("time", new Role(BOTH, SEARCH),
             DURATION,
-            "The time limit, such as 30s or 5m. Default: no limit for existing tests, or if a number of executions"
-                    + " is given; otherwise a minute, and then until the obligations are met, for at most 10m.");
+            "The time limit, such as 30s or 5m. Default: no limit if a number of executions is given. Otherwise"
+                    + " existing tests get 5m once each has run, and a scenario gets a minute, and then until its"
+                    + " obligations are met, for at most 10m.");
+
+    public static final Setting<String> SINCE = add("since", new Role(EXISTING_TESTS, SEARCH),
+            of("REF", String::strip),
+            "Search only the tests that run lines which have changed since this Git commit or branch. The other"
+                    + " tests run once.");
 
     public static final Setting<List<String>> WAIVE = add("waives", new Role(BOTH, SEARCH),
             texts("NAME"),
@@ -194,7 +200,7 @@ public final class Settings {
             "spuriousWakeups", new Role(EXISTING_TESTS, SEARCH), FLAG,
             "Let Object.wait, Condition.await and LockSupport.park wake up spuriously, as Java allows.",
             TEST_PLAN.bind((plan, allowed) -> new InterleavingPlan(
-                    plan.seed(), plan.beginsAt(), plan.executions(), plan.nanos(), allowed, plan.waivers())));
+                    plan.seed(), plan.beginsAt(), plan.budget(), allowed, plan.waivers())));
 
     public static final Setting<Boolean> ACCEPT_UNSUPPORTED = add(
             "acceptUnsupported", new Role(EXISTING_TESTS, PROCESS),

@@ -57,6 +57,11 @@ final class ClassRun {
         return search.remarks;
     }
 
+    /** Returns the number of tests that run a changed line. */
+    int changedTests() {
+        return search.changedTests();
+    }
+
     ClassProgress classProgress() {
         return broken == null ? search.classProgress() : search.classProgress().ended();
     }

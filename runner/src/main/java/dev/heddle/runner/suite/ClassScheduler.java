@@ -1,23 +1,23 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.search.LocalQueue;
 import dev.heddle.runner.settings.InterleavingPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * A scheduler that decides which class's {@link LocalQueue} supplies a worker's next execution, and when a class is
- * evaluated. Thread-safe.
+ * A scheduler that decides which class supplies a worker's next execution, and when a class is evaluated. Thread-safe.
  *
  * <p>Without a time limit, classes run in sequence, and idle workers share the schedules of the last classes. With a
- * time limit, all default schedules come first. The next schedule then goes to the class that has had the least time
- * per potentially flaky test, and a class whose schedules keep repeating gets less time.
+ * time limit, all first schedules come first, and then all second ones. The next schedule then goes to the class that
+ * has had the least time per potentially flaky test, and a class whose schedules keep repeating gets less time.
  */
 final class ClassScheduler {
     /** The minimum remaining time that justifies giving a class another worker, which must first load the class. */
@@ -28,12 +28,18 @@ final class ClassScheduler {
 
     private static final long POLL_MILLIS = 100;
 
+    /** The number of schedules that each class gets before any class gets more. */
+    private static final int FAIR_ROUNDS = 2;
+
     private final InterleavingPlan plan;
     private final BooleanSupplier stopped;
     private final LongSupplier clock;
     private final List<Entry> entries = new ArrayList<>();
     /** The times at which the unfinished work was handed out, oldest first. */
     private final Map<Work, Long> handedOutNanos = new LinkedHashMap<>();
+
+    /** The time at which the budget began to run; empty while the default budget waits for each test's first run. */
+    private OptionalLong budgetStartNanos;
 
     sealed interface Work {
         ClassRun run();
@@ -46,14 +52,14 @@ final class ClassScheduler {
 
     private static final class Entry {
         final ClassRun run;
-        final LocalQueue queue;
+        /** The number of schedules that have been handed out. */
+        int taken;
         int workers;
         long spentNanos;
         boolean judging;
 
-        Entry(ClassRun run, LocalQueue queue) {
+        Entry(ClassRun run) {
             this.run = run;
-            this.queue = queue;
         }
 
         ClassProgress classProgress() {
@@ -66,9 +72,14 @@ final class ClassScheduler {
         this.plan = plan;
         this.stopped = stopped;
         this.clock = clock;
-        // Execution 0 includes the regression schedules, so it runs even if there is no search.
-        LocalQueue.Range range = new LocalQueue.Range(0, 1, Math.max(1, plan.executions()));
-        runs.forEach(run -> entries.add(new Entry(run, new LocalQueue(range, plan.nanos(), clock))));
+        runs.forEach(run -> entries.add(new Entry(run)));
+        budgetStartNanos = plan.budget().isDefault() ? OptionalLong.empty() : OptionalLong.of(clock.getAsLong());
+    }
+
+    /** Returns the real time that is left of the budget, which may be negative. */
+    synchronized long nanosLeft() {
+        long nowNanos = clock.getAsLong();
+        return plan.budget().nanos() - (nowNanos - budgetStartNanos.orElse(nowNanos));
     }
 
     /**
@@ -128,31 +139,48 @@ final class ClassScheduler {
                 return new Judge(entry.run, hasEnded(entry));
             }
         }
-        Entry best = entries.stream().filter(this::canRun).min(plan.isTimed()
-                ? Comparator.comparing((Entry entry) -> entry.queue.taken() > 0)
-                        .thenComparingDouble(ClassScheduler::timePerOpenTest)
-                : Comparator.comparingInt(entry -> entry.workers)).orElse(null);
-        long number = best == null ? -1 : best.queue.next();
-        if (number < 0) {
-            return null;
+        Optional<Entry> best = entries.stream().filter(this::canRun).min(urgency());
+        return best.map(this::takeSchedule).orElse(null);
+    }
+
+    private Comparator<Entry> urgency() {
+        if (!plan.isTimed()) {
+            return Comparator.comparingInt(entry -> entry.workers);
         }
-        best.workers++;
-        return new RunSchedule(best.run, (int) number);
+        return Comparator.comparingInt((Entry entry) -> Math.min(entry.taken, FAIR_ROUNDS))
+                .thenComparingDouble(ClassScheduler::timePerOpenTest);
+    }
+
+    private Work takeSchedule(Entry entry) {
+        int number = entry.taken;
+        entry.taken++;
+        entry.workers++;
+        if (number > 0 && budgetStartNanos.isEmpty()) {
+            budgetStartNanos = OptionalLong.of(clock.getAsLong());
+        }
+        return new RunSchedule(entry.run, number);
     }
 
     private boolean hasEnded(Entry entry) {
-        return stopped.getAsBoolean() || !entry.queue.hasNext() || entry.classProgress().over();
+        if (stopped.getAsBoolean() || entry.classProgress().over()) {
+            return true;
+        }
+        // The first execution includes the regression schedules, so it runs even if there is no search.
+        if (entry.taken < plan.budget().guaranteedSchedules()) {
+            return false;
+        }
+        return entry.taken >= plan.executions() || nanosLeft() < 0;
     }
 
     private boolean canRun(Entry entry) {
         if (entry.judging || hasEnded(entry) || entry.run.hasNewFailure()) {
             return false;
         }
-        long nanosOfRest = plan.isTimed()
-                ? entry.queue.nanosLeft()
-                : (long) ((double) entry.spentNanos / Math.max(1, entry.queue.taken())
-                        * (plan.executions() - entry.queue.taken()));
-        return entry.workers == 0 || entry.classProgress().interleavings() > 0 && nanosOfRest > WORTH_SHARING_NANOS;
+        if (entry.workers == 0) {
+            return true;
+        }
+        double nanosOfRest = (double) entry.spentNanos / entry.taken * (plan.executions() - entry.taken);
+        return entry.classProgress().interleavings() > 0 && Math.min(nanosOfRest, nanosLeft()) > WORTH_SHARING_NANOS;
     }
 
     private static double timePerOpenTest(Entry entry) {

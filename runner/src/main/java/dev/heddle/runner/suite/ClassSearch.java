@@ -34,7 +34,7 @@ final class ClassSearch {
     static final int FEWEST_SCHEDULES = 20;
 
     /** The number of consecutive duplicate schedules after which a class's time-limited search stops. */
-    private static final int MAX_REPETITIONS = 1_000;
+    private static final int MAX_REPETITIONS = 100;
 
     /** A test filter that matches no test, so that an execution runs all tests but does not check their threads. */
     private static final String TESTS_ONLY = "(tests)";
@@ -51,11 +51,10 @@ final class ClassSearch {
     private final Set<String> known = new LinkedHashSet<>();
     /** The tests that no longer run because they, or tests that they need, could not finish; with that trial. */
     private final Map<String, Trial> retired = new LinkedHashMap<>();
-    /**
-     * The tests that run only under the default schedule, because nothing runs concurrently with them and time is
-     * limited.
-     */
-    private final Set<String> sequential = new HashSet<>();
+    /** The tests that need no more schedules, because these cannot differ, or cannot change the outcome. */
+    private final Set<String> finished = new HashSet<>();
+    /** The finished tests that no longer run. The others still do, because some test needs them. */
+    private final Set<String> omitted = new HashSet<>();
     /** The tests that were planned in an execution that ended normally. */
     private final Set<String> offered = new HashSet<>();
 
@@ -106,6 +105,7 @@ final class ClassSearch {
                     begin();
                 } else if (!isOver()) {
                     execute(interleavings, early);
+                    finishFailedTests();
                 }
             }
             spentNanos += WallClock.nanos() - startNanos;
@@ -116,14 +116,60 @@ final class ClassSearch {
 
     private Trial search(TestExecutor own, TestSelection tests, int number, LoopThrottle.Mode mode) {
         return options.plan().executions() == 1
-                ? own.runDefault(fixed(tests))
+                ? own.runDefault(fixed(tests), mode)
                 : own.search(fixed(tests), focus, new NumberedExecution(options.plan().seed(), number), survey, mode);
     }
 
-    /** Repeats a throttled trial in full, unless all its failures have already occurred without throttling. */
+    /** Repeats a trial if Heddle's own work may have made it fail. Returns the trial that counts. */
     private Trial confirm(Trial trial, int number) {
-        boolean doubtful = trial.throttled() && !trial.problems().stream().allMatch(name -> isKnown(name, trial));
-        return doubtful ? search(executor, trial.interleaving().selection(), number, LoopThrottle.Mode.OFF) : trial;
+        if (trial.throttled()) {
+            boolean isDoubtful = !trial.problems().stream().allMatch(name -> isKnown(name, trial));
+            return isDoubtful
+                    ? search(executor, trial.interleaving().selection(), number, LoopThrottle.Mode.OFF)
+                    : trial;
+        }
+        if (trial.overLimit().isEmpty() || stopped.getAsBoolean()) {
+            return trial;
+        }
+        // A replay neither surveys nor chooses, and finds the classes already rewritten.
+        Trial replayed = executor.replay(trial.interleaving(), focus);
+        return trial.overLimit().stream().allMatch(replayed::passed) ? replayed : trial;
+    }
+
+    /** Returns the tests that exceed a limit only because they keep busy on purpose, and were not throttled. */
+    private List<String> tooBusyToConfirm(Trial throttled, Trial full) {
+        if (!throttled.throttled()) {
+            return List.of();
+        }
+        return full.overLimit().stream().filter(test -> !test.equals(TestProgress.FIXTURE))
+                .filter(test -> throttled.passed(test) || throttled.overLimit().isEmpty() && isBusyIfSound(test))
+                .toList();
+    }
+
+    /** Returns true if a test has passed with throttling, in a schedule that exceeds a limit without it. */
+    private boolean isBusyIfSound(String test) {
+        Trial passing = tally(test).passing;
+        return passing != null && passing.throttled()
+                && executor.replay(passing.interleaving(), test).overLimit().contains(test);
+    }
+
+    private void retireBusyTests(List<String> tests, Trial throttled, Trial full, int number) {
+        learnTestsOf(throttled);
+        for (String test : tests) {
+            if (throttled.passed(test)) {
+                tally(test).add(test, throttled, number);
+            } else {
+                // Nothing can tell whether the throttle has caused this failure.
+                tally(test).rejection = full.excess(test);
+            }
+        }
+        retire(tests, throttled, "it keeps too busy to be replayed");
+    }
+
+    private void learnTestsOf(Trial trial) {
+        List<String> planned = trial.progress().planned();
+        known.addAll(planned.isEmpty() ? trial.tests() : planned);
+        known.remove(TestProgress.FIXTURE);
     }
 
     private boolean isKnown(String name, Trial trial) {
@@ -140,8 +186,8 @@ final class ClassSearch {
             // It would take seconds to notice the hang again in each schedule.
             focus = TESTS_ONLY;
         }
-        if (first != null && options.plan().isTimed() && first.progress().isComplete()) {
-            findSequentialTests();
+        if (first != null && first.progress().isComplete() && options.plan().executions() > 1) {
+            finish(known.stream().filter(test -> !needsSearch(test)).toList());
         }
     }
 
@@ -151,21 +197,54 @@ final class ClassSearch {
                 && trial.tests().stream().allMatch(test -> trial.uncontrolled(test) == null);
     }
 
-    /** Excludes tests that have no concurrency, unless the other tests or a fixture need them in order to pass. */
-    private void findSequentialTests() {
-        Set<String> concurrent = first.progress().concurrentTests();
-        known.stream().filter(test -> !covers(concurrent, test)).forEach(sequential::add);
-        if (sequential.size() == known.size()) {
-            // If only a fixture is concurrent, it needs at least one test to run with.
-            sequential.removeIf(test -> first.progress().isConcurrent());
-        } else if (!sequential.isEmpty() && !dependents().isEmpty()) {
-            sequential.clear();
+    /** Returns true if a test needs more than the default schedule. */
+    private boolean needsSearch(String test) {
+        if (!covers(Set.copyOf(first.tests()), test)) {
+            return true;
         }
+        boolean hasFailed = talliesOf(test).anyMatch(tally -> tally.failing != null);
+        if (options.changes().isPresent() && !hasFailed && !covers(first.progress().changedTests(), test)) {
+            return false;
+        }
+        return !options.plan().isTimed() || isConcurrent(test) || covers(first.progress().varyingTests(), test);
+    }
+
+    /** If only a fixture is concurrent, it needs the tests to run with. */
+    private boolean isConcurrent(String test) {
+        Set<String> concurrent = first.progress().concurrentTests();
+        return concurrent.isEmpty() ? first.progress().isConcurrent() : covers(concurrent, test);
+    }
+
+    /** Returns the tallies of a test's invocations. */
+    private Stream<TestTally> talliesOf(String test) {
+        return tallies.keySet().stream().filter(name -> TestSelection.isOf(name, test)).map(tallies::get);
+    }
+
+    private void finishFailedTests() {
+        if (options.plan().isTimed() && tallies.values().stream().anyMatch(TestTally::isSettledFailure)) {
+            finish(known.stream().filter(test -> !finished.contains(test) && !retired.containsKey(test))
+                    .filter(test -> talliesOf(test).anyMatch(TestTally::isSettledFailure))
+                    .filter(test -> talliesOf(test).noneMatch(TestTally::isOpen)).toList());
+        }
+    }
+
+    /** Stops running some tests, unless the other tests or a fixture need them in order to pass. */
+    private void finish(List<String> tests) {
+        finished.addAll(tests);
+        omitted.addAll(tests);
+        if (!tests.isEmpty() && !dependents().isEmpty()) {
+            tests.forEach(omitted::remove);
+        }
+    }
+
+    /** Returns the number of tests that have run a changed line in the default schedule. */
+    synchronized int changedTests() {
+        return first == null ? 0 : first.progress().changedTests().size();
     }
 
     /** Returns the remaining tests, and the fixture, if they pass by default only with the excluded tests. */
     private List<String> dependents() {
-        if (isOver()) {
+        if (first == null || isOver()) {
             return List.of();
         }
         TestSelection remaining = selected(leftOut());
@@ -190,7 +269,8 @@ final class ClassSearch {
         long failing = tallies.values().stream().filter(tally -> tally.failing != null).count();
         long settled = tallies.values().stream().filter(TestTally::isSettledFailure).count() + warnings.settled();
         long open = openTests().size();
-        boolean exhausted = options.plan().isTimed() && (open == 0 || repetitions >= MAX_REPETITIONS);
+        boolean matchesNothing = known.isEmpty() && tallies.values().stream().allMatch(tally -> tally.failing == null);
+        boolean exhausted = matchesNothing || options.plan().isTimed() && (open == 0 || repetitions >= MAX_REPETITIONS);
         int tests = tallies.size() - (tallies.containsKey(TestProgress.FIXTURE) ? 1 : 0);
         return new ClassProgress(interleavings, fingerprints.size(), tests, open, failing, settled,
                 isOver() || exhausted);
@@ -199,7 +279,9 @@ final class ClassSearch {
     private Set<String> openTests() {
         TestSelection running = selected(leftOut());
         return tallies.keySet().stream().filter(test -> !test.equals(TestProgress.FIXTURE))
-                .filter(test -> running.includes(test) && tallies.get(test).isOpen()).collect(Collectors.toSet());
+                .filter(test -> running.includes(test) && tallies.get(test).isOpen())
+                .filter(test -> !finished.contains(test) && !finished.contains(TestSelection.method(test)))
+                .collect(Collectors.toSet());
     }
 
     /** Returns the results so far, keyed by test name. A test that never ran has an empty tally. */
@@ -215,7 +297,7 @@ final class ClassSearch {
                 && !classProgress.over() && !stopped.getAsBoolean();
         Set<String> neglected = outOfTime ? openTests() : Set.of();
         tallies.values().forEach(tally -> tally.whyOneSchedule = Optional.empty());
-        neglected
+        neglected.stream().filter(this::isConcurrent)
                 .forEach(test -> tally(test).whyOneSchedule = Optional.of("the time ran out; increase the time limit"));
         tallies.keySet().stream().filter(this::wasCutShort).forEach(test -> tally(test).whyOneSchedule = Optional.of(
                 "a thread blocked on a JDK lock that Heddle does not simulate; guard the shared object with a separate"
@@ -237,7 +319,7 @@ final class ClassSearch {
 
     private Set<String> leftOut() {
         Set<String> tests = new HashSet<>(retired.keySet());
-        tests.addAll(sequential);
+        tests.addAll(omitted);
         return tests;
     }
 
@@ -270,14 +352,22 @@ final class ClassSearch {
             trial = trial == null && early != null && early.interleaving().selection().equals(next)
                     ? early
                     : search(executor, next, number, survey.throttle());
-            trial = confirm(trial, number);
+            Trial confirmed = confirm(trial, number);
+            List<String> tooBusy = tooBusyToConfirm(trial, confirmed);
+            if (!tooBusy.isEmpty()) {
+                retireBusyTests(tooBusy, trial, confirmed, number);
+                counted.addAll(tooBusy);
+                boolean isSmaller = leftOut.addAll(leftOut());
+                again = isSmaller && !without(leftOut).isEmpty();
+                continue;
+            }
+            trial = confirmed;
             TestProgress progress = trial.progress();
             remarks.addAll(progress.remarks());
             if (!progress.isComplete() && progress.planned().isEmpty() && !stopped.getAsBoolean() && learnNames()) {
                 continue;
             }
-            known.addAll(progress.planned().isEmpty() ? trial.tests() : progress.planned());
-            known.remove(TestProgress.FIXTURE);
+            learnTestsOf(trial);
             offered.addAll(trial.passed(TestProgress.FIXTURE) ? progress.planned() : List.of());
             count(trial, number, counted);
             warnings.add(trial, number, executor);

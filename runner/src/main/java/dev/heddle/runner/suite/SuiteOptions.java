@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.save.AcceptedFailures;
@@ -8,6 +9,7 @@ import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.runner.settings.SuiteBudget;
 import dev.heddle.system.suite.TestSelection;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,15 +20,28 @@ import java.util.stream.Stream;
 /**
  * The settings for a run of existing tests.
  *
- * @param kept the schedules that are replayed first. Schedules for accepted failures are added.
+ * @param kept the schedules that are replayed first
  * @param out the directory for schedules and pages
  * @param replayCommand returns the command that replays a saved schedule
+ * @param changes if present, only the tests that run these lines are searched
  */
 public record SuiteOptions(
         TestClasses classes, InterleavingPlan plan, List<Schedule> kept, AcceptedFailures known, Path out,
-        Function<Path, String> replayCommand) {
-    public SuiteOptions {
-        kept = Stream.concat(kept.stream(), known.schedules().stream()).toList();
+        Function<Path, String> replayCommand, Optional<ChangedLines> changes) {
+
+    /** Creates the options for a search of all tests. The schedules of accepted failures are added to those kept. */
+    public SuiteOptions(TestClasses classes, InterleavingPlan plan, List<Schedule> kept, AcceptedFailures known,
+            Path out, Function<Path, String> replayCommand) {
+        this(classes, plan, Stream.concat(kept.stream(), known.schedules().stream()).toList(), known, out,
+                replayCommand, Optional.empty());
+    }
+
+    public SuiteOptions with(SuiteBudget budget) {
+        return new SuiteOptions(classes, plan.with(budget), kept, known, out, replayCommand, changes);
+    }
+
+    public SuiteOptions with(ChangedLines lines) {
+        return new SuiteOptions(classes, plan, kept, known, out, replayCommand, Optional.of(lines));
     }
 
     /** Returns the options derived from the user's settings. */

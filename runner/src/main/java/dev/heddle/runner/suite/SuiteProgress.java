@@ -16,17 +16,24 @@ import java.util.concurrent.TimeUnit;
 record SuiteProgress(double done, long tests, long interleavings, long failing, long nanosLeft) {
     private static final int BAR_WIDTH = 20;
 
-    static SuiteProgress of(List<ClassRun> runs, InterleavingPlan plan, long spentNanos) {
+    /** @param budgetNanos the time that is left of the plan's budget */
+    static SuiteProgress of(List<ClassRun> runs, InterleavingPlan plan, long spentNanos, long budgetNanos) {
         List<ClassProgress> classes = runs.stream().map(ClassRun::classProgress).toList();
-        double done = plan.isTimed() ? Math.min(1, (double) spentNanos / plan.nanos()) : classes.stream()
-                .mapToDouble(one -> one.over() ? 1 : (double) one.interleavings() / Math.max(1, plan.executions()))
-                .average().orElse(1);
-        // The first executions are slowed by class loading, so an early estimate would be far too high.
-        long estimateNanos = done < 0.1 ? -1 : (long) (spentNanos * (1 - done) / done);
+        double done;
+        long nanosLeft;
+        if (plan.isTimed()) {
+            done = (double) spentNanos / Math.max(1, spentNanos + Math.max(0, budgetNanos));
+            nanosLeft = budgetNanos;
+        } else {
+            done = classes.stream()
+                    .mapToDouble(one -> one.over() ? 1 : (double) one.interleavings() / Math.max(1, plan.executions()))
+                    .average().orElse(1);
+            // The first executions are slowed by class loading, so an early estimate would be far too high.
+            nanosLeft = done < 0.1 ? -1 : (long) (spentNanos * (1 - done) / done);
+        }
         return new SuiteProgress(done, classes.stream().mapToLong(ClassProgress::tests).sum(),
                 classes.stream().mapToLong(ClassProgress::interleavings).sum(),
-                classes.stream().mapToLong(ClassProgress::failingTests).sum(),
-                plan.isTimed() ? plan.nanos() - spentNanos : estimateNanos);
+                classes.stream().mapToLong(ClassProgress::failingTests).sum(), nanosLeft);
     }
 
     /** Returns a line such as {@code [#####---------------] 214 tests, 1,200 schedules, 1 failing, 7:30 left}. */

@@ -6,6 +6,7 @@ import dev.heddle.harness.search.ExecutionProfiler;
 import dev.heddle.harness.search.SearchWorkers;
 import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.harness.search.watchdog.Watchdog;
+import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.UsageException;
@@ -110,7 +111,8 @@ public final class SuiteRun {
                 // After a worker error, the other classes are cut short, and must not be reported as passed.
                 collector.collectUnless(stopped);
                 List<String> progress = scheduler.slowWork();
-                progress.add(0, SuiteProgress.of(runs, options.plan(), WallClock.nanos() - startNanos).line());
+                long spentNanos = WallClock.nanos() - startNanos;
+                progress.add(0, SuiteProgress.of(runs, options.plan(), spentNanos, scheduler.nanosLeft()).line());
                 listener.progress(String.join("\n", progress));
             });
         } catch (IllegalStateException e) {
@@ -124,6 +126,9 @@ public final class SuiteRun {
                 .filter(remark -> options.plan().executions() > 1 || remark.topic() != Remark.Topic.NOT_PREEMPTED)
                 .collect(Collectors.toSet()));
         caveats.lines().forEach(listener::note);
+        options.changes().ifPresent(changes -> listener.note("the lines that have changed since " + changes.since()
+                + " are run by " + Quantity.of(runs.stream().mapToLong(ClassRun::changedTests).sum()) + " of "
+                + Quantity.of(verdicts.size(), "test") + "; the other tests were not searched"));
         return verdicts;
     }
 
@@ -132,6 +137,7 @@ public final class SuiteRun {
                 spare == null ? null : spare.poll(), () -> new TestExecutor(options.classes(), control));
         executor.allowSpuriousWakeups(options.plan().spuriousWakeups());
         executor.setProfiler(profiler);
+        executor.watch(options.changes());
         ClassScheduler.Work work = null;
         try {
             while ((work = scheduler.next(work)) != null) {

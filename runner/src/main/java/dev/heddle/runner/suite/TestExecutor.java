@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
@@ -77,6 +78,7 @@ final class TestExecutor implements AutoCloseable {
     private boolean hurried;
     private long maxSteps = Long.MAX_VALUE;
     private boolean spuriousWakeups;
+    private Optional<ChangedLines> changes = Optional.empty();
 
     /** True while a failure is examined, which may go on after a stop request; see {@link #untilOverdue}. */
     private boolean examining;
@@ -151,8 +153,12 @@ final class TestExecutor implements AutoCloseable {
 
     /** Runs all selected tests in the default schedule, without a survey. */
     Trial runDefault(Interleaving fixed) {
-        return confirmed("", Mode.LONG_LOOPS,
-                mode -> run(fixed, "", StepListener.NONE, new LoopThrottle(mode), world -> () -> {}));
+        return confirmed("", Mode.LONG_LOOPS, mode -> runDefault(fixed, mode));
+    }
+
+    /** Like {@link #runDefault(Interleaving)}, but the caller must confirm a throttled trial. */
+    Trial runDefault(Interleaving fixed, Mode mode) {
+        return run(fixed, "", StepListener.NONE, new LoopThrottle(mode), world -> () -> {});
     }
 
     /** Replays an execution. Ignores deviations whose steps do not occur. */
@@ -210,6 +216,11 @@ final class TestExecutor implements AutoCloseable {
         spuriousWakeups = allowed;
     }
 
+    /** Sets the lines for which later default schedules record the tests that run them. */
+    void watch(Optional<ChangedLines> lines) {
+        changes = lines;
+    }
+
     void setProfiler(ExecutionProfiler ofRun) {
         profiler = ofRun;
     }
@@ -234,6 +245,8 @@ final class TestExecutor implements AutoCloseable {
         History history = coordinator.world().history();
         long stepsBefore = history.steps();
         ScheduleReplay replay = ScheduleReplay.lenient(interleaving.events());
+        boolean isDefault = TestProgram.isDefaultSchedule(interleaving.seed()) && !examining;
+        Optional<BooleanSupplier> watch = isDefault ? changes.map(loader::watch) : Optional.empty();
         long[] sequence = {0};
         Runnable[] beforeStep = {() -> {}};
         Strategy strategy = world -> {
@@ -241,6 +254,7 @@ final class TestExecutor implements AutoCloseable {
                 sequence[0] = 31 * sequence[0] + Objects.hashCode(last.id());
             }
             if (history.steps() == stepsBefore + 1) {
+                watch.ifPresent(program.progress()::watchChanges);
                 beforeStep[0] = afterBoot.apply(world);
                 if (!listener.recordsLog()) {
                     history.forget();

@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.invariant.coverage.CodeUnderTest;
 import dev.heddle.harness.run.Target;
 import dev.heddle.jvm.SimulatedJvm;
@@ -13,7 +14,10 @@ import dev.heddle.system.suite.TestFramework;
 import dev.heddle.system.suite.TestProgram;
 import dev.heddle.system.suite.TestSelection;
 import dev.heddle.system.testing.TestTarget;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** One copy of the test classes, and the test frameworks found among them. */
@@ -22,6 +26,7 @@ final class TestLoader implements AutoCloseable {
 
     private final TargetClassPath classes;
     private final TestFramework frameworks;
+    private final Map<ChangedLines, BooleanSupplier> watches = new HashMap<>();
 
     /** @throws UsageException if the classpath is not usable */
     TestLoader(TestClasses tests) {
@@ -73,5 +78,12 @@ final class TestLoader implements AutoCloseable {
 
     CodeUnderTest code() {
         return classes.code();
+    }
+
+    /** Returns a function that tells whether a changed line has run since its last call, or since this call. */
+    BooleanSupplier watch(ChangedLines changes) {
+        BooleanSupplier hasRun = watches.computeIfAbsent(changes, code()::watch);
+        code().reset();
+        return () -> SimulatedJvm.outside(hasRun::getAsBoolean);
     }
 }

@@ -71,6 +71,11 @@ record Trial(
         return failed(test) ? uncontrolled(test) : null;
     }
 
+    /** Returns the tests that have exceeded a limit on their work. */
+    List<String> overLimit() {
+        return tests().stream().filter(test -> excess(test) != null && !excess(test).isDeadlock()).toList();
+    }
+
     /** Returns the {@link #rejection} or the {@link #excess} of a test, or null. */
     UncontrolledBehavior uncontrolled(String test) {
         TestResult result = progress.result(test);

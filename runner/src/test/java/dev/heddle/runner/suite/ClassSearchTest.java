@@ -68,6 +68,11 @@ class ClassSearchTest {
     }
 
     @Test
+    void aSelectionThatMatchesNothingEndsAtOnce() {
+        assertTrue(search("Mixed#missing", 1).classProgress().over());
+    }
+
+    @Test
     void aScheduleIsNotOrphanedBecauseAnEarlierTestHangs() {
         Interleaving all = Interleaving.fixed(select("HangsFirst"), null);
         ClassSearch search = search("HangsFirst", 1, all.schedule("passes"), all.schedule("deleted"));

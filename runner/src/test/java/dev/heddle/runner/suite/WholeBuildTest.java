@@ -1,8 +1,10 @@
 package dev.heddle.runner.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.search.strategy.NumberedExecution;
@@ -10,6 +12,7 @@ import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.Shard;
+import dev.heddle.runner.UsageException;
 import dev.heddle.runner.result.MergedTests;
 import dev.heddle.runner.result.ResultFile;
 import dev.heddle.runner.result.RunResult;
@@ -17,6 +20,7 @@ import dev.heddle.runner.result.SuiteSummary;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.settings.InterleavingPlan;
+import dev.heddle.runner.settings.SuiteBudget;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.Verdict;
@@ -110,6 +114,69 @@ class WholeBuildTest {
         assertEquals(1, verdicts.get("sleeps").executions().count());
         assertEquals(30, verdicts.get("joins").executions().count());
         assertEquals(Kind.FLAKY, verdicts.get(FLAKY).outcome());
+    }
+
+    @Test
+    void theTimeAlsoGoesToTestsWithAClockOrChance() {
+        Map<String, TestVerdict> verdicts = run("Varying", TIMED);
+
+        assertEquals(1, verdicts.remove("formats").executions().count());
+        assertEquals(30, verdicts.remove("readsTheClock").executions().count());
+        verdicts.values().forEach(verdict -> assertEquals(Kind.FLAKY, verdict.outcome(), verdict.test()));
+    }
+
+    @Test
+    void aFlakyTestStopsAtItsFirstFailure() {
+        TestVerdict.Executions executions = run("Mixed", TIMED).get(FLAKY).executions();
+
+        assertEquals(executions.firstFailed() + 1, executions.count());
+    }
+
+    @Test
+    void theDefaultBudgetGivesASecondScheduleEvenIfItsTimeIsOver() {
+        TestVerdict verdict = run("Mixed", TIMED.with(SuiteBudget.DEFAULT.forModule(0))).get("joins");
+
+        assertEquals(Kind.PASSED, verdict.outcome());
+        assertEquals(2, verdict.executions().count());
+    }
+
+    @Test
+    void eachClassGetsASecondScheduleBeforeAnyGetsAThird() throws InterruptedException {
+        FailureFiles files = new FailureFiles(options(TIMED, AcceptedFailures.NONE), listener);
+        List<ClassRun> runs = Stream.of("A", "B").map(TestSelection::parse)
+                .map(tests -> new ClassRun(tests, files, (any, reason, limit) -> Map.of(), () -> false)).toList();
+        ClassScheduler scheduler = new ClassScheduler(runs, TIMED, () -> false, () -> 0);
+
+        ClassScheduler.Work work = null;
+        for (int expected : List.of(0, 0, 1, 1, 2)) {
+            work = scheduler.next(work);
+            assertEquals(expected, ((ClassScheduler.RunSchedule) work).number());
+        }
+    }
+
+    @Test
+    void onlyTheTestsThatRunAChangedLineAreSearched() throws IOException {
+        int line = Files.readAllLines(Path.of("src/test/java/dev/heddle/awkward/Mixed.java"))
+                .indexOf("        other.join();") + 1;
+        ChangedLines changes = new ChangedLines("main", Map.of("Mixed.java", List.of(new ChangedLines.Hunk(line, 1))));
+
+        Map<String, TestVerdict> verdicts = run("Mixed", options(TIMED, AcceptedFailures.NONE).with(changes), 1);
+
+        assertEquals(30, verdicts.get("joins").executions().count());
+        assertEquals(1, verdicts.get(FLAKY).executions().count());
+        assertEquals(Kind.PASSED, verdicts.get(FLAKY).outcome());
+        assertTrue(notes.toString().contains("are run by 1 of 4 tests"), notes::toString);
+    }
+
+    private List<TestSelection> expand(String name) {
+        return TestFilter.expandWildcards(TestClasses.of(getClass()), List.of(TestSelection.parse(PACKAGE + name)));
+    }
+
+    @Test
+    void aWildcardSelectsTestNames() {
+        assertEquals(Set.of("adds", "sleeps", "joins"), Set.copyOf(expand("Mixed#*s").get(0).tests()));
+        assertTrue(assertThrows(UsageException.class, () -> expand("Mixed#x*")).getMessage()
+                .startsWith("no test matches 'x*' (known tests: adds, joins"));
     }
 
     @Test

@@ -5,6 +5,8 @@ import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.support.library.ApplicationCode;
+import dev.heddle.harness.support.library.SpecialCase;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
@@ -38,7 +40,18 @@ public final class TestProgram {
      * it in other schedules, and appear to be flaky.
      */
     public static int patience(long seed) {
-        return seed == 0 ? 1 : 3;
+        return isDefaultSchedule(seed) ? 1 : 3;
+    }
+
+    public static boolean isDefaultSchedule(long seed) {
+        return seed == 0;
+    }
+
+    /** Returns true if the calling thread works for the user's code, and not for a framework that it has called. */
+    public boolean isInCodeOfTest() {
+        Predicate<String> isOwn = name -> ApplicationCode.contains(name) && application.test(name);
+        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                .takeWhile(name -> !SpecialCase.HIDES_ITS_VARIATION.appliesTo(name)).anyMatch(isOwn));
     }
 
     public ClassLoader loader() {

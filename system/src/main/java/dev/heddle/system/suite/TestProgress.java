@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -34,6 +35,9 @@ public final class TestProgress {
     private final Map<String, UncontrolledBehavior> denials = new HashMap<>();
     private final Map<String, Clause> deadlocks = new HashMap<>();
     private final Set<String> concurrent = new HashSet<>();
+    private final MarkedTests varying = new MarkedTests();
+    private final MarkedTests changed = new MarkedTests();
+    private BooleanSupplier hasRunChange = () -> false;
     /** The step in which the last test ended, and the last step that created work for another thread or an actor. */
     private long lastEndStep;
     private volatile long lastWorkStep = -1;
@@ -85,6 +89,15 @@ public final class TestProgress {
     /** Reports the start of a test. Not every framework does so. */
     public synchronized void started(String test) {
         running = test;
+        pollChanges();
+        changed.beginTest();
+        varying.beginTest();
+    }
+
+    private void pollChanges() {
+        if (hasRunChange.getAsBoolean()) {
+            changed.mark();
+        }
     }
 
     /** @param thrown the reason for a failure or a skip, or null */
@@ -108,6 +121,9 @@ public final class TestProgress {
         if (lastWorkStep >= lastEndStep) {
             concurrent.add(test);
         }
+        pollChanges();
+        changed.endTest(test);
+        varying.endTest(test);
         lastEndStep = step.getAsLong();
         running = null;
         uncontrolled = null;
@@ -143,6 +159,23 @@ public final class TestProgress {
     /** Reports a message, a task or a timer for any receiver other than the test thread. */
     public void createdWork() {
         lastWorkStep = step.getAsLong();
+    }
+
+    /**
+     * Reports the use of a clock or of a random value.
+     *
+     * @param isByTest returns false if only the test framework uses it. It is slow, and is called only if it matters.
+     */
+    public synchronized void varied(BooleanSupplier isByTest) {
+        boolean isKnownToVary = varying.coversNextTest() || lastWorkStep >= lastEndStep;
+        if (!isKnownToVary && isByTest.getAsBoolean()) {
+            varying.mark();
+        }
+    }
+
+    /** @param hasRunSinceLastCall returns true if a changed line has run since it was last called */
+    public synchronized void watchChanges(BooleanSupplier hasRunSinceLastCall) {
+        hasRunChange = hasRunSinceLastCall;
     }
 
     /** Marks the next test to finish as unsupported, or fails it if the behavior exceeds a limit. */
@@ -263,6 +296,16 @@ public final class TestProgress {
     /** Returns the tests in which other code could run concurrently with the test thread, including during setup. */
     public synchronized Set<String> concurrentTests() {
         return Set.copyOf(concurrent);
+    }
+
+    /** Returns the tests that have {@linkplain #varied used} a clock or chance. Concurrent ones may be missing. */
+    public synchronized Set<String> varyingTests() {
+        return varying.tests();
+    }
+
+    /** Returns the tests that have run a changed line, if {@linkplain #watchChanges that was watched}. */
+    public synchronized Set<String> changedTests() {
+        return changed.tests();
     }
 
     /** Returns a test's last {@linkplain #denied blocked} call, or null. */

@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** A JVM whose main thread runs tests. Each execution has a new process, with new static fields. */
@@ -124,6 +125,13 @@ final class TestSystem implements TargetSystem {
         }
         process.onExit(this::exits);
         process.onCatch(world.log().notes().areWanted() ? this::noteFailure : null);
+        if (TestProgram.isDefaultSchedule(world.seed())) {
+            TestProgress current = progress;
+            BooleanSupplier isByTest = program::isInCodeOfTest;
+            // The first call links lambdas, which must not happen while the JDK is linking another one.
+            program.isInCodeOfTest();
+            process.onVariation(() -> current.varied(isByTest));
+        }
         thrown.clear();
         jvm.becomesConcurrent();
         arm(TimerKind.MAIN.label(), world.nowNanos(), () -> process.run(node.endpoint(), this::runTests));
@@ -169,6 +177,9 @@ final class TestSystem implements TargetSystem {
             return;
         }
         progress.leftovers().created(pending);
+        if (world.history().current() instanceof Pending cause) {
+            pending.continues(cause);
+        }
         boolean waitOfTest = pending.receiver().name().equals(TestNode.NAME)
                 && (pending instanceof Timer || pending.label().equals(Deviations.RESUME));
         if (!waitOfTest) {

@@ -20,6 +20,7 @@ import dev.heddle.runner.result.TestCase;
 import dev.heddle.runner.result.TestPolicy;
 import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.runner.verdict.SharedCauses;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
@@ -144,7 +145,9 @@ final class MergeCommand extends Subcommand {
         RunResult result = modules.conclude(settings().testPolicy(TestPolicy.ON_COMMAND_LINE), out, output()::remark);
         List<TestVerdict> verdicts = result.suite().orElseThrow().verdicts();
         ResultPrinter printer = new ResultPrinter(output());
-        verdicts.forEach(printer::test);
+        SharedCauses causes = new SharedCauses();
+        verdicts.forEach(verdict -> printer.test(verdict, causes));
+        causes.repetitions().forEach(output()::line);
         printer.suite(result);
         return Optional.of(new Sum(result.verdict(), SuiteJson.of(result)));
     }

@@ -14,6 +14,7 @@ import dev.heddle.runner.result.SearchSummary;
 import dev.heddle.runner.result.SuiteSummary;
 import dev.heddle.runner.result.TestCase;
 import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.verdict.SharedCauses;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,9 +36,11 @@ record ResultPrinter(Output output) {
         }
     }
 
-    void test(TestVerdict verdict) {
+    /** Prints a verdict, unless an earlier one has had the same cause. */
+    void test(TestVerdict verdict, SharedCauses earlier) {
         verdict.addTo(output.layout());
-        Stream.of(verdict.news(), verdict.warningLines()).filter(lines -> !lines.isEmpty()).forEach(output::paragraph);
+        List<String> news = earlier.add(verdict);
+        Stream.of(news, verdict.warningLines()).filter(lines -> !lines.isEmpty()).forEach(output::paragraph);
     }
 
     /** Prints the conclusion of existing tests. */

@@ -4,12 +4,14 @@ import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.result.TestCase;
 import dev.heddle.runner.run.RunObserver;
+import dev.heddle.runner.verdict.SharedCauses;
 import dev.heddle.runner.verdict.TestVerdict;
 
 /** Prints the verdicts of tests and of saved schedules as soon as they are known. */
 class TerminalObserver implements RunObserver {
     private final Output output;
     private final long seed;
+    private final SharedCauses causes = new SharedCauses();
 
     TerminalObserver(Output output, RunRequest request) {
         this.output = output;
@@ -25,11 +27,16 @@ class TerminalObserver implements RunObserver {
 
     @Override
     public void known(TestVerdict verdict) {
-        new ResultPrinter(output).test(verdict);
+        new ResultPrinter(output).test(verdict, causes);
         Long first = verdict.executions().firstFailed();
         if (output.debug() && verdict.isFailure() && first != null && first > 0) {
             output.line("  search profile: " + new NumberedExecution(seed, first).profile(0).forTest());
         }
+    }
+
+    @Override
+    public void testsEnded() {
+        causes.repetitions().forEach(output::line);
     }
 
     @Override

@@ -175,14 +175,24 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             own = own.without(Settings.BEGINS_AT, Settings.SHARD).with(Settings.SCHEDULE,
                     shown.apply(Path.of(schedule)));
         }
-        RunTask.Selection selection =
-                new RunTask.ByBuild(launch.tests(), RunTask.Unrunnable.withoutClass(launch.unsupported()));
+        RunTask.Selection selection = new RunTask.ByBuild(
+                launch.tests(), RunTask.Unrunnable.withoutClass(launch.unsupported()), fractionOfBuild() / remaining);
         return new RunRequest(
                 new RunTask.Tests(selection, TestFilter.NONE, reports()), classPath, own, shown.apply(directory));
     }
 
     /** Returns this module's share of the time. A module gets more if it has more test files. */
     private String timeLeft(int remaining) throws IOException {
+        long nanos = results().nanosFor(project().getId(), values().get(Settings.TIME), testFileCounts()) / remaining;
+        return Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos)) + "ms";
+    }
+
+    private double fractionOfBuild() throws IOException {
+        Map<String, Long> counts = testFileCounts();
+        return (double) counts.get(project().getId()) / counts.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private Map<String, Long> testFileCounts() throws IOException {
         Map<String, Long> sizes = new HashMap<>();
         for (MavenProject module : modules()) {
             Path tests = Path.of(module.getBuild().getTestSourceDirectory()).getParent();
@@ -191,8 +201,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             }
         }
         sizes.merge(project().getId(), 1L, Math::max);
-        long nanos = results().nanosFor(project().getId(), values().get(Settings.TIME), sizes) / remaining;
-        return Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos)) + "ms";
+        return sizes;
     }
 
     /** Returns the replay command, without the schedule's file name. */

@@ -73,6 +73,21 @@ class OutcomesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"streamRunsUntilItIsStopped", "actorNeverRests", "actorMeetsItsDeadline"})
+    void aBusyActorIsNoLivelock(String test) {
+        TestVerdict verdict = judge("kits.BusyActors#" + test, 3).get(test);
+        assertOutcome(Kind.PASSED, verdict);
+        assertEquals(3, verdict.executions().count());
+    }
+
+    /** The test with the deadline needs a run without throttling, in which the others exceed a limit. */
+    @Test
+    @Tag("nightly")
+    void aBusyActorIsNoLivelockWhileAnotherFailureIsConfirmed() {
+        judge("kits.BusyActors", 3).values().forEach(verdict -> assertOutcome(Kind.PASSED, verdict));
+    }
+
     @Test
     @Tag("nightly")
     void nearlyAllRareRacesAreFound() {

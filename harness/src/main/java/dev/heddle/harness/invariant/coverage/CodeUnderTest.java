@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Remark;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The classes of a target, with a record of the code that has run. Thread-safe. */
 public interface CodeUnderTest {
@@ -28,4 +29,7 @@ public interface CodeUnderTest {
 
     /** Returns the path of the named source file, unless it cannot be found or is in a jar. */
     Optional<Path> sourcePath(String file);
+
+    /** Returns a function that tells whether any of some lines has run since its last call, and clears their record. */
+    BooleanSupplier watch(ChangedLines changes);
 }

@@ -12,6 +12,9 @@ public enum SpecialCase {
     NOT_APPLICATION("java.", "javax.", "jdk.", "sun.", "com.sun.", "akka.", "org.apache.pekko.", "scala.",
             "org.junit.", "org.scalatest.", "munit.", "org.testng.", "org.specs2.", "kotlin.", "kotlinx.",
             "org.aspectj.", "org.testcontainers.", "com.github.dockerjava.", "dev.heddle.scaladsl."),
+    /** The test frameworks and the JDK's linker. They use clocks and unordered sets, but no test can tell. */
+    HIDES_ITS_VARIATION("org.junit.", "junit.", "org.scalatest.", "munit.", "org.testng.", "org.specs2.",
+            "org.spockframework.", "java.lang.invoke.", "java.lang.ClassLoader"),
     /** Heddle's classes that the engine and the code under test exchange. They must be defined only once. */
     SHARED_BY_HEDDLE("dev.heddle.api.", "dev.heddle.system.", "dev.heddle.harness.", "dev.heddle.jvm.",
             "dev.heddle.loading.", "dev.heddle.invariants.", "dev.heddle.junit.", "dev.heddle.lockstep.",

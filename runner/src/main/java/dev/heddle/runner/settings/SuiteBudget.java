@@ -1,0 +1,40 @@
+package dev.heddle.runner.settings;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The limits of a search in existing tests. Each test runs once, whatever the limits are.
+ *
+ * @param executions the maximum number of schedules per class. The first is the default schedule; 0 only replays.
+ * @param nanos the real time that all classes share, or {@link InterleavingPlan#UNTIMED}
+ * @param isDefault true if the user has set no limit. The time then begins once each test has run, and does not apply
+ *     to a second schedule, so that no test is inconclusive merely because the machine is slow.
+ */
+public record SuiteBudget(int executions, long nanos, boolean isDefault) {
+    /** A coffee break. The limit on schedules lets a small suite end sooner. */
+    public static final SuiteBudget DEFAULT = new SuiteBudget(500, TimeUnit.MINUTES.toNanos(5), true);
+
+    static SuiteBudget of(int executions, long nanos) {
+        return new SuiteBudget(executions, nanos, false);
+    }
+
+    static SuiteBudget of(SettingValues values) {
+        if (values.has(Settings.SCHEDULE)) {
+            return of(0, values.limit(Settings.TIME));
+        }
+        if (!values.has(Settings.EXECUTIONS) && !values.has(Settings.TIME)) {
+            return DEFAULT;
+        }
+        return of((int) Math.min(values.limit(Settings.EXECUTIONS), Integer.MAX_VALUE), values.limit(Settings.TIME));
+    }
+
+    /** Returns the number of schedules that a class gets even if the time is over. */
+    public int guaranteedSchedules() {
+        return isDefault ? 2 : 1;
+    }
+
+    /** Returns the budget of a module that has the given fraction of a build's tests. Only the default is divided. */
+    public SuiteBudget forModule(double fraction) {
+        return isDefault ? new SuiteBudget(executions, (long) (nanos * fraction), true) : this;
+    }
+}

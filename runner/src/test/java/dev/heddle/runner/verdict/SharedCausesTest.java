@@ -1,0 +1,31 @@
+package dev.heddle.runner.verdict;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.heddle.runner.verdict.TestVerdict.Kind;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SharedCausesTest {
+    private final SharedCauses causes = new SharedCauses();
+
+    private int printedLines(String test, Kind outcome, String reason) {
+        return causes.add(TestVerdict.notRun("A", test, outcome, reason)).size();
+    }
+
+    @Test
+    void aCauseIsPrintedOnceAndThenCounted() {
+        assertEquals(1, printedLines("one", Kind.UNSUPPORTED, "needs Redis"));
+        assertEquals(1, printedLines("two", Kind.UNSUPPORTED, "needs MySQL"));
+        assertEquals(0, printedLines("three", Kind.UNSUPPORTED, "needs Redis"));
+
+        assertEquals(List.of("unsupported: 2 tests have the cause that is shown above for the first of them:"
+                + " A#one, A#three"), causes.repetitions());
+    }
+
+    @Test
+    void eachFlakyTestIsPrinted() {
+        assertEquals(1, printedLines("one", Kind.FLAKY, "fails in 1 of 2 schedules"));
+        assertEquals(1, printedLines("two", Kind.FLAKY, "fails in 1 of 2 schedules"));
+    }
+}

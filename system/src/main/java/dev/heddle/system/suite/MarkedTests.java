@@ -1,0 +1,35 @@
+package dev.heddle.system.suite;
+
+import java.util.HashSet;
+import java.util.Set;
+
+/** The tests during which something has happened. If it happens in a fixture, all later tests count. */
+final class MarkedTests {
+    private final Set<String> tests = new HashSet<>();
+    private boolean sinceLastTest;
+    private boolean inFixture;
+
+    void mark() {
+        sinceLastTest = true;
+    }
+
+    /** Returns true if the test that ends next is marked already. */
+    boolean coversNextTest() {
+        return sinceLastTest || inFixture;
+    }
+
+    void beginTest() {
+        inFixture |= sinceLastTest;
+    }
+
+    void endTest(String test) {
+        if (coversNextTest()) {
+            tests.add(test);
+        }
+        sinceLastTest = false;
+    }
+
+    Set<String> tests() {
+        return Set.copyOf(tests);
+    }
+}
