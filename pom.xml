@@ -503,6 +503,7 @@
         <module>checks/databases</module>
         <module>checks/network</module>
         <module>checks/containers</module>
+        <module>checks/embedded-servers</module>
         <module>checks/known-bugs</module>
         <module>checks/explanations</module>
         <module>checks/opendaylight</module>

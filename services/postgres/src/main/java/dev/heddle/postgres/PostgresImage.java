@@ -36,7 +36,7 @@ final class PostgresImage implements ContainerImage, LocalServer {
         environment.forEach((name, value) -> {
             if (name.matches("POSTGRES_.*_FILE")
                     || name.equals("POSTGRES_INITDB_ARGS") && !value.matches(HARMLESS_ARGUMENTS)) {
-                throw container.unsupported(name + "=" + value, "remove the variable");
+                throw container.unsupported(name + "=" + value, "remove that setting");
             }
         });
         DatabaseSetup.Credentials owner = owner(environment);

@@ -29,7 +29,7 @@ enum KnownImage {
         return Stream.of(values())
                 .filter(known -> image.isFrom(known.repositories) || image.substituteFor().matches(known.repositories))
                 .findFirst().orElseThrow(() -> Carrier.refusal(
-                        "started a container from the image " + image + ", which Heddle cannot simulate",
+                        image.startAction() + ", which Heddle cannot simulate",
                         "only PostgreSQL and Kafka run without Docker; if the image is one of them, declare that with"
                                 + " asCompatibleSubstituteFor; see docs/testcontainers.md"));
     }

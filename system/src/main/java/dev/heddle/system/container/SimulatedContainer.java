@@ -30,7 +30,7 @@ public final class SimulatedContainer {
     public static void requireSupported(ImageName image) {
         KnownImage.of(image);
         if (SimulatedThread.current() == null || SimulatedProcess.current().environment() == null) {
-            throw Carrier.refusal("started a container from the image " + image + " outside of a process",
+            throw Carrier.refusal(image.startAction() + " outside of a process",
                     "start it from within a process, or give the scenario a server with Scenario.uses");
         }
     }
@@ -45,7 +45,7 @@ public final class SimulatedContainer {
         SimulatedProcess parent = SimulatedProcess.current();
         KnownImage known = KnownImage.of(image);
         ContainerImage server = known.load(parent.jvm()).orElseThrow(() -> Carrier.refusal(
-                "started a container from the image " + image + " without heddle-" + known.id(), known.howToAdd()));
+                image.startAction() + " without heddle-" + known.id(), known.howToAdd()));
         for (int port : parent.jvm().tcp().portsOf(parent.node())) {
             if (spec.ports().containsValue(port)) {
                 throw new BindException("port " + port + " is already allocated");
@@ -85,7 +85,7 @@ public final class SimulatedContainer {
      * @param server the product and its version
      */
     public void runsInstead(String server) {
-        process.jvm().port().remark(new Remark(Remark.Topic.SUBSTITUTED, "the image " + image + " with " + server));
+        process.jvm().port().remark(new Remark(Remark.Topic.SUBSTITUTED, image.description() + " with " + server));
     }
 
     /**
@@ -94,7 +94,7 @@ public final class SimulatedContainer {
      * @param part such as "the file /init.sh"
      */
     public Error unsupported(String part, String remedy) {
-        return Carrier.refusal("started a container from the image " + image + " with " + part
+        return Carrier.refusal(image.startAction() + " with " + part
                 + ", which Heddle does not support", remedy + "; see docs/testcontainers.md");
     }
 

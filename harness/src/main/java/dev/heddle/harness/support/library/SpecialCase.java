@@ -11,7 +11,7 @@ public enum SpecialCase {
     /** Runtimes and test frameworks. A source location in their code says nothing about the application. */
     NOT_APPLICATION("java.", "javax.", "jdk.", "sun.", "com.sun.", "akka.", "org.apache.pekko.", "scala.",
             "org.junit.", "org.scalatest.", "munit.", "org.testng.", "org.specs2.", "kotlin.", "kotlinx.",
-            "org.aspectj.", "org.testcontainers.", "com.github.dockerjava.", "dev.heddle.scaladsl."),
+            "org.aspectj.", "org.testcontainers.", "com.github.dockerjava.", "io.zonky.test.", "dev.heddle.scaladsl."),
     /** Heddle's classes that the engine and the code under test exchange. They must be defined only once. */
     SHARED_BY_HEDDLE("dev.heddle.api.", "dev.heddle.system.", "dev.heddle.harness.", "dev.heddle.jvm.",
             "dev.heddle.loading.", "dev.heddle.invariants.", "dev.heddle.junit.", "dev.heddle.lockstep.",
@@ -74,7 +74,8 @@ public enum SpecialCase {
             "com.typesafe.", "dev.heddle.", "org.awaitility.", "org.checkerframework.", "org.testcontainers.",
             "com.github.dockerjava.", "org.rnorth.", "org.apache.log4j.", "org.apache.commons.logging.",
             "org.jboss.logging.", "org.tinylog.", "org.easymock.", "io.mockk.", "org.scalamock.", "org.scalacheck.",
-            "org.scalatestplus.", "org.spockframework.", "io.kotest.", "net.jqwik.", "io.cucumber."),
+            "org.scalatestplus.", "org.spockframework.", "io.kotest.", "net.jqwik.", "io.cucumber.",
+            "io.zonky.test."),
 
     // ---- class loading ----
 
