@@ -48,6 +48,7 @@ suite_of() { # the path of a class file
         examples/* | */dev/heddle/examples/*) echo examples ;;
         tools/join/* | */DistributionTest.class | */GrowthTest.class | */HostileActorsTest.class) echo slow ;;
         */ReuseTest.class | */SuiteRunTest.class | */UpgradeTest.class | */WaitingTest.class) echo slow ;;
+        */TestModeTest.class) echo slow ;;
         *) echo product ;;
     esac
 }

@@ -78,6 +78,11 @@ final class NodeWire implements ProcessWire {
         return wire.transport;
     }
 
+    /** Returns true if a running actor system has the simulated transport. */
+    boolean hasOpenSystem() {
+        return systems.values().stream().anyMatch(SystemWire::isOpen);
+    }
+
     private SystemWire at(SystemAddress address) {
         return systems.computeIfAbsent(address, SystemWire::new);
     }

@@ -39,6 +39,15 @@ final class RemotingSettings {
         return artery;
     }
 
+    /** Returns true if management commands can cut Artery's links. */
+    boolean isTestMode() {
+        return artery && remote.getBoolean("artery.advanced.test-mode");
+    }
+
+    boolean usesAeron() {
+        return artery && remote.getString("artery.transport").equalsIgnoreCase("aeron-udp");
+    }
+
     boolean isClustered() {
         return library.getString("actor.provider").matches("(?i).*cluster.*");
     }

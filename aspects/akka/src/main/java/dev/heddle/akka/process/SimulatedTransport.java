@@ -34,6 +34,7 @@ import akka.serialization.Serialization$;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.internal.Payloads;
 import dev.heddle.akka.text.Texts;
+import dev.heddle.jvm.Carrier;
 import dev.heddle.system.cluster.RemoteSystem;
 import dev.heddle.system.cluster.SystemAddress;
 import dev.heddle.system.journal.StoredObject;
@@ -320,6 +321,17 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
         if (other != null && other.uid() == node.uid()) {
             refuse(other);
         }
+    }
+
+    /** Blocks the commands of the test mode. Without that mode, Artery accepts them, but they have no effect. */
+    @Override
+    public Future<Object> managementCommand(Object command) {
+        if (settings.isTestMode()) {
+            throw Carrier.refusal("used Artery's test mode, which the simulated transport does not support",
+                    "use Artery's TCP transport; in a test, enable test-mode in all actor systems; in a scenario, call"
+                            + " realRemoting()");
+        }
+        return Future.successful(settings.isArtery());
     }
 
     @Override

@@ -38,6 +38,8 @@ public final class TestHost extends RemotingHost {
     /** The actor systems that have not terminated. */
     private final List<NamedSystem> systems = new ArrayList<>();
 
+    private final List<ActorSystem> onRealArtery = new ArrayList<>();
+
     /** The names of anonymous actors, by path. */
     private final Map<String, String> names = new HashMap<>();
 
@@ -60,15 +62,31 @@ public final class TestHost extends RemotingHost {
         return true;
     }
 
-    /**
-     * Returns null for classic remoting, which then runs on the simulated TCP. The simulated transport behaves like
-     * Artery, and classic remoting differs from Artery whenever a connection fails.
-     */
+    /** Returns null if the system keeps its real transport, which then runs on the simulated TCP. */
     @Override
     Object connect(Object system, Object provider) {
-        return new RemotingSettings(((ActorSystem) system).settings().config()).isArtery()
-                ? super.connect(system, provider)
-                : null;
+        ActorSystem starting = (ActorSystem) system;
+        RemotingSettings settings = new RemotingSettings(starting.settings().config());
+        if (!settings.isArtery()) {
+            // The simulated transport behaves like Artery, from which classic remoting differs if a connection fails.
+            return null;
+        }
+        if (needsRealArtery(settings)) {
+            onRealArtery.add(starting);
+            return null;
+        }
+        return super.connect(system, provider);
+    }
+
+    /**
+     * Returns true if a system uses Artery's test mode, whose effects depend on handshakes and retransmissions. The
+     * real and the simulated transport cannot talk to each other, so a system follows those that are running.
+     */
+    private boolean needsRealArtery(RemotingSettings settings) {
+        if (settings.usesAeron() || wire.hasOpenSystem()) {
+            return false;
+        }
+        return settings.isTestMode() || onRealArtery.stream().anyMatch(other -> !other.whenTerminated().isCompleted());
     }
 
     @Override
