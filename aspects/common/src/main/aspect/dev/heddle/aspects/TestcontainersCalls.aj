@@ -63,6 +63,6 @@ public aspect TestcontainersCalls {
 
     @Advises(value = "org.testcontainers.images.builder.ImageFromDockerfile", method = "resolve", optional = true)
     before() : execution(String org.testcontainers.images.builder.ImageFromDockerfil*.resolve()) {
-        DockerStub.refuse("built an image from a Dockerfile");
+        DockerStub.buildImage();
     }
 }

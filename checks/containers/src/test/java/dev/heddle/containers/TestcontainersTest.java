@@ -55,6 +55,12 @@ class TestcontainersTest {
     }
 
     @Test
+    void aTestThatSkipsItselfIsSkippedIfItsImageIsMissing() throws Exception {
+        assertSays(heddle(13, "test Skips* --executions 2", VERSION_2),
+                "3 unsupported, 1 passed, 7 skipped without Docker", "mongo:7");
+    }
+
+    @Test
     void aContainerEndsWithItsProcess() throws Exception {
         heddle(0, "fuzz " + CrashingShop.class.getName() + "#scenario --executions 3", VERSION_2);
     }

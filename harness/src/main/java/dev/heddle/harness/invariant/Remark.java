@@ -78,6 +78,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         SERVER,
         /** The name of a container, or of another server that ran on a test's machine. */
         CONTAINER,
+        /** A blocked call that needed a Docker image for which Heddle has no server. */
+        MISSING_IMAGE,
         /** The name of a protocol that the application used. It determines which network limitations are reported. */
         PROTOCOL,
         /** The name of a jar whose code ran without race detection, and with few preemption points or none. */

@@ -67,6 +67,8 @@ final class ClassVerdicts {
         comparable.clear();
         Map<String, TestTally> tallies = search.tallies(executor);
         explainNewFailures(tallies);
+        Interleaving byDefault = Interleaving.fixed(selection, files.options().plan().beginsAt());
+        DockerSkips skips = new DockerSkips(byDefault, tallies, search.remarks);
         TestTally ofFixture = Objects.requireNonNullElseGet(tallies.remove(TestProgress.FIXTURE), TestTally::new);
         if (stopped.getAsBoolean()) {
             tallies.values().removeIf(TestTally::isEmpty);
@@ -88,7 +90,7 @@ final class ClassVerdicts {
         // Each test runs with the fixture, so rerunning any test without Heddle would also run the unsupported fixture.
         comparable.removeIf(test -> test.equals(TestProgress.FIXTURE) || ofFixture.rejection != null);
         verdicts.replaceAll(one -> one.hasPassed() ? one.withWarnings(warnings(search.warnings.of(one.test()))) : one);
-        return new Result(verdicts, comparable, overLimit, repeatable);
+        return new Result(skips.revise(verdicts, executor), comparable, overLimit, repeatable);
     }
 
     /** Saves and reports all new failures, and only then runs the pipeline for each, which may take minutes. */
@@ -183,7 +185,7 @@ final class ClassVerdicts {
                 denial == null ? List.of() : List.of("blocked: " + inWordsOfTest(denial)));
     }
 
-    private static String inWordsOfTest(UncontrolledBehavior behavior) {
+    static String inWordsOfTest(UncontrolledBehavior behavior) {
         return behavior.action().words(actor -> actor.equals(TestNode.NAME) ? "the test" : actor);
     }
 

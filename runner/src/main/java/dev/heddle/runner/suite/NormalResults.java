@@ -137,7 +137,8 @@ final class NormalResults {
     }
 
     private static boolean isAccepted(TestVerdict verdict) {
-        return verdict.outcome() == Kind.ACCEPTED;
+        // The real machine may have Docker, and no other run would cover the test.
+        return verdict.outcome() == Kind.ACCEPTED || verdict.outcome() == Kind.NEEDS_DOCKER;
     }
 
     private static boolean isFixture(TestVerdict verdict) {

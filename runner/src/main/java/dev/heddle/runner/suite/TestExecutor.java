@@ -155,6 +155,17 @@ final class TestExecutor implements AutoCloseable {
                 mode -> run(fixed, "", StepListener.NONE, new LoopThrottle(mode), world -> () -> {}));
     }
 
+    /** Runs all selected tests in the default schedule, as on a machine without Docker. */
+    Trial runWithoutDocker(Interleaving fixed) {
+        TestProgram program = open(fixed, "").program;
+        program.setDockerHidden(true);
+        try {
+            return replay(fixed, "");
+        } finally {
+            program.setDockerHidden(false);
+        }
+    }
+
     /** Replays an execution. Ignores deviations whose steps do not occur. */
     Trial replay(Interleaving interleaving, String focus) {
         return replay(interleaving, focus, StepListener.NONE);
@@ -308,7 +319,8 @@ final class TestExecutor implements AutoCloseable {
         end.accept(own.program.progress());
         own.coordinator.world().threads().abort();
         // The verdict must take into account that the simulated containers are not available without Heddle.
-        own.coordinator.world().port().takeRemarks().stream().filter(remark -> remark.topic() == Remark.Topic.CONTAINER)
+        own.coordinator.world().port().takeRemarks().stream()
+                .filter(remark -> Set.of(Remark.Topic.CONTAINER, Remark.Topic.MISSING_IMAGE).contains(remark.topic()))
                 .forEach(remark -> own.program.progress().remark(Set.of(remark)));
         reload();
     }

@@ -86,24 +86,34 @@ public record TestVerdict(
         /** The test passed, although it is listed as an accepted failure, with a schedule in which it used to fail. */
         FIXED,
         PASSED,
+        /** The test needs an image that Heddle lacks, and skips itself if there is no Docker. */
+        NEEDS_DOCKER,
         SKIPPED;
 
         /** Returns the name used in reports. */
         public String id() {
-            return this == KNOWN ? "known to fail" : this == ACCEPTED ? "accepted as unsupported"
-                    : name().toLowerCase(Locale.ROOT);
+            return switch (this) {
+                case KNOWN -> "known to fail";
+                case ACCEPTED -> "accepted as unsupported";
+                case NEEDS_DOCKER -> "skipped without Docker";
+                default -> name().toLowerCase(Locale.ROOT);
+            };
         }
 
         /** Returns the stable value used in the JSON output of {@code heddle test}. */
         public String jsonValue() {
-            return ignoringAcceptance() == UNSUPPORTED ? "rejected" : ignoringAcceptance().id();
+            return switch (ignoringAcceptance()) {
+                case UNSUPPORTED -> "rejected";
+                case NEEDS_DOCKER -> SKIPPED.id();
+                default -> ignoringAcceptance().id();
+            };
         }
 
         /** Returns the result that a build tool shows. */
         public TestStatus status() {
             return switch (this) {
                 case FAILED, FLAKY, UNSUPPORTED, INCONCLUSIVE -> TestStatus.FAILED;
-                case ACCEPTED, KNOWN, SKIPPED -> TestStatus.SKIPPED;
+                case ACCEPTED, KNOWN, NEEDS_DOCKER, SKIPPED -> TestStatus.SKIPPED;
                 case FIXED, PASSED -> TestStatus.PASSED;
             };
         }

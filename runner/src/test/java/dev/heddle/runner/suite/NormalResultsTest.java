@@ -92,6 +92,13 @@ class NormalResultsTest {
     }
 
     @Test
+    void aTestThatNeedsDockerRunsPlainly() {
+        List<TestVerdict> verdicts = List.of(verdict("a", Kind.NEEDS_DOCKER));
+        NormalResults plain = plainly(Map.of("a", Status.FAILED));
+        assertEquals(List.of("a failed"), outcomes(plain.withAcceptedTestsRun(verdicts, ALL)));
+    }
+
+    @Test
     void aFixtureThatFailsPlainlyFailsItsTests() {
         List<TestVerdict> verdicts = List.of(verdict(TestProgress.FIXTURE, Kind.ACCEPTED), verdict("a", Kind.ACCEPTED));
         NormalResults plain = plainly(Map.of(TestProgress.FIXTURE, Status.FAILED, "a", Status.PASSED));

@@ -1,6 +1,5 @@
 package dev.heddle.system.container;
 
-import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
 import java.lang.reflect.Constructor;
 import java.util.Locale;
@@ -28,7 +27,7 @@ enum KnownImage {
     static KnownImage of(ImageName image) {
         return Stream.of(values())
                 .filter(known -> image.isFrom(known.repositories) || image.substituteFor().matches(known.repositories))
-                .findFirst().orElseThrow(() -> Carrier.refusal(
+                .findFirst().orElseThrow(() -> DockerPresence.refusalOfImage(
                         image.startAction() + ", which Heddle cannot simulate",
                         "only PostgreSQL and Kafka run without Docker; if the image is one of them, declare that with"
                                 + " asCompatibleSubstituteFor; see docs/testcontainers.md"));

@@ -23,6 +23,7 @@ public final class TestProgram {
     private final TestSelection selection;
     private final Predicate<String> application;
     private volatile TestProgress progress = new TestProgress(() -> 0);
+    private volatile boolean dockerHidden;
 
     /** @param application accepts the names of the user's own classes */
     public TestProgram(Class<?> type, TestFramework framework, TestSelection selection, Predicate<String> application) {
@@ -43,6 +44,15 @@ public final class TestProgram {
 
     public ClassLoader loader() {
         return type.getClassLoader();
+    }
+
+    /** Sets whether the next executions run as on a machine without Docker. */
+    public void setDockerHidden(boolean hidden) {
+        dockerHidden = hidden;
+    }
+
+    public boolean isDockerHidden() {
+        return dockerHidden;
     }
 
     /** Begins an execution, and returns its progress. */

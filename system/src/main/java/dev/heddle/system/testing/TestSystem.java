@@ -28,6 +28,7 @@ import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.StaticState;
 import dev.heddle.jvm.rewriting.RewriterOwner;
+import dev.heddle.system.container.DockerPresence;
 import dev.heddle.system.container.LocalServer;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestFailure;
@@ -109,6 +110,9 @@ final class TestSystem implements TargetSystem {
         process.runsAlone(Map.of());
         process.trackLeftovers(progress.leftovers());
         plugin.accept(process, program);
+        if (program.isDockerHidden()) {
+            DockerPresence.hideFrom(process);
+        }
         process.onRefusal(behavior -> {
             progress.refused(behavior);
             cancelGracePeriod();

@@ -8,6 +8,7 @@ import com.github.dockerjava.api.model.NetworkSettings;
 import com.github.dockerjava.api.model.Ports;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.container.ContainerSpec;
+import dev.heddle.system.container.DockerPresence;
 import dev.heddle.system.container.ImageName;
 import dev.heddle.system.container.SimulatedContainer;
 import dev.heddle.system.reflection.Internals;
@@ -33,6 +34,7 @@ public final class ContainerLifecycle {
     }
 
     private void start() {
+        DockerPresence.require();
         ImageName image = image();
         SimulatedContainer.requireSupported(image);
         try {

@@ -5,6 +5,7 @@ import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.NotFoundException;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.system.container.DockerPresence;
 import dev.heddle.system.container.SimulatedContainer;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -17,6 +18,10 @@ import org.testcontainers.shaded.com.github.dockerjava.core.command.InspectConta
 
 /** A per-process Docker stub. It describes the running containers and blocks all other calls. */
 public final class DockerStub {
+    private static final String NEEDS_DAEMON = ", which requires a real Docker daemon";
+    private static final String REMEDY =
+            "start only PostgreSQL and Kafka, and use them only through their ports; see docs/testcontainers.md";
+
     /** The containers by id. */
     final Map<String, RunningContainer> running = new HashMap<>();
 
@@ -30,6 +35,7 @@ public final class DockerStub {
 
     /** Returns the result of a {@code DockerClientFactory} method. */
     public static Object answerOfFactory(String method) {
+        DockerPresence.require();
         return switch (method) {
             case "client" -> Proxy.newProxyInstance(
                     DockerClient.class.getClassLoader(), new Class<?>[] {DockerClient.class}, DockerStub::reply);
@@ -74,7 +80,11 @@ public final class DockerStub {
         }
     }
 
-    /** @param action a description such as "started Docker Compose" */
+    public static void buildImage() {
+        throw DockerPresence.refusalOfImage("built an image from a Dockerfile" + NEEDS_DAEMON, REMEDY);
+    }
+
+    /** @param action a description such as "copied a file" */
     public static void refuse(String action) {
         throw refusal(action);
     }
@@ -90,8 +100,6 @@ public final class DockerStub {
     }
 
     private static Error refusal(String action) {
-        return Carrier.refusal(action + ", which requires a real Docker daemon",
-                "start PostgreSQL and Kafka as single containers, and use them only through their ports;"
-                        + " see docs/testcontainers.md");
+        return Carrier.refusal(action + NEEDS_DAEMON, REMEDY);
     }
 }
