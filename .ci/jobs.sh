@@ -39,6 +39,7 @@ ALL_TESTS='-Dtest.tier=any()|none()'
 # Prints the suite of a test class. The last pattern matches any class, so no test can fall between the jobs.
 suite_of() { # the path of a class file
     case $1 in
+        checks/containers/*/ComposeTest.class) echo libraries ;;
         checks/conformance/* | checks/containers/* | checks/scoreboard/*) echo conformance ;;
         checks/known-bugs/* | checks/explanations/* | checks/opendaylight*) echo reported-bugs ;;
         checks/*) echo libraries ;;

@@ -1,5 +1,6 @@
 package dev.heddle.aspects;
 
+import dev.heddle.libraries.testcontainers.ComposeProject;
 import dev.heddle.libraries.testcontainers.ContainerLifecycle;
 import dev.heddle.libraries.testcontainers.DockerStub;
 import dev.heddle.loading.Advises;
@@ -9,6 +10,9 @@ import dev.heddle.loading.Advises;
  * version affects only the tests that use a container.
  */
 public aspect TestcontainersCalls {
+    private static final String COMPOSE = "org.testcontainers.containers.ComposeContainer";
+    private static final String DOCKER_COMPOSE = "org.testcontainers.containers.DockerComposeContainer";
+
     @Advises(value = "org.testcontainers.containers.GenericContainer", method = "doStart", optional = true)
     void around(Object container) : this(container)
             && execution(void org.testcontainers.containers.GenericContaine*.doStart())
@@ -55,10 +59,28 @@ public aspect TestcontainersCalls {
         DockerStub.followOutput(consumer);
     }
 
-    @Advises(value = {"org.testcontainers.containers.ComposeContainer",
-        "org.testcontainers.containers.DockerComposeContainer"}, method = "start", optional = true)
-    before() : execution(void org.testcontainers.containers.*ComposeContainer.start()) {
-        DockerStub.refuse("started Docker Compose");
+    pointcut inCompose(Object compose) : within(org.testcontainers.containers.*ComposeContainer) && this(compose);
+
+    @Advises(value = {COMPOSE, DOCKER_COMPOSE}, method = "start", optional = true)
+    void around(Object compose) : inCompose(compose) && execution(void start()) {
+        ComposeProject.of(compose).start();
+    }
+
+    @Advises(value = {COMPOSE, DOCKER_COMPOSE}, method = "stop", optional = true)
+    void around(Object compose) : inCompose(compose) && execution(void stop()) {
+        ComposeProject.of(compose).stop();
+    }
+
+    @Advises(value = {COMPOSE, DOCKER_COMPOSE}, method = "getServicePort", optional = true)
+    Integer around(Object compose, String service, Integer port) : inCompose(compose)
+            && execution(Integer getServicePort(..)) && args(service, port) {
+        return ComposeProject.of(compose).hostPort(service, port);
+    }
+
+    @Advises(value = {COMPOSE, DOCKER_COMPOSE}, method = "getContainerByServiceName", optional = true)
+    Object around(Object compose, String service) : inCompose(compose)
+            && execution(* getContainerByServiceName(..)) && args(service) {
+        return ComposeProject.of(compose).container(service);
     }
 
     @Advises(value = "org.testcontainers.images.builder.ImageFromDockerfile", method = "resolve", optional = true)

@@ -34,7 +34,7 @@ class WithKafka {
         }
     }
 
-    private static void sendAndReceive(String servers, int partitions) throws Exception {
+    static void sendAndReceive(String servers, int partitions) throws Exception {
         Map<String, Object> settings =
                 Map.of("bootstrap.servers", servers, "group.id", "billing", "auto.offset.reset", "earliest");
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());

@@ -1,21 +1,12 @@
 package dev.heddle.containers;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the ordinary tests of this module with the command line. */
-class TestcontainersTest {
-    private static final String VERSION_1 = "target/version-1/*";
-    private static final String VERSION_2 = "target/version-2/*";
+class TestcontainersTest extends ContainerCheck {
     private static final String[] REFUSALS = {
         "the image redis:7",
         "called execInContainer",
@@ -30,11 +21,6 @@ class TestcontainersTest {
         "from a Dockerfile",
         "add postgres=jdbc:postgresql://localhost:5432/DATABASE to heddle.properties",
     };
-
-    private final ProcessBuilder builder = new ProcessBuilder().redirectErrorStream(true);
-
-    @TempDir
-    private Path out;
 
     @Test
     void version1RunsInSeveralOrdersAndExplainsFailures() throws Exception {
@@ -75,23 +61,5 @@ class TestcontainersTest {
     void aTestOverTheLimitIsNoLivelockIfNothingCanConfirmThat() throws Exception {
         builder.environment().put("JAVA_TOOL_OPTIONS", "-Dheddle.hangAfter=10s");
         assertSays(heddle(13, "test Heavy --executions 1", VERSION_2), "exceeds a Heddle limit");
-    }
-
-    private String heddle(int exitCode, String arguments, String jars) throws Exception {
-        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
-                "-XX:TieredStopAtLevel=1", "-jar", "../../tools/cli/target/heddle.jar"));
-        command.addAll(List.of(arguments.split(" ")));
-        command.addAll(List.of("--seed", "1", "--jobs", "1", "--out", out.toString(), "--classpath",
-                String.join(File.pathSeparator, "target/classes", "target/lib/*", jars)));
-        Process process = builder.command(command).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(exitCode, process.waitFor(), output);
-        return output;
-    }
-
-    private static void assertSays(String output, String... parts) {
-        for (String part : parts) {
-            assertTrue(output.contains(part), () -> "'" + part + "' is missing in\n" + output);
-        }
     }
 }

@@ -35,7 +35,7 @@ public final class ContainerLifecycle {
 
     private void start() {
         DockerPresence.require();
-        ImageName image = image();
+        ImageName image = imageOf(nameOf(container.getImage()));
         SimulatedContainer.requireSupported(image);
         try {
             callBack("configure");
@@ -83,8 +83,7 @@ public final class ContainerLifecycle {
         return (DockerImageName) call(RemoteDockerImage.class, image, "getImageName");
     }
 
-    private ImageName image() {
-        DockerImageName name = nameOf(container.getImage());
+    static ImageName imageOf(DockerImageName name) {
         DockerImageName original = (DockerImageName) Internals.read(name, "compatibleSubstituteFor");
         return new ImageName(name.getUnversionedPart(), name.getVersionPart(),
                 Objects.requireNonNullElse(original, name).getUnversionedPart());
@@ -119,7 +118,7 @@ public final class ContainerLifecycle {
         call(GenericContainer.class, container, name, arguments);
     }
 
-    private static Object call(Class<?> owner, Object receiver, String name, Object... arguments) {
+    static Object call(Class<?> owner, Object receiver, String name, Object... arguments) {
         Method method = Stream.of(owner.getDeclaredMethods())
                 .filter(one -> one.getName().equals(name) && one.getParameterCount() == arguments.length)
                 .findFirst().orElseThrow();

@@ -1,0 +1,76 @@
+package dev.heddle.libraries.testcontainers;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The variables that a Compose file can refer to. */
+final class ComposeVariables {
+    /** Matches each use of a dollar sign. The last alternative catches the forms that are not supported. */
+    private static final Pattern REFERENCE = Pattern.compile("\\$(\\$|(?<bare>[a-zA-Z_]\\w*)"
+            + "|\\{(?<braced>[a-zA-Z_]\\w*)((?<operator>:?-)(?<fallback>[^${}]*))?}|(?<other>.*))");
+    private static final Pattern ASSIGNMENT =
+            Pattern.compile("(?<name>\\w+)=(?<quote>['\"]?)(?<value>[^'\"$#\\\\\\s]*)\\k<quote>");
+
+    private final Map<String, String> values = new HashMap<>();
+
+    /** @param environment the environment of the Compose program, which overrides the directory's {@code .env} file */
+    ComposeVariables(Path directory, Map<String, String> environment) {
+        Path defaults = directory.resolve(".env");
+        if (Files.isRegularFile(defaults)) {
+            values.putAll(read(defaults));
+        }
+        values.putAll(environment);
+    }
+
+    /** Returns the variables in a file of {@code NAME=value} lines. */
+    static Map<String, String> read(Path file) {
+        List<String> lines;
+        try {
+            lines = Files.readAllLines(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        Map<String, String> variables = new LinkedHashMap<>();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i).strip();
+            Matcher assignment = ASSIGNMENT.matcher(line);
+            if (assignment.matches()) {
+                variables.put(assignment.group("name"), assignment.group("value"));
+            } else if (!line.isEmpty() && !line.startsWith("#")) {
+                throw ComposeValue.unsupported("the syntax in line " + (i + 1) + " of " + file.getFileName());
+            }
+        }
+        return variables;
+    }
+
+    Optional<String> find(String name) {
+        return Optional.ofNullable(values.get(name));
+    }
+
+    String expand(String text) {
+        Matcher reference = REFERENCE.matcher(text);
+        return reference.replaceAll(current -> Matcher.quoteReplacement(valueOf(reference)));
+    }
+
+    private String valueOf(Matcher reference) {
+        if (reference.group("other") != null) {
+            throw ComposeValue.unsupported("the substitution '" + reference.group() + "'");
+        }
+        if (reference.group().equals("$$")) {
+            return "$";
+        }
+        String value = values.get(Objects.requireNonNullElse(reference.group("bare"), reference.group("braced")));
+        boolean missing = value == null || value.isEmpty() && ":-".equals(reference.group("operator"));
+        return missing ? Objects.requireNonNullElse(reference.group("fallback"), "") : value;
+    }
+}
