@@ -14,9 +14,15 @@
   <!-- The main sources are ordinary tests. The test sources run them with heddle.jar. -->
   <properties>
     <test.tier>any() | none()</test.tier>
+    <!-- Needed by Spring 7. -->
+    <junit.version>6.0.1</junit.version>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-api</artifactId>
+    </dependency>
     <!-- Has to be built first. -->
     <dependency>
       <groupId>dev.heddle</groupId>

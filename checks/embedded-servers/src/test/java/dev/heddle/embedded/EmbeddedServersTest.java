@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the ordinary tests of this module with the command line. */
 class EmbeddedServersTest {
@@ -24,7 +26,22 @@ class EmbeddedServersTest {
                 "--locale=sv_SE", "called getProcess", "a port that is in use", "the data of an earlier server");
     }
 
-    /** Returns the output on one line. */
+    @Test
+    void wireMockRunsInTheTestProcess() throws Exception {
+        assertSays(heddle(0, "test WithWireMock --executions 20"), "4 passed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"wireMock", "s3Proxy"})
+    void theRecipeForAServerWorks(String recipe) throws Exception {
+        heddle(0, "fuzz " + ServerRecipes.class.getName() + "#" + recipe + " --executions 3");
+    }
+
+    @Test
+    void kafkaRunsInTheTestProcess() throws Exception {
+        assertSays(heddle(0, "test With*Kafka* --executions 4"), "3 passed");
+    }
+
     private String heddle(int exitCode, String arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
                 "-XX:TieredStopAtLevel=1", "-jar", "../../tools/cli/target/heddle.jar"));
@@ -35,7 +52,7 @@ class EmbeddedServersTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(exitCode, process.waitFor(), output);
         assertFalse(output.contains("has a thread that"), output);
-        return output.replaceAll("\\s+", " ");
+        return output;
     }
 
     private static void assertSays(String output, String... parts) {
