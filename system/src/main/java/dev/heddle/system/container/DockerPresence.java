@@ -25,9 +25,13 @@ public final class DockerPresence {
 
     /** Throws the exception with which Testcontainers reports that there is no Docker, if Docker is hidden. */
     public static void require() {
+        SimulatedProcess process = SimulatedProcess.current();
+        if (process == null) {
+            return;
+        }
         // A static field that holds the answer must not be reused in another execution.
         Carrier.current().dependsOnProcess();
-        if (of(SimulatedProcess.current()).hidden) {
+        if (of(process).hidden) {
             throw new IllegalStateException("Could not find a valid Docker environment");
         }
     }
