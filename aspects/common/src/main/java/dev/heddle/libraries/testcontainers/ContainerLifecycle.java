@@ -8,6 +8,7 @@ import com.github.dockerjava.api.model.NetworkSettings;
 import com.github.dockerjava.api.model.Ports;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.system.container.ContainerSpec;
+import dev.heddle.system.container.DockerPresence;
 import dev.heddle.system.container.ImageName;
 import dev.heddle.system.container.SimulatedContainer;
 import dev.heddle.system.reflection.Internals;
@@ -33,7 +34,8 @@ public final class ContainerLifecycle {
     }
 
     private void start() {
-        ImageName image = image();
+        DockerPresence.require();
+        ImageName image = imageOf(nameOf(container.getImage()));
         SimulatedContainer.requireSupported(image);
         try {
             callBack("configure");
@@ -81,8 +83,7 @@ public final class ContainerLifecycle {
         return (DockerImageName) call(RemoteDockerImage.class, image, "getImageName");
     }
 
-    private ImageName image() {
-        DockerImageName name = nameOf(container.getImage());
+    static ImageName imageOf(DockerImageName name) {
         DockerImageName original = (DockerImageName) Internals.read(name, "compatibleSubstituteFor");
         return new ImageName(name.getUnversionedPart(), name.getVersionPart(),
                 Objects.requireNonNullElse(original, name).getUnversionedPart());
@@ -117,7 +118,7 @@ public final class ContainerLifecycle {
         call(GenericContainer.class, container, name, arguments);
     }
 
-    private static Object call(Class<?> owner, Object receiver, String name, Object... arguments) {
+    static Object call(Class<?> owner, Object receiver, String name, Object... arguments) {
         Method method = Stream.of(owner.getDeclaredMethods())
                 .filter(one -> one.getName().equals(name) && one.getParameterCount() == arguments.length)
                 .findFirst().orElseThrow();

@@ -11,7 +11,7 @@ public enum SpecialCase {
     /** Runtimes and test frameworks. A source location in their code says nothing about the application. */
     NOT_APPLICATION("java.", "javax.", "jdk.", "sun.", "com.sun.", "akka.", "org.apache.pekko.", "scala.",
             "org.junit.", "org.scalatest.", "munit.", "org.testng.", "org.specs2.", "kotlin.", "kotlinx.",
-            "org.aspectj.", "org.testcontainers.", "com.github.dockerjava.", "dev.heddle.scaladsl."),
+            "org.aspectj.", "org.testcontainers.", "com.github.dockerjava.", "io.zonky.test.", "dev.heddle.scaladsl."),
     /** The test frameworks and the JDK's linker. They use clocks and unordered sets, but no test can tell. */
     HIDES_ITS_VARIATION("org.junit.", "junit.", "org.scalatest.", "munit.", "org.testng.", "org.specs2.",
             "org.spockframework.", "java.lang.invoke.", "java.lang.ClassLoader"),
@@ -77,7 +77,8 @@ public enum SpecialCase {
             "com.typesafe.", "dev.heddle.", "org.awaitility.", "org.checkerframework.", "org.testcontainers.",
             "com.github.dockerjava.", "org.rnorth.", "org.apache.log4j.", "org.apache.commons.logging.",
             "org.jboss.logging.", "org.tinylog.", "org.easymock.", "io.mockk.", "org.scalamock.", "org.scalacheck.",
-            "org.scalatestplus.", "org.spockframework.", "io.kotest.", "net.jqwik.", "io.cucumber."),
+            "org.scalatestplus.", "org.spockframework.", "io.kotest.", "net.jqwik.", "io.cucumber.",
+            "io.zonky.test."),
 
     // ---- class loading ----
 
