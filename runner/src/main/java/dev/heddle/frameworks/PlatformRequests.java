@@ -18,10 +18,14 @@ import java.util.Properties;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.platform.engine.ConfigurationParameters;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.EngineDiscoveryListener;
 import org.junit.platform.engine.EngineDiscoveryRequest;
 import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.ExecutionRequest;
+import org.junit.platform.engine.SelectorResolutionResult;
 import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 
 /**
@@ -110,6 +114,8 @@ final class PlatformRequests {
         return type.cast(Proxy.newProxyInstance(loader, new Class<?>[] {type}, (proxy, method, arguments) -> {
             if (method.getName().startsWith("getOutputDirectory")) {
                 return outputDirectories(method.getReturnType());
+            } else if (method.getName().equals("getDiscoveryListener")) {
+                return new DiscoveryFailures();
             } else if (method.isDefault()) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
@@ -120,5 +126,16 @@ final class PlatformRequests {
                 default -> abstractMethods.apply(method, arguments);
             };
         }));
+    }
+
+    /** The listener that throws the errors of a discovery. By default, such a class would seem to have no tests. */
+    private static final class DiscoveryFailures implements EngineDiscoveryListener {
+        @Override
+        public void selectorProcessed(UniqueId engine, DiscoverySelector selector, SelectorResolutionResult result) {
+            result.getThrowable().ifPresent(cause -> {
+                throw new LinkageError("JUnit cannot discover the tests: " + cause
+                        + "; check the classpath for missing jars and conflicting versions", cause);
+            });
+        }
     }
 }

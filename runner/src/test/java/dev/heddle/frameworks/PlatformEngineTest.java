@@ -1,6 +1,7 @@
 package dev.heddle.frameworks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
@@ -8,10 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.EngineDiscoveryRequest;
 import org.junit.platform.engine.ExecutionRequest;
+import org.junit.platform.engine.SelectorResolutionResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestEngine;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
 import org.junit.platform.engine.support.descriptor.EngineDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -68,5 +71,13 @@ class PlatformEngineTest {
     @Test
     void testsWithTheSameNameStayApart() {
         assertEquals(List.of("twin[$feature_1][1]", "twin[$feature_2][1]"), run("twin"));
+    }
+
+    @Test
+    void anErrorOfTheDiscoveryIsNotMistakenForAClassWithoutTests() {
+        var listener = new PlatformRequests(getClass().getClassLoader()).discovery(getClass()).getDiscoveryListener();
+
+        assertThrows(LinkageError.class, () -> listener.selectorProcessed(UniqueId.forEngine("junit-jupiter"),
+                DiscoverySelectors.selectClass(getClass()), SelectorResolutionResult.failed(new NoSuchMethodError())));
     }
 }
