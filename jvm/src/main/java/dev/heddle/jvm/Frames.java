@@ -84,18 +84,30 @@ final class Frames {
                 + OriginalStack.originalName(frame.getMethodName());
     }
 
-    /** Names the library methods at the top of a stack, as in {@code Deque.take:81 < Pool.borrow:40}, if it has any. */
+    /**
+     * Names the library methods at the top of a stack, as in {@code Deque.take:81 < Pool.borrow:40}, if it has any: the
+     * innermost ones, and the one that the application has called.
+     */
     static Optional<String> inLibrary(StackTraceElement[] stack, Predicate<String> isApplication) {
-        return callChain(own(stack).takeWhile(frame -> !isApplication.test(frame.getClassName())));
+        Predicate<StackTraceElement> isOwn = frame -> isApplication.test(frame.getClassName());
+        List<String> methods = distinctMethods(own(stack).takeWhile(isOwn.negate()));
+        if (methods.size() <= LIBRARY_CALLS || own(stack).noneMatch(isOwn)) {
+            return innermost(methods);
+        }
+        String omission = methods.size() > LIBRARY_CALLS + 1 ? "…" + LogLine.CALLED_BY : "";
+        return innermost(methods).map(inner -> inner + LogLine.CALLED_BY + omission + methods.get(methods.size() - 1));
     }
 
-    /** Names the innermost methods, and leaves out the overloads and accessors that only delegate. */
-    private static Optional<String> callChain(Stream<StackTraceElement> frames) {
+    /** Returns methods with their lines, without the overloads and accessors that only delegate. */
+    private static List<String> distinctMethods(Stream<StackTraceElement> frames) {
         Map<String, Integer> lines = new LinkedHashMap<>();
         frames.filter(frame -> !frame.getMethodName().startsWith("access$"))
                 .forEach(frame -> lines.putIfAbsent(methodOf(frame), frame.getLineNumber()));
-        return lines.keySet().stream().limit(LIBRARY_CALLS).map(method -> method + ":" + lines.get(method))
-                .reduce((inner, outer) -> inner + LogLine.CALLED_BY + outer);
+        return lines.keySet().stream().map(method -> method + ":" + lines.get(method)).toList();
+    }
+
+    private static Optional<String> innermost(List<String> methods) {
+        return methods.stream().limit(LIBRARY_CALLS).reduce((inner, outer) -> inner + LogLine.CALLED_BY + outer);
     }
 
     /** Returns the application's line at which a suspended thread waits, or else the thread's name. */
@@ -293,8 +305,8 @@ final class Frames {
                 .takeWhile(frame -> !beginsEngine(frame))
                 .filter(frame -> frame.getModuleName() == null && frame.getLineNumber() > 0)
                 .filter(frame -> !frame.getClassName().matches("(scala|kotlin|dev\\.heddle)\\..*"));
-        return siteIn(stack, isApplication)
-                .or(() -> SimulatedJvm.outside(() -> callChain(ofLibraries).map(chain -> new Note.Site("", chain))));
+        return siteIn(stack, isApplication).or(() -> SimulatedJvm
+                .outside(() -> innermost(distinctMethods(ofLibraries)).map(methods -> new Note.Site("", methods))));
     }
 
     private static Optional<Note.Site> siteIn(StackTraceElement[] stack, Predicate<String> isApplication) {

@@ -3,6 +3,7 @@ package dev.heddle.jvm;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.log.Note;
@@ -21,6 +22,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.stream.Stream;
 
 /**
  * The methods that rewritten code invokes at bytecode instructions other than method calls. The most frequent ones only
@@ -175,10 +177,20 @@ public final class Instructions {
             Clause origin = Frames.siteOf(thrown, thread.process::isApplication)
                     .map(site -> Clause.of(", thrown at %s", site.location())).orElse(Clause.NONE);
             Note note = new Note(Note.Kind.SETBACK,
-                    Clause.of(Clause.Type.EXCEPTION, "catches %s%s", describe(thrown), origin), "",
-                    Frames.site(thread.process::isApplication));
+                    Clause.of(Clause.Type.EXCEPTION, "catches %s%s%s", describe(thrown), origin,
+                            failedCleanup(thrown, thread.process)),
+                    "", Frames.site(thread.process::isApplication));
             notes.addException(thrown, true, () -> note);
         }
+    }
+
+    /** Describes an exception of {@code close} that another one has suppressed. It often means a leak. */
+    private static Clause failedCleanup(Throwable thrown, SimulatedProcess process) {
+        return SimulatedJvm.withoutEffect(() -> Stream.of(thrown.getSuppressed()).findFirst().map(suppressed -> {
+            Clause place = Frames.inLibrary(suppressed.getStackTrace(), process::isApplication)
+                    .map(methods -> Clause.of(" in %s", methods)).orElse(Clause.NONE);
+            return Clause.of(" (it suppresses %s%s)", Excerpt.ofValue(StableText.of(suppressed)), place);
+        }).orElse(Clause.NONE));
     }
 
     private static String describe(Throwable thrown) {

@@ -113,14 +113,21 @@ final class LibraryNotes {
     /** Describes how a preempted thread uses the target of an operation, if the two conflict. */
     private Optional<Clause> useBy(SimulatedThread other, Operation operation) {
         Deque<Operation> earlier = recent.getOrDefault(other.owner().name(), new ArrayDeque<>());
-        return earlier.stream().filter(operation::conflictsWith).findFirst().map(use -> {
-            Clause name = WaitCalls.nameOf(other);
-            if (use == earlier.getFirst() && other.atInnerPoint) {
-                return Clause.of("%s is about to " + use.verb("read", "change", "use"), name);
-            }
-            return Clause.of("%s has just " + use.verb("read", "changed", "used") + " at %s", name,
-                    Depth.source(use.site.location()));
-        });
+        Optional<Operation> conflicting = earlier.stream().filter(operation::conflictsWith).findFirst();
+        if (conflicting.isEmpty()) {
+            return Optional.empty();
+        }
+        Operation use = conflicting.get();
+        Clause name = WaitCalls.nameOf(other);
+        if (use == earlier.getFirst() && other.atInnerPoint) {
+            return Optional.of(Clause.of("%s is about to " + use.verb("read", "change", "use"), name));
+        }
+        if (use.isLocking() && !conflicts.isEmpty()) {
+            // One use of a released lock shows that the threads have met. The data behind it says more.
+            return Optional.empty();
+        }
+        return Optional.of(Clause.of("%s has " + use.verb("read", "changed", "used") + " at %s", name,
+                Depth.source(use.site.location())));
     }
 
     private void noteConflict(SimulatedThread thread, Operation own, Clause use) {

@@ -82,6 +82,19 @@ class AbsenceNotesTest {
     }
 
     @Test
+    void aCaughtExceptionNamesTheOneThatItSuppresses() {
+        assertNotes(new Simulation(() -> {
+            try {
+                IOException broken = new IOException("broken");
+                broken.addSuppressed(new IllegalStateException("not closed"));
+                throw broken;
+            } catch (IOException expected) {
+                Thread.yield();
+            }
+        }), "IllegalStateException: not closed)");
+    }
+
+    @Test
     void aWaitForAMonitorNamesItsClass() {
         class Account {}
         assertNotes(new Simulation(() -> {

@@ -36,7 +36,8 @@ final class LostNodes {
 
     private Optional<String> neglect(String node, int crash) {
         long elapsedNanos = execution.step(end).nanos() - execution.step(crash).nanos();
-        boolean wasMember = seenByOthers(node, Type.OBSERVATION).anyMatch(step -> step < crash);
+        int lastRemoval = seenByOthers(node, Type.REMOVAL).filter(step -> step < crash).max().orElse(-1);
+        boolean wasMember = seenByOthers(node, Type.OBSERVATION).anyMatch(step -> step > lastRemoval && step < crash);
         boolean isDowned = sentences.steps().filter(step -> step > crash && step <= end)
                 .anyMatch(step -> sentences.of(step).effects().stream().anyMatch(
                         effect -> effect.clause().values(Type.DOWNING).stream().anyMatch(Keys.mention(node))));

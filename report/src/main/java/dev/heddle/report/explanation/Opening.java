@@ -1,6 +1,11 @@
 package dev.heddle.report.explanation;
 
+import dev.heddle.harness.inject.fault.HandoverFault;
+import dev.heddle.harness.inject.fault.NetworkFault;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.Postpone;
 import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.world.log.Note;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The lines below a headline, which together with it make a ticket: the trigger of the failure, and its line. */
 final class Opening {
@@ -34,7 +40,7 @@ final class Opening {
         return (sentence.isLocated() ? "" : "near ") + sentence.location();
     }
 
-    /** Returns the told step that is most likely at fault if the passing execution does not tell, or -1. */
+    /** Returns the shown step that is most likely at fault, or -1. */
     static int likeliestSource(Sentences sentences, SortedSet<Integer> told) {
         AnnotatedExecution execution = sentences.execution();
         Optional<Integer> inLibrary =
@@ -50,7 +56,7 @@ final class Opening {
         AnnotatedExecution execution = sentences.execution();
         List<String> triggers = new ArrayList<>();
         for (int step = 0; step <= end; step++) {
-            if (execution.beginsFault(step)) {
+            if (execution.beginsFault(step) || isSubtleFault(execution.event(step))) {
                 triggers.add(sentences.happeningIn(step));
             }
             String actor = sentences.of(step).actor();
@@ -59,7 +65,8 @@ final class Opening {
                             + (effect.location().isEmpty() ? "" : " at " + effect.location())));
         }
         if (triggers.isEmpty()) {
-            return execution.overlapBefore(end).map(pair -> "no fault, but " + pair).orElse("no fault");
+            return execution.overlapBefore(end).or(() -> delays(execution)).map("no fault, but "::concat)
+                    .orElse("no fault");
         }
         List<String> counted = triggers.stream().distinct().map(trigger -> {
             int times = Collections.frequency(triggers, trigger);
@@ -68,6 +75,20 @@ final class Opening {
         int omitted = counted.size() - MAX_TRIGGERS;
         return counted.stream().limit(MAX_TRIGGERS).collect(Collectors.joining("; "))
                 + (omitted > 0 ? "; and " + omitted + " more" : "");
+    }
+
+    /** Returns true for the faults that excuse nothing by themselves, such as a split write. */
+    private static boolean isSubtleFault(Event event) {
+        return event instanceof HandoverFault || event instanceof NetworkFault && event.faultFree();
+    }
+
+    /** Names the threads and actors that a test's schedule holds back, if there are any. */
+    private static Optional<String> delays(AnnotatedExecution execution) {
+        List<String> delayed = IntStream.range(0, execution.size()).mapToObj(execution::event)
+                .filter(Postpone.class::isInstance).map(event -> execution.name(((Postpone) event).step().owner()))
+                .distinct().toList();
+        return delayed.isEmpty() ? Optional.empty()
+                : Optional.of("a short delay of " + Excerpt.ofList(delayed, MAX_TRIGGERS));
     }
 
     /** Returns the last told step in which the application fails or changes something at a known line, or -1. */

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** The rules for the steps that an explanation always shows. {@link Relevance} only adds context to them. */
 final class RequiredSteps {
 
-    /** The most commands and faults of a minimized schedule. In a longer one, few of them matter. */
+    /** The most commands and faults of a minimized schedule. A longer one shows only its last faults. */
     private static final int MAX_EVENTS = 12;
 
     /** The most steps that one rule adds. The latest ones are kept. */
@@ -53,7 +53,7 @@ final class RequiredSteps {
     }
 
     /**
-     * Returns the steps that the rules ask for, and the given ones, as far as they have a description.
+     * Returns the steps that the rules ask for, and the given ones, if they have a description.
      *
      * @param given the step of the violation and the decisive steps; -1 means none
      */
@@ -104,11 +104,13 @@ final class RequiredSteps {
                 .filter(step -> !repeatedProbes.contains(execution.request(step))).boxed().toList();
         if (events.size() <= MAX_EVENTS) {
             events.forEach(step -> add(arrivalOf(step).orElse(step)));
-            addLatest(described().filter(step -> execution.has(step, Kind.FAILED_CALL)));
+        } else {
+            addLatest(described().filter(execution::beginsFault));
         }
+        addLatest(described().filter(step -> execution.has(step, Kind.FAILED_CALL)));
     }
 
-    /** Returns the step in which a command arrives, or a session sends its first request. It says more. */
+    /** Returns the step in which a command arrives, or a session sends its first request, with its effects. */
     private OptionalInt arrivalOf(int command) {
         if (!(execution.event(command) instanceof Command sent)) {
             return OptionalInt.empty();
@@ -127,8 +129,9 @@ final class RequiredSteps {
         Map<List<Object>, Integer> last = new HashMap<>();
         described().forEach(step -> effects(step).forEach(effect -> {
             String node = execution.step(step).nodeName();
-            boolean isGuilty = violation.nodes().isEmpty() || node != null && violation.nodes().contains(node);
-            if (isGuilty && execution.isShownBy(violation, effect) && sentences.mayConcernViolation(effect)) {
+            boolean isOnViolatingNode =
+                    violation.nodes().isEmpty() || node != null && violation.nodes().contains(node);
+            if (isOnViolatingNode && execution.isShownBy(violation, effect) && sentences.mayConcernViolation(effect)) {
                 last.put(Arrays.asList(node, effect.about()), step);
             } else if (effect.kind() == Kind.ACTION && effect.about().startsWith(Note.TABLE)) {
                 sentences.keys(step).stream().filter(keys::contains)

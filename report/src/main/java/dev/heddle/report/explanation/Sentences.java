@@ -8,6 +8,7 @@ import static dev.heddle.report.explanation.ShortForms.plain;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.fault.CrashPoint;
 import dev.heddle.harness.inject.fault.HandoverFault;
+import dev.heddle.harness.inject.fault.ThrowFault;
 import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.trace.ExecutionRecord;
@@ -391,6 +392,9 @@ final class Sentences {
         } else if (event instanceof Handover handover) {
             return Optional.of(occasion(handover, execution.name(handover.owner()))).filter(words -> !words.isEmpty())
                     .orElse(execution.name(handover.owner()) + " runs");
+        }
+        if (event instanceof ThrowFault fault && fault.during() instanceof Run run && run.kind() == TaskKind.PERSIST) {
+            return execution.name(run.owner()) + " fails to store " + run.kind().subject(Excerpt.ofValue(run.task()));
         }
         return event instanceof HandoverFault fault && fault.during() instanceof Run run
                 ? fault.wordsDuring(happening(run))

@@ -6,9 +6,8 @@ import dev.heddle.harness.world.log.Note;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** The source lines of SQL statements, where the line that has sent one does not tell it from others. */
 final class StatementLines {
@@ -23,7 +22,7 @@ final class StatementLines {
     private final Map<String, Set<String>> callers = new HashMap<>();
 
     /** The line of each statement that waits for a lock, by step. */
-    private final NavigableMap<Integer, Note.Site> lockWaits = new TreeMap<>();
+    private final Map<Integer, Note.Site> lockWaits = new HashMap<>();
 
     StatementLines(AnnotatedExecution execution) {
         this.execution = execution;
@@ -57,7 +56,7 @@ final class StatementLines {
                 isSharedHelper && !site.caller().isEmpty() ? new Note.Site(site.caller(), "") : site);
     }
 
-    /** Slick and Doobie run statements on their own threads, so the line is that which has started the task. */
+    /** Returns a statement's line, or the line that has started its task: Slick and Doobie use their own threads. */
     private Note.Site siteOf(Note statement, int step) {
         ClientRequest request = execution.request(step);
         if (!statement.location().isEmpty() || request == ClientRequest.NONE) {
@@ -69,10 +68,11 @@ final class StatementLines {
                 .orElseGet(() -> siteOfWait(request, step));
     }
 
-    /** After a wait for a lock, the causes lead to its holder. The transaction still has the line that has waited. */
+    /** Returns the line at which a request's open transaction has waited. Later causes lead to the lock's holder. */
     private Note.Site siteOfWait(ClientRequest request, int step) {
-        return lockWaits.headMap(step, false).descendingMap().entrySet().stream()
-                .filter(wait -> execution.request(wait.getKey()) == request).map(Map.Entry::getValue).findFirst()
-                .orElse(Note.Site.NONE);
+        return IntStream.iterate(step - 1, earlier -> earlier >= 0, earlier -> earlier - 1)
+                .filter(earlier -> execution.request(earlier) == request)
+                .takeWhile(earlier -> !execution.has(earlier, Note.Kind.END_OF_TRANSACTION))
+                .filter(lockWaits::containsKey).mapToObj(lockWaits::get).findFirst().orElse(Note.Site.NONE);
     }
 }

@@ -23,6 +23,7 @@ import dev.heddle.harness.world.delivery.Deviations;
 import dev.heddle.harness.world.log.LogLine;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.Note.Kind;
+import dev.heddle.harness.world.thread.TestNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -274,10 +275,16 @@ final class StepEffects {
 
     /** Returns true for an expectation that is not met, despite a recovery phase or at least a second of time. */
     private boolean isUnmet(Note note, int step) {
+        if (note.kind() != Kind.EXPECTATION || unmet.get(note.about()) != note || !execution.isComplete()) {
+            return false;
+        }
+        // A test checks its stream as soon as that has ended, so no time need pass.
+        if (note.clause().is(Type.BUFFERED) && Event.nodeOf(execution.owner(step)).equals(TestNode.NAME)) {
+            return true;
+        }
         long nanos = execution.step(step).nanos();
-        return note.kind() == Kind.EXPECTATION && unmet.get(note.about()) == note && execution.isComplete()
-                && (nanos == Event.UNTIMED ? !execution.step(end).chosen()
-                        : execution.step(end).nanos() - nanos >= TimeUnit.SECONDS.toNanos(1));
+        return nanos == Event.UNTIMED ? !execution.step(end).chosen()
+                : execution.step(end).nanos() - nanos >= TimeUnit.SECONDS.toNanos(1);
     }
 
     /** Returns true for a note that duplicates a fault, change or send in the same step. */

@@ -2,7 +2,9 @@ package dev.heddle.report.explanation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,5 +21,10 @@ class KeysTest {
             """)
     void aKeyIsAnIdAndNoOtherNumber(String value, String key) {
         assertEquals(key, String.join(",", Keys.in(Stream.of(value))));
+    }
+
+    @Test
+    void aNameMayHaveAHyphenBeforeItsNumber() {
+        assertEquals(Set.of("order-7"), Keys.in(Stream.of("Ship[id=order-7]")));
     }
 }

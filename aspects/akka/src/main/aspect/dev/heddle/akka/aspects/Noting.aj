@@ -3,6 +3,7 @@ package dev.heddle.akka.aspects;
 import akka.actor.ActorRef;
 import com.typesafe.config.ConfigValue;
 import dev.heddle.akka.actor.ExplanationAdvice;
+import dev.heddle.akka.actor.StreamAdvice;
 import dev.heddle.loading.Advises;
 
 /** Advice needed only for explanations: it records timeout settings and where messages end up. */
@@ -60,50 +61,76 @@ public aspect Noting {
     /** Records an overflow. A stage asks its strategy for a log level whenever it is about to drop an element. */
     @Advises(value = "akka.stream.OverflowStrategies$Drop*", method = "logLevel", optional = true)
     before(Object strategy) : execution(int akka.stream..*Drop*.logLevel()) && this(strategy) {
-        ExplanationAdvice.overflows(strategy);
+        StreamAdvice.overflows(strategy);
     }
 
     @Advises(value = "akka.stream.impl.QueueSource$$anon$*", method = {}, optional = true)
     before(Object element) :
             execution(* akka.stream..*.offer(Object)) && this(akka.stream.stage.GraphStageLogic) && args(element) {
-        ExplanationAdvice.offers(element);
+        StreamAdvice.offers(element);
     }
 
     @Advises(value = "akka.stream.impl.BoundedSourceQueueStage$*", method = {}, optional = true)
     after(Object element) returning(Object result) :
             execution(akka.stream.QueueOfferResult akka.stream..*.offer(Object)) && args(element) {
-        ExplanationAdvice.offers(element);
-        ExplanationAdvice.offered(element, result);
+        StreamAdvice.offers(element);
+        StreamAdvice.offered(element, result);
     }
 
     @Advises(value = "akka.actor.FunctionRef", method = "$bang", optional = true)
     before(ActorRef function, Object message) :
             execution(void akka.actor.FunctionRef.$bang(Object, *)) && this(function) && args(message, *) {
-        ExplanationAdvice.tellsFunction(function, message);
+        StreamAdvice.tellsFunction(function, message);
     }
 
     @Advises(value = {"akka.stream.impl.BoundedBuffer", "akka.stream.impl.FixedSizeBuffer$FixedSizeBuffer"},
             method = "enqueue", optional = true)
     after(Object buffer, Object element) returning :
             execution(void akka.stream..*Buffer.enqueue(Object)) && this(buffer) && args(element) {
-        ExplanationAdvice.buffers(buffer, element);
+        StreamAdvice.buffers(buffer, element);
     }
 
     @Advises(value = {"akka.stream.impl.BoundedBuffer", "akka.stream.impl.FixedSizeBuffer$FixedSizeBuffer"},
             method = "dequeue", optional = true)
     after(Object buffer) returning(Object element) : execution(* akka.stream..*Buffer.dequeue()) && this(buffer) {
-        ExplanationAdvice.emits(buffer, element);
+        StreamAdvice.emits(buffer, element);
+    }
+
+    @Advises(value = "akka.stream.scaladsl.MergeHub$MergedSourceLogic", method = {}, optional = true)
+    before(Object hub, Object event) :
+            execution(void akka.stream..*MergedSourceLogic.*enqueue(*)) && this(hub) && args(event) {
+        StreamAdvice.entersMergeHub(hub, event);
+    }
+
+    @Advises(value = "akka.stream.scaladsl.MergeHub$MergedSourceLogic", method = {}, optional = true)
+    before(Object hub, Object event) :
+            execution(* akka.stream..*MergedSourceLogic.*onEvent(*)) && this(hub) && args(event) {
+        StreamAdvice.emits(hub, event);
+    }
+
+    @Advises(value = "akka.stream.impl.fusing.Filter$$anon$*", method = {}, optional = true)
+    after(Object element) returning(Object result) : call(Object scala.Function1.apply(Object)) && args(element)
+            && withincode(void akka.stream.impl.fusing..*.onPush()) {
+        StreamAdvice.filters(element, Boolean.FALSE.equals(result));
+    }
+
+    /** Records that {@code collect} has no case for an element. Its fallback returns itself. */
+    @Advises(value = "akka.stream.impl.fusing.Collect$$anon$*", method = {}, optional = true)
+    after(Object element, Object fallback) returning(Object result) :
+            call(Object scala.PartialFunction.applyOrElse(Object, *)) && args(element, fallback)
+            && withincode(void akka.stream.impl.fusing..*.onPush()) {
+        StreamAdvice.filters(element, result == fallback);
     }
 
     @Advises(value = {"akka.stream.UniqueKillSwitch", "akka.stream.SharedKillSwitch"}, method = "shutdown",
             optional = true)
     before() : execution(void akka.stream..*KillSwitch.shutdown()) {
-        ExplanationAdvice.stopsStream();
+        StreamAdvice.stopsStream();
     }
 
     @Advises(value = "akka.stream.impl.fusing.GraphInterpreter", method = "runAsyncInput", optional = true)
     before(Object event) : execution(void akka.stream..GraphInterpreter.runAsyncInput(..)) && args(*, event, ..) {
-        ExplanationAdvice.signalsStage(event);
+        StreamAdvice.signalsStage(event);
     }
 
     @Advises(value = "com.typesafe.config.impl.SimpleConfig", method = "find", optional = true)

@@ -1,7 +1,6 @@
 package dev.heddle.akka.actor;
 
 import akka.actor.ActorCell;
-import akka.actor.ActorRef;
 import akka.actor.ActorSystemImpl;
 import akka.actor.AllDeadLetters;
 import akka.actor.Dropped;
@@ -22,14 +21,10 @@ import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedThread;
-import dev.heddle.system.reflection.Internals;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -40,13 +35,9 @@ public final class ExplanationAdvice {
 
     private static final Pattern ASKS = Pattern.compile("(ask|\\$qmark).*");
 
-    /** Matches the events with which streams join and leave a hub. The groups are the hub and the event. */
-    private static final Pattern HUB_EVENT = Pattern.compile(
-            ".*\\.stream\\.scaladsl\\.(\\w+Hub)\\$.*?(RegistrationPending|Initialize|UnRegister|HubCompleted)\\$?");
-
     private ExplanationAdvice() {}
 
-    private static boolean isWanted() {
+    static boolean isWanted() {
         return StepNotes.current() != null && ActorHost.current() != null;
     }
 
@@ -134,6 +125,10 @@ public final class ExplanationAdvice {
                 stashedText(cell.currentMessage())
                         .ifPresent(text -> does(Clause.Type.UNSTASH, "takes %s from its stash", Excerpt.ofValue(text)));
             }
+            if (cell.currentMessage().message().getClass().getName().endsWith("$WriteMessagesFailed")) {
+                // The actor stops only at a second message, and may handle commands until then.
+                StepNotes.note(Note.Kind.SETBACK, () -> Clause.of("gets WriteMessagesFailed, and has not stopped yet"));
+            }
             long last = PersistenceMessages.lastRecovered(cell.currentMessage().message());
             if (last > 0) {
                 does(Clause.Type.RECOVERY, "recovers up to event %s of its journal", last);
@@ -215,85 +210,6 @@ public final class ExplanationAdvice {
         if (isInApplication()) {
             StepNotes.note(Note.Kind.ACTION, () -> Clause.of(type, template, arguments));
         }
-    }
-
-    /** Called when an element is offered to a stream's queue. Libraries have queues of their own, which say little. */
-    public static void offers(Object element) {
-        elementText(element).filter(text -> !StepNotes.current().site().location().isEmpty()).ifPresent(
-                text -> StepNotes.note(Note.Kind.ACTION, () -> Clause.of("sends %s into a stream", text)));
-    }
-
-    /** Called before a message reaches a function that poses as an actor, as the source of a stream does. */
-    public static void tellsFunction(ActorRef function, Object message) {
-        if (isWanted() && SimulatedJvm.withoutEffect(() -> function.path().toString().contains("StreamSupervisor"))) {
-            offers(message);
-        }
-    }
-
-    /** Called when a queue has answered an offer at once. */
-    public static void offered(Object element, Object result) {
-        if (isWanted() && !Texts.kind(result).equals("Enqueued")) {
-            elementText(element).ifPresent(text -> StepNotes.note(Note.Kind.LOSS,
-                    () -> Clause.of("has %s refused by the stream (%s)", text, Texts.kind(result))));
-        }
-    }
-
-    /** Called when an element enters a stream's buffer. It may be dropped there, or be left when the stream ends. */
-    public static void buffers(Object buffer, Object element) {
-        elementText(element).ifPresent(text -> StepNotes.current().expect(buffer, element,
-                Clause.of("puts %s into a stream's buffer, which never passes it on", text), Note.Site.NONE));
-    }
-
-    /** Called when an element leaves a stream's buffer for the next stage. */
-    public static void emits(Object buffer, Object element) {
-        if (StepNotes.current() != null) {
-            StepNotes.current().complete(buffer, element);
-        }
-    }
-
-    /** Called before a kill switch completes its streams. */
-    public static void stopsStream() {
-        if (isWanted() && StepNotes.current().site().callee().equals("shutdown")) {
-            StepNotes.current().add(Note.Kind.ACTION, Clause.of("stops a stream with its kill switch"), "");
-        }
-    }
-
-    /** Called before a stage handles an event from outside of its stream. Streams that share a hub race by these. */
-    public static void signalsStage(Object event) {
-        if (event == null || !isWanted()) {
-            return;
-        }
-        Matcher name = HUB_EVENT.matcher(event.getClass().getName());
-        if (name.matches()) {
-            String numbers = SimulatedJvm.withoutEffect(() -> numbersIn(event));
-            StepNotes.current().add(Note.Kind.ACTION,
-                    Clause.of("handles the %s's %s%s", name.group(1), name.group(2), numbers), name.group(1));
-        }
-    }
-
-    /** Returns the ids and offsets of a case class with their names, as in {@code (id=1)}, or an empty string. */
-    private static String numbersIn(Object event) {
-        StringJoiner numbers = new StringJoiner(", ", "(", ")").setEmptyValue("");
-        Stream.of(event.getClass().getDeclaredFields()).filter(field -> field.getType().isPrimitive())
-                .map(Field::getName).forEach(name -> numbers.add(name + "=" + Internals.read(event, name)));
-        return numbers.toString();
-    }
-
-    /** Returns the text of a stream's element, if notes are enabled and the element is the application's. */
-    private static Optional<String> elementText(Object element) {
-        if (element == null || !isWanted()) {
-            return Optional.empty();
-        }
-        Texts texts = ActorHost.current().texts();
-        boolean isFrame = element.getClass().getName().contains(".ws.TextMessage");
-        return SimulatedJvm.withoutEffect(() -> Optional.of(element).filter(any -> isFrame || Texts.isOwn(element))
-                .map(any -> Excerpt.ofValue(texts.text(texts.state(element)))));
-    }
-
-    /** Called when a stream's buffer is full and drops elements. */
-    public static void overflows(Object strategy) {
-        StepNotes.note(Note.Kind.LOSS,
-                () -> Clause.of("drops an element because a stream buffer is full (%s)", Texts.kind(strategy)));
     }
 
     /**

@@ -81,6 +81,15 @@ class OutcomesTest {
         assertEquals(3, verdict.executions().count());
     }
 
+    @Test
+    void anExplanationSaysWhereAStreamLosesAnElement() {
+        Map<String, TestVerdict> verdicts = judge("kits.LostElements", 30);
+        assertSays("into a MergeHub's buffer, which never passes it on", verdicts.get("inAHub"));
+        assertSays("stops a stream with its kill switch", verdicts.get("inAHub"));
+        assertSays("Trigger: no fault, but a short delay of", verdicts.get("inAHub"));
+        assertSays("out of its stream", verdicts.get("inAFilter"));
+    }
+
     /** The test with the deadline needs a run without throttling, in which the others exceed a limit. */
     @Test
     @Tag("nightly")

@@ -17,7 +17,7 @@ import dev.heddle.harness.world.delivery.Pending;
  * A fault that throws an exception instead of running a handler. The delivery is lost, and supervision handles the
  * exception.
  */
-record ThrowFault(Handover during) implements HandoverFault {
+public record ThrowFault(Handover during) implements HandoverFault {
     private static final String DURING = " during ";
     private static final Move MOVE = new Move("exception", 0.001, 0.1) {
         @Override

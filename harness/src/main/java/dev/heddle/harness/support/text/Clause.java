@@ -59,6 +59,8 @@ public record Clause(Type type, String template, List<Object> arguments) {
         LIFECYCLE,
         /** The application runs a stream. The argument is the name of the stream's actor. */
         STREAM_START,
+        /** An element stays in a stream's buffer. The argument is its text. */
+        BUFFERED,
         /** A split-brain resolver decides. */
         DOWNING,
         /** The new status of a cluster member, as opposed to its reachability. The argument is that status. */
