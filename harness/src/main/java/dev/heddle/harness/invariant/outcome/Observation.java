@@ -1,5 +1,6 @@
 package dev.heddle.harness.invariant.outcome;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,5 +44,14 @@ public record Observation(Map<Fact, Integer> counts, Set<String> oldIds, Set<Str
     public SortedSet<FactSource> sources() {
         return counts.keySet().stream().map(fact -> fact.source().whole())
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the number of added facts that have the same value in a field as an earlier one. */
+    public int duplicatesIn(FieldPath path) {
+        List<String> values = counts.keySet().stream()
+                .filter(fact -> fact.source().equals(path.source()) && fact.fields().containsKey(path.field()))
+                .flatMap(fact -> Collections.nCopies(Math.max(0, counts.get(fact)), fact).stream())
+                .map(fact -> fact.fields().get(path.field())).toList();
+        return values.size() - Set.copyOf(values).size();
     }
 }

@@ -5,7 +5,9 @@ import dev.heddle.harness.inject.script.Perturbation.InOrder;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.FieldPath;
 import dev.heddle.harness.invariant.outcome.Masks;
+import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
 import dev.heddle.harness.invariant.outcome.ReadFacts;
 import dev.heddle.harness.run.script.Exchange;
@@ -16,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -66,7 +70,7 @@ public final class Comparison {
         return order.with(new InOrder(SerialOrders.slotsOf(order)).withRenumbering());
     }
 
-    /** Returns the serial order that is most like the trial, among those that have other values in some field. */
+    /** Returns the serial order that is most like the trial, among those that differ from it in some field. */
     private Optional<Script> closestOrder() {
         Function<Script, OutcomeDiff> difference =
                 order -> given.difference(expectation.outcomeOf(trial), expectation.outcomeOf(runs.get(order)));
@@ -113,10 +117,20 @@ public final class Comparison {
      * taken, and a rollback leaves a gap, even among serializable transactions.
      */
     private Masks withSequenceValues(Masks masks) {
-        return closestOrder().map(order -> learnFromVariant(masks, order, renumbered(order))).orElse(masks);
+        Optional<Script> order = closestOrder();
+        if (order.isEmpty()) {
+            return masks;
+        }
+        Observation actual = expectation.outcomeOf(trial);
+        Observation serial = expectation.outcomeOf(runs.get(order.get()));
+        SortedSet<FieldPath> fields = new TreeSet<>(masks.fields());
+        // A sequence never gives a number twice, unlike max(id) + 1.
+        learnFromVariant(masks, order.get(), renumbered(order.get())).fields().stream()
+                .filter(field -> actual.duplicatesIn(field) <= serial.duplicatesIn(field)).forEach(fields::add);
+        return new Masks(fields, masks.sources());
     }
 
-    /** Adds masks for the fields that differ in a variant of a serial order, if its requests end alike there. */
+    /** Adds masks for the fields that differ in a variant of a serial order, if both have the same statuses. */
     private Masks learnFromVariant(Masks masks, Script order, Script variant) {
         if (completeRun(order).isEmpty() || completeRun(variant).isEmpty()) {
             return masks;

@@ -94,6 +94,21 @@ class ComparisonTest {
                 Map.of(fact(SourceKind.ROW, "cents", 100), -1, fact(SourceKind.ROW, "cents", 40), 1)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, false", "1, true"})
+    void aNumberFromASequenceMayHaveAGapButNoDuplicate(int second, boolean fails) {
+        IntFunction<Transcript> numbered = number -> {
+            Map<Fact, Integer> rows = new HashMap<>(Map.of(fact(SourceKind.ROW, "number", 1), 1));
+            rows.merge(fact(SourceKind.ROW, "number", number), 1, Integer::sum);
+            return run(sample(HEALING_SECONDS, rows), 200, 200);
+        };
+
+        Comparison comparison = compare(OVERLAP, numbered.apply(second),
+                serial -> numbered.apply(((Perturbation.InOrder) serial.perturbation()).renumbered() ? 102 : 2));
+
+        assertEquals(fails, comparison.finding().isPresent());
+    }
+
     @Test
     void twoEqualSubscriptionsMayBothSucceed() {
         assertEquals(Optional.empty(), weightIfBothSucceed(Map.of(fact(SourceKind.ROW, "topic", "news"), 1)));
