@@ -90,12 +90,14 @@ public final class Carrier {
 
     /** Returns 64 uniform random bits. Only a node's own code draws from the node's generator. */
     public long draw() {
+        if (running != null && initializers == 0) {
+            running.process.recordVariation();
+        }
         if (initialization != null && initializers == 0) {
             return initialization.draw();
         } else if (running == null) {
             return process().statics.drawAside();
         }
-        running.process.recordVariation();
         return running.process.node() == null ? running.process.drawAside() : jvm.port.random().nextLong();
     }
 

@@ -126,9 +126,9 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
             return options;
         }
         GitChanges changes = new GitChanges(Path.of("").toAbsolutePath(), settings().get(Settings.SINCE));
-        Optional<String> configuration = changes.configuration();
-        if (configuration.isPresent()) {
-            note(configuration.get() + " has changed and may affect any test, so all tests are searched");
+        Optional<String> file = changes.affectingAnyTest();
+        if (file.isPresent()) {
+            note(file.get() + " has changed and may affect any test, so all tests are searched");
             return options;
         }
         return options.with(changes.lines());

@@ -28,10 +28,19 @@ final class GitChanges {
     /** Matches the beginning of a hunk. The groups are its first line in the new file, and its length unless 1. */
     private static final Pattern HUNK = Pattern.compile("@@ -\\S+ \\+(\\d+)(?:,(\\d+))? @@");
 
-    /** Matches a line of a diff that is blank, a comment or an import. */
-    private static final Pattern WITHOUT_CODE = Pattern.compile(".\\s*(|//.*|/?\\*.*|import\\s.*)");
+    /** Matches a line of a diff that is blank, a new import, or a comment. Code may begin with a star too. */
+    private static final Pattern WITHOUT_CODE =
+            Pattern.compile("\\+import\\s.*|.\\s*(|//.*|/?\\*.*\\*/|/\\*+|\\*/?|/?\\*(?!.*\\*/).*[^;){])");
 
-    private static final Hunk WHOLE_FILE = new Hunk(1, Integer.MAX_VALUE - 1);
+    /** Finds an edit of a constant in a diff. A compiler copies its value into other classes. */
+    private static final Pattern CONSTANT = Pattern.compile(
+            "(?m)^-.*\\b((static final|final static) ([a-z]+|String)|(final|const|inline) val) \\w+[\\w: ]*=");
+
+    /** Finds an interface in a source file. Its annotations take effect although it has no code. */
+    private static final Pattern INTERFACE = Pattern.compile("(?m)^.(public )?@?interface ");
+    private static final Pattern ANNOTATION = Pattern.compile("(?m)^. *@[A-Z]\\w*");
+
+    private static final Hunk WHOLE_FILE = new Hunk(1, 1_000_000);
 
     private final String ref;
     private final Path root;
@@ -40,15 +49,28 @@ final class GitChanges {
     /** @throws UsageException if the directory is in no repository, or has no history in common with the ref */
     GitChanges(Path directory, String ref) {
         this.ref = ref;
-        root = Path.of(git(directory, "this is no Git repository; remove the setting 'since'",
+        root = Path.of(git(directory, directory + " is not in a Git repository; remove the setting 'since'",
                 "rev-parse", "--show-toplevel").strip());
-        base = git(root, "Git knows no common ancestor with HEAD; check the name, and fetch more of a shallow clone",
+        base = git(root, "no common ancestor with HEAD; check the name, and fetch more of a shallow clone",
                 "merge-base", "--end-of-options", ref, "HEAD").strip();
     }
 
     /** Returns a changed file that may affect any test, if there is one. */
-    Optional<String> configuration() {
-        return Stream.concat(edited(), untracked()).filter(CONFIGURATION.asMatchPredicate()).findFirst();
+    Optional<String> affectingAnyTest() {
+        return Stream.concat(edited(), untracked()).filter(CONFIGURATION.asMatchPredicate()).findFirst()
+                .or(() -> edited().filter(SOURCE.asMatchPredicate()).filter(this::actsWithoutRunning).findFirst());
+    }
+
+    private boolean actsWithoutRunning(String path) {
+        String wholeFile = diff(path, WHOLE_FILE.count());
+        boolean changesAnnotatedInterface =
+                INTERFACE.matcher(wholeFile).find() && ANNOTATION.matcher(wholeFile).find() && !hunksOf(path).isEmpty();
+        return changesAnnotatedInterface || CONSTANT.matcher(wholeFile).find();
+    }
+
+    private String diff(String path, int contextLines) {
+        return read("diff", "--unified=" + contextLines, "--text", "--no-color", "--no-ext-diff", "--no-textconv", base,
+                "--", ":(literal)" + path);
     }
 
     ChangedLines lines() {
@@ -69,10 +91,8 @@ final class GitChanges {
     }
 
     private List<Hunk> hunksOf(String path) {
-        String diff = read("diff", "--unified=0", "--text", "--no-color", "--no-ext-diff", "--no-textconv", base, "--",
-                ":(literal)" + path);
         List<Hunk> hunks = new ArrayList<>();
-        for (String part : diff.split("\n(?=@@ )", -1)) {
+        for (String part : diff(path, 0).split("\n(?=@@ )", -1)) {
             Matcher header = HUNK.matcher(part);
             if (header.lookingAt() && !part.lines().skip(1).allMatch(WITHOUT_CODE.asMatchPredicate())) {
                 int count = header.group(2) == null ? 1 : Integer.parseInt(header.group(2));

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  *     to a second schedule, so that no test is inconclusive merely because the machine is slow.
  */
 public record SuiteBudget(int executions, long nanos, boolean isDefault) {
-    /** A coffee break. The limit on schedules lets a small suite end sooner. */
+    /** Five minutes. The limit on schedules lets a small suite end sooner. */
     public static final SuiteBudget DEFAULT = new SuiteBudget(500, TimeUnit.MINUTES.toNanos(5), true);
 
     static SuiteBudget of(int executions, long nanos) {
@@ -31,6 +31,11 @@ public record SuiteBudget(int executions, long nanos, boolean isDefault) {
     /** Returns the number of schedules that a class gets even if the time is over. */
     public int guaranteedSchedules() {
         return isDefault ? 2 : 1;
+    }
+
+    /** Returns the number of schedules in a row, all seen before, after which a timed search of a class ends. */
+    public int maxRepetitions() {
+        return isDefault ? 100 : 1_000;
     }
 
     /** Returns the budget of a module that has the given fraction of a build's tests. Only the default is divided. */

@@ -7,12 +7,14 @@ import dev.heddle.harness.world.thread.LoopThrottle;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,9 +34,6 @@ final class ClassSearch {
 
     /** The number of schedules after which a test that has failed in all of them is not expected to pass. */
     static final int FEWEST_SCHEDULES = 20;
-
-    /** The number of consecutive duplicate schedules after which a class's time-limited search stops. */
-    private static final int MAX_REPETITIONS = 100;
 
     /** A test filter that matches no test, so that an execution runs all tests but does not check their threads. */
     private static final String TESTS_ONLY = "(tests)";
@@ -57,6 +56,9 @@ final class ClassSearch {
     private final Set<String> omitted = new HashSet<>();
     /** The tests that were planned in an execution that ended normally. */
     private final Set<String> offered = new HashSet<>();
+
+    /** The retired tests that pass only if they are throttled. */
+    private final Set<String> busy = new HashSet<>();
 
     /** The excluded tests that have already been retried to see whether they pass quickly in another schedule. */
     private final Set<String> retried = new HashSet<>();
@@ -133,7 +135,12 @@ final class ClassSearch {
         }
         // A replay neither surveys nor chooses, and finds the classes already rewritten.
         Trial replayed = executor.replay(trial.interleaving(), focus);
-        return trial.overLimit().stream().allMatch(replayed::passed) ? replayed : trial;
+        if (!trial.overLimit().stream().allMatch(replayed::passed)) {
+            return trial;
+        }
+        // Now that the JVM is warm, the search may succeed too. Later schedules depend on its survey.
+        Trial repeated = search(executor, trial.interleaving().selection(), number, LoopThrottle.Mode.OFF);
+        return repeated.overLimit().isEmpty() ? repeated : replayed;
     }
 
     /** Returns the tests that exceed a limit only because they keep busy on purpose, and were not throttled. */
@@ -141,29 +148,51 @@ final class ClassSearch {
         if (!throttled.throttled()) {
             return List.of();
         }
-        return full.overLimit().stream().filter(test -> !test.equals(TestProgress.FIXTURE))
-                .filter(test -> throttled.passed(test) || throttled.overLimit().isEmpty() && isBusyIfSound(test))
-                .toList();
-    }
-
-    /** Returns true if a test has passed with throttling, in a schedule that exceeds a limit without it. */
-    private boolean isBusyIfSound(String test) {
-        Trial passing = tally(test).passing;
-        return passing != null && passing.throttled()
-                && executor.replay(passing.interleaving(), test).overLimit().contains(test);
-    }
-
-    private void retireBusyTests(List<String> tests, Trial throttled, Trial full, int number) {
-        learnTestsOf(throttled);
-        for (String test : tests) {
-            if (throttled.passed(test)) {
-                tally(test).add(test, throttled, number);
-            } else {
-                // Nothing can tell whether the throttle has caused this failure.
-                tally(test).rejection = full.excess(test);
+        List<String> tests = new ArrayList<>();
+        for (String test : full.overLimit()) {
+            if (test.equals(TestProgress.FIXTURE) || throttled.overLimit().contains(test)) {
+                continue;
+            }
+            if (throttled.passed(test) || replayOfPassExceedsLimit(test)) {
+                tests.add(test);
             }
         }
+        return tests;
+    }
+
+    /** Replays a throttled pass of a test at full speed, if it has one. Returns true if that exceeds a limit. */
+    private boolean replayOfPassExceedsLimit(String test) {
+        Trial passing = tally(test).passing;
+        if (passing == null || !passing.throttled()) {
+            return false;
+        }
+        return executor.replay(passing.interleaving(), test).overLimit().contains(test);
+    }
+
+    private void retireBusyTests(List<String> tests, Trial throttled) {
+        learnTestsOf(throttled);
+        busy.addAll(tests);
+        first = Objects.requireNonNullElse(first, throttled);
         retire(tests, throttled, "it keeps too busy to be replayed");
+    }
+
+    /** Counts the tests of a throttled trial that will not run again, although its confirmation has ended early. */
+    private void countUnconfirmed(Trial throttled, Trial full, int number, Set<String> counted) {
+        List<String> remaining = without(leftOut());
+        for (String test : throttled.tests()) {
+            if (counted.contains(test) || remaining.stream().anyMatch(method -> TestSelection.isOf(test, method))) {
+                continue;
+            }
+            counted.add(test);
+            if (!throttled.failed(test)) {
+                tally(test).add(test, throttled, number);
+            } else if (full.tests().contains(test) && full.uncontrolled(test) == null) {
+                tally(test).add(test, full, number);
+            } else {
+                // Nothing can tell whether the throttle has caused this failure.
+                tally(test).rejection = full.excess(full.overLimit().get(0));
+            }
+        }
     }
 
     private void learnTestsOf(Trial trial) {
@@ -209,7 +238,7 @@ final class ClassSearch {
         return !options.plan().isTimed() || isConcurrent(test) || covers(first.progress().varyingTests(), test);
     }
 
-    /** If only a fixture is concurrent, it needs the tests to run with. */
+    /** Returns true for a concurrent test, and for any test if only the fixture is concurrent. */
     private boolean isConcurrent(String test) {
         Set<String> concurrent = first.progress().concurrentTests();
         return concurrent.isEmpty() ? first.progress().isConcurrent() : covers(concurrent, test);
@@ -244,7 +273,7 @@ final class ClassSearch {
 
     /** Returns the remaining tests, and the fixture, if they pass by default only with the excluded tests. */
     private List<String> dependents() {
-        if (first == null || isOver()) {
+        if (isOver()) {
             return List.of();
         }
         TestSelection remaining = selected(leftOut());
@@ -270,7 +299,8 @@ final class ClassSearch {
         long settled = tallies.values().stream().filter(TestTally::isSettledFailure).count() + warnings.settled();
         long open = openTests().size();
         boolean matchesNothing = known.isEmpty() && tallies.values().stream().allMatch(tally -> tally.failing == null);
-        boolean exhausted = matchesNothing || options.plan().isTimed() && (open == 0 || repetitions >= MAX_REPETITIONS);
+        boolean onlyRepeats = repetitions >= options.plan().budget().maxRepetitions();
+        boolean exhausted = matchesNothing || options.plan().isTimed() && (open == 0 || onlyRepeats);
         int tests = tallies.size() - (tallies.containsKey(TestProgress.FIXTURE) ? 1 : 0);
         return new ClassProgress(interleavings, fingerprints.size(), tests, open, failing, settled,
                 isOver() || exhausted);
@@ -302,6 +332,8 @@ final class ClassSearch {
         tallies.keySet().stream().filter(this::wasCutShort).forEach(test -> tally(test).whyOneSchedule = Optional.of(
                 "a thread blocked on a JDK lock that Heddle does not simulate; guard the shared object with a separate"
                         + " lock"));
+        busy.stream().map(this::tally).filter(tally -> tally.executions == 1 && options.plan().executions() > 1)
+                .forEach(tally -> tally.whyOneSchedule = Optional.of("it keeps too busy; run it on its own"));
         return new LinkedHashMap<>(tallies);
     }
 
@@ -355,8 +387,8 @@ final class ClassSearch {
             Trial confirmed = confirm(trial, number);
             List<String> tooBusy = tooBusyToConfirm(trial, confirmed);
             if (!tooBusy.isEmpty()) {
-                retireBusyTests(tooBusy, trial, confirmed, number);
-                counted.addAll(tooBusy);
+                retireBusyTests(tooBusy, trial);
+                countUnconfirmed(trial, confirmed, number, counted);
                 boolean isSmaller = leftOut.addAll(leftOut());
                 again = isSmaller && !without(leftOut).isEmpty();
                 continue;
@@ -416,7 +448,9 @@ final class ClassSearch {
         int interleavings = tally.rejection != null || test.equals(TestProgress.FIXTURE)
                 ? 0
                 : Math.min(SCHEDULES_AFTER_EXCESS, options.plan().executions() - 1);
-        for (int i = 1; i <= interleavings && tally.passing == null && !stopped.getAsBoolean(); i++) {
+        // A busy test can still run on its own.
+        BooleanSupplier needsMore = () -> tally.passing == null || busy.contains(test);
+        for (int i = 1; i <= interleavings && needsMore.getAsBoolean() && !stopped.getAsBoolean(); i++) {
             NumberedExecution execution = new NumberedExecution(options.plan().seed(), i);
             executor.passesQuickly(fixed(selection.with(List.of(test))), test, execution)
                     .ifPresent(trial -> tally.add(test, trial, (int) execution.number()));

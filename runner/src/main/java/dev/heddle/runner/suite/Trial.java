@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param fingerprint a hash of the step sequence and the preemption locations
  * @param survey the survey that a search execution made or used
  * @param unreached a scheduled preemption whose location was never reached, or null
- * @param throttled true if loop iterations were omitted, so that failures may be false alarms, and may not replay
+ * @param throttled true if busy code was slowed down, so that failures may be false alarms, and may not replay
  */
 record Trial(
         Interleaving interleaving, TestProgress progress, Map<String, TestFailure> failures, long steps,

@@ -27,6 +27,7 @@ class GitChangesTest {
                 void clear() {
                     total = 0;
                 }
+                static final int LIMIT = 3;
             }
             """;
 
@@ -59,7 +60,7 @@ class GitChangesTest {
     @Test
     void anEditCountsForItsLine() throws Exception {
         assertEquals(Set.of(5), afterReplacing("total++", "total--", 4, 5, 6, 9));
-        assertEquals(Optional.empty(), changes().configuration());
+        assertEquals(Optional.empty(), changes().affectingAnyTest());
     }
 
     @Test
@@ -78,12 +79,23 @@ class GitChangesTest {
     }
 
     @Test
+    void codeMayBeginWithAStar() throws Exception {
+        assertEquals(Set.of(6), afterReplacing("        unlock", "            * 2;\n        unlock", 4, 5, 6, 7));
+    }
+
+    @Test
+    void aConstantMayAffectAnyTest() throws Exception {
+        afterReplacing("LIMIT = 3", "LIMIT = 4");
+        assertEquals(Optional.of("src/Cart.java"), changes().affectingAnyTest());
+    }
+
+    @Test
     void newFilesCountBeforeTheyAreAdded() throws Exception {
         Files.writeString(repository.resolve("Order.kt"), "");
         Files.writeString(repository.resolve("src/main/resources/application.conf"), "");
 
         assertEquals(Set.of(70), changes().lines().among("Order.kt", new TreeSet<>(Set.of(70))));
-        assertEquals(Optional.of("src/main/resources/application.conf"), changes().configuration());
+        assertEquals(Optional.of("src/main/resources/application.conf"), changes().affectingAnyTest());
     }
 
     @Test

@@ -8,6 +8,7 @@ final class MarkedTests {
     private final Set<String> tests = new HashSet<>();
     private boolean sinceLastTest;
     private boolean inFixture;
+    private boolean hasBegun;
 
     void mark() {
         sinceLastTest = true;
@@ -19,10 +20,15 @@ final class MarkedTests {
     }
 
     void beginTest() {
+        hasBegun = true;
         inFixture |= sinceLastTest;
     }
 
     void endTest(String test) {
+        if (!hasBegun) {
+            // ScalaTest reports no starts, so its first test cannot be told from the fixture.
+            beginTest();
+        }
         if (coversNextTest()) {
             tests.add(test);
         }

@@ -113,7 +113,13 @@ class EntriesTest {
 
     static class InGradle extends Ordinary {}
 
-    static class InTask extends Ordinary {}
+    static class InTask extends Ordinary {
+        /** Unlike {@code passes}, this test does not read the clock. */
+        @Test
+        void adds() {
+            assertEquals(2, Math.addExact(1, 1));
+        }
+    }
 
     /** A class whose flaky test is listed in this module's {@code src/test/heddle/accepted-failures.txt}. */
     static class KnownInTask extends Ordinary {}
@@ -368,11 +374,11 @@ class EntriesTest {
     @Test
     void aTaskSpendsATimeBudgetOnlyOnConcurrentTests() {
         // The number of orders ends this run, and not the time.
-        assertEquals(Map.of("passes", PASSED, "races", FAILED),
-                inTask("passes", "races", "-Dheddle.time=1h"));
+        assertEquals(Map.of("adds", PASSED, "races", FAILED),
+                inTask("adds", "races", "-Dheddle.time=1h"));
 
         assertEquals(List.of(1), merged(List.of(Path.of("target/heddle/test/result-1-of-1.json")))
-                .stream().filter(verdict -> verdict.name().equals(InTask.class.getName() + "#passes"))
+                .stream().filter(verdict -> verdict.name().equals(InTask.class.getName() + "#adds"))
                 .map(verdict -> verdict.executions().count()).toList());
     }
 

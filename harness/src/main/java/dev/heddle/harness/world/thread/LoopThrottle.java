@@ -11,8 +11,8 @@ public final class LoopThrottle {
     /** The time after which actors count as busy: 20,000 messages in a row, or a million events in a stream. */
     private static final long BUSY_MICROS = 20_000;
 
-    /** The ratio of the time for which actors have been busy to their next step, as for a thread that spins. */
-    private static final int PRECISION = 100;
+    /** A throttled step takes a hundredth of the busy time so far, like the pause of a thread that spins. */
+    private static final int BUSY_TIME_DIVISOR = 100;
     private static final long LONGEST_STEP_MICROS = 20_000;
 
     private final Mode mode;
@@ -54,7 +54,7 @@ public final class LoopThrottle {
             return stepMicros;
         }
         used = true;
-        return Math.min(busyMicros / PRECISION, LONGEST_STEP_MICROS);
+        return Math.min(busyMicros / BUSY_TIME_DIVISOR, LONGEST_STEP_MICROS);
     }
 
     /** Records that a loop ended or woke a thread in iterations that {@link Mode#EAGER} would have omitted. */
@@ -62,7 +62,7 @@ public final class LoopThrottle {
         progress = true;
     }
 
-    /** Returns true if any iterations were omitted. */
+    /** Returns true if any iteration was omitted, or any step was stretched. */
     public boolean wasUsed() {
         return used;
     }
