@@ -122,10 +122,18 @@ record NearestPass(List<Event> events, Sentences failing, Sentences passing, Vio
         Swap swap = Swap.between(near, passing, near.execution().end(violation));
         int late = swap == null ? -1 : failing.execution().indexOf(near.execution().event(swap.late()));
         int early = swap == null ? -1 : failing.execution().indexOf(passing.execution().event(swap.early()));
-        if (late >= 0 && late <= failing.execution().end(violation) && (early < 0 || early > late)) {
+        boolean isBeforeViolation = late >= 0 && late <= failing.execution().end(violation);
+        if (isBeforeViolation && (early < 0 || early > late) && !followsFrom(swap.early(), late)) {
             return before(swap.early(), late);
         }
         return near == failing ? otherwise : swapped(failing, otherwise);
+    }
+
+    /** Returns true if a step of the failing execution causes what a passing step does, so that they cannot swap. */
+    private boolean followsFrom(int passingStep, int failingStep) {
+        String text = passing.of(passingStep).text();
+        return failing.steps().filter(step -> step > failingStep && failing.of(step).text().equals(text)).limit(1)
+                .flatMap(failing.execution()::causes).anyMatch(cause -> cause == failingStep);
     }
 
     private Found before(int passingStep, int failingStep) {
