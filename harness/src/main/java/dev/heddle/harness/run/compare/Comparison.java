@@ -1,6 +1,7 @@
 package dev.heddle.harness.run.compare;
 
 import dev.heddle.harness.inject.command.RequestList;
+import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation.InOrder;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 public final class Comparison {
 
     private final Expectation expectation;
+    private final List<ListedSend> setup;
     private final Transcript trial;
     private final Masks given;
     private final Map<Script, Transcript> runs;
@@ -44,6 +46,7 @@ public final class Comparison {
         this.given = given.masks;
         this.runs = runs;
         this.trial = trial;
+        setup = script.setup();
         expectation = Expectation.of(new ComparedRun(script, trial, given.list));
     }
 
@@ -149,6 +152,14 @@ public final class Comparison {
         Stream<Transcript> serial = expectation.references().stream().flatMap(script -> completeRun(script).stream());
         return expectation instanceof Isolation && Stream.concat(Stream.of(trial), serial)
                 .flatMap(run -> run.compared().stream()).noneMatch(Exchange::succeeded);
+    }
+
+    /** Returns true if a request gets a server error even as the first of a serial order, so no overlap is to blame. */
+    public boolean failsOnItsOwn(ListedSend send) {
+        return runs.entrySet().stream()
+                .filter(run -> run.getKey().setup().equals(setup) && run.getKey().perturbation() instanceof InOrder)
+                .flatMap(run -> run.getValue().compared().stream().limit(1))
+                .anyMatch(first -> first.send().equals(send) && first.fate() == Exchange.Fate.FAILED);
     }
 
     private Optional<Transcript> completeRun(Script script) {

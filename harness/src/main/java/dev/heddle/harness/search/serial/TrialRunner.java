@@ -159,7 +159,7 @@ final class TrialRunner {
         private void conclude(Comparison comparison, Transcript transcript) {
             noteMasks(comparison);
             Optional<Finding> alarm = comparison.finding().filter(context.checks()::isEnabled);
-            Optional<Finding> error = serverError(transcript).filter(context.checks()::isEnabled);
+            Optional<Finding> error = serverError(transcript, comparison).filter(context.checks()::isEnabled);
             if (alarm.isPresent()) {
                 raise(alarm.get(), comparison.differingReads());
             } else if (comparison.obstacle().isPresent() || canShare(trial) && hasSuspectMask(comparison)) {
@@ -184,12 +184,15 @@ final class TrialRunner {
                     .stream().anyMatch(path -> path.source().name().equals(repetition.send().name()));
         }
 
-        private Optional<Finding> serverError(Transcript transcript) {
+        private Optional<Finding> serverError(Transcript transcript, Comparison comparison) {
             if (trial.perturbation() instanceof Perturbation.FailedCall) {
                 return Optional.empty();
             }
+            // A pair may run in a state that one of its requests was never meant for.
+            boolean isOverlap = trial.perturbation() instanceof Perturbation.Overlap;
             return transcript.compared().stream().filter(exchange -> exchange.status() > 0)
-                    .filter(exchange -> exchange.fate() == Exchange.Fate.FAILED).findFirst()
+                    .filter(exchange -> exchange.fate() == Exchange.Fate.FAILED)
+                    .filter(exchange -> !isOverlap || !comparison.failsOnItsOwn(exchange.send())).findFirst()
                     .map(failed -> new Finding(new Violation(SelfCheck.NO_SERVER_ERROR.id(), List.of(),
                             context.request(failed.send()).kind(), ""), Finding.Weight.WARNING, ""));
         }

@@ -58,7 +58,11 @@ class ComparisonTest {
     }
 
     private static Exchange exchange(ListedSend send, int status, List<HoldPoint> points) {
-        Exchange.Fate fate = status == 200 ? Exchange.Fate.ACKNOWLEDGED : Exchange.Fate.REFUSED;
+        Exchange.Fate fate = switch (status) {
+            case 200 -> Exchange.Fate.ACKNOWLEDGED;
+            case 500 -> Exchange.Fate.FAILED;
+            default -> Exchange.Fate.REFUSED;
+        };
         return new Exchange(send, fate, status, "", new Exchange.Details(List.of(), List.of(), points, List.of(), 0));
     }
 
@@ -107,6 +111,13 @@ class ComparisonTest {
                 serial -> numbered.apply(((Perturbation.InOrder) serial.perturbation()).renumbered() ? 102 : 2));
 
         assertEquals(fails, comparison.finding().isPresent());
+    }
+
+    @Test
+    void anOverlapIsNotToBlameForARequestThatFailsOnItsOwn() {
+        Transcript.Sample nothing = sample(HEALING_SECONDS, Map.of());
+        assertTrue(compare(OVERLAP, run(nothing, 500, 500), serial -> run(nothing, 500, 500)).failsOnItsOwn(WRITE));
+        assertFalse(compare(OVERLAP, run(nothing, 500, 200), serial -> run(nothing, 200, 500)).failsOnItsOwn(WRITE));
     }
 
     @Test
