@@ -131,11 +131,18 @@ final class OverlapNarrator {
         };
     }
 
-    /** Returns true if a step's request has written something before it. The commit of mere queries says nothing. */
+    /** Returns true if a step's transaction has written something. The commit of mere queries says nothing. */
     private boolean followsWrite(int step) {
-        return IntStream.range(0, step).filter(earlier -> execution.request(earlier) == execution.request(step))
-                .filter(earlier -> !sentences.endsTransaction(earlier)).mapToObj(this::statementsOf)
+        return IntStream.iterate(step - 1, earlier -> earlier >= 0, earlier -> earlier - 1)
+                .filter(earlier -> execution.request(earlier) == execution.request(step))
+                .filter(earlier -> !statementsOf(earlier).isEmpty() && connectionOf(earlier).equals(connectionOf(step)))
+                .takeWhile(earlier -> !sentences.endsTransaction(earlier)).mapToObj(this::statementsOf)
                 .flatMap(List::stream).anyMatch(statement -> statement.kind() == Note.Kind.ACTION);
+    }
+
+    private Optional<String> connectionOf(int step) {
+        return statementsOf(step).stream().flatMap(note -> note.clause().values(Clause.Type.CONNECTION).stream())
+                .findFirst();
     }
 
     private boolean isWritten(String table) {
