@@ -338,7 +338,7 @@ public final class SimulatedProcess {
     /** Records a new identity hash. Those of a library's objects seldom decide an order that the application sees. */
     void recordHashOf(String className) {
         if (onVariation.isPresent() && ApplicationCode.contains(className) && isApplication(className)) {
-            onVariation.get().get();
+            recordVariation();
         }
     }
 
