@@ -11,9 +11,10 @@ import java.util.function.UnaryOperator;
 
 /** A message to an actor, in the network or in a mailbox. */
 public class AkkaMessage extends Message {
-    /** The message with which a stream continues after a thousand events, and about the time that those take. */
+    /** The messages with which a stream continues after a thousand elements, and about the time that those take. */
     private static final String STREAM_RESUMPTION = "stream.impl.fusing.ActorGraphInterpreter$Resume$";
-    private static final int STREAM_BATCH_MICROS = 20;
+    private static final String SHELL_RESUMPTION = "stream.impl.fusing.GraphInterpreterShell$ResumeShell";
+    private static final int STREAM_BATCH_MICROS = 100;
 
     /** The receiver, or null for a message within a node, which Akka has already enqueued. */
     private final Receiver receiver;
@@ -71,7 +72,8 @@ public class AkkaMessage extends Message {
 
     @Override
     protected int workMicros() {
-        return envelope.message().getClass().getName().endsWith(STREAM_RESUMPTION) ? STREAM_BATCH_MICROS : 0;
+        String type = envelope.message().getClass().getName();
+        return type.endsWith(STREAM_RESUMPTION) || type.endsWith(SHELL_RESUMPTION) ? STREAM_BATCH_MICROS : 0;
     }
 
     /**

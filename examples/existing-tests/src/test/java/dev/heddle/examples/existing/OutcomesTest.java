@@ -74,7 +74,8 @@ class OutcomesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"streamRunsUntilItIsStopped", "actorNeverRests", "actorMeetsItsDeadline"})
+    @ValueSource(strings = {"streamRunsUntilItIsStopped", "streamsOfAnyLengthLetTimePass", "actorNeverRests",
+        "actorMeetsItsDeadline"})
     void aBusyActorIsNoLivelock(String test) {
         TestVerdict verdict = judge("kits.BusyActors#" + test, 3).get(test);
         assertOutcome(Kind.PASSED, verdict);

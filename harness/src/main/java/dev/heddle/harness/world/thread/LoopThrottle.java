@@ -8,11 +8,14 @@ package dev.heddle.harness.world.thread;
 public final class LoopThrottle {
     private static final long LONG_LOOP_NANOS = 2_000_000_000;
 
-    /** The time after which actors count as busy: 20,000 messages in a row, or a million events in a stream. */
+    /** The time after which actors count as busy: 20,000 messages in a row, or 200,000 elements in a stream. */
     private static final long BUSY_MICROS = 20_000;
 
     /** The ratio of the time for which actors have been busy to their next step, as for a thread that spins. */
     private static final int PRECISION = 100;
+    /** The ratio for steps that are expensive to simulate, such as a stream's batches. */
+    private static final int COARSE_PRECISION = 10;
+    private static final long EXPENSIVE_STEP_MICROS = 100;
     private static final long LONGEST_STEP_MICROS = 20_000;
 
     private final Mode mode;
@@ -54,7 +57,8 @@ public final class LoopThrottle {
             return stepMicros;
         }
         used = true;
-        return Math.min(busyMicros / PRECISION, LONGEST_STEP_MICROS);
+        int precision = stepMicros >= EXPENSIVE_STEP_MICROS ? COARSE_PRECISION : PRECISION;
+        return Math.min(busyMicros / precision, LONGEST_STEP_MICROS);
     }
 
     /** Records that a loop ended or woke a thread in iterations that {@link Mode#EAGER} would have omitted. */

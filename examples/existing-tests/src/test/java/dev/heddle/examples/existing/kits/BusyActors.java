@@ -1,6 +1,7 @@
 package dev.heddle.examples.existing.kits;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -47,6 +48,18 @@ public class BusyActors {
         Thread.sleep(20_000);
         stop.shutdown();
         assertEquals(Done.done(), done.toCompletableFuture().get(3, TimeUnit.SECONDS));
+    }
+
+    /** Depending on its number of stages, a stream uses one of two messages to continue. */
+    @Test
+    void streamsOfAnyLengthLetTimePass() throws Exception {
+        Source<Integer, ?> source = Source.repeat(1);
+        for (int stages = 1; stages <= 4; stages++) {
+            source = source.map(element -> element);
+            long elements = source.takeWithin(Duration.ofMillis(20)).runFold(0L, (sum, one) -> sum + one, system)
+                    .toCompletableFuture().get();
+            assertTrue(elements < 1_000_000, elements + " elements");
+        }
     }
 
     @Test
