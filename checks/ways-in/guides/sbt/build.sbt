@@ -13,7 +13,7 @@ Test / testOptions += Tests.Argument(TestFrameworks.MUnit, "-n", "--exclude-tags
 lazy val tagged = project.settings(
   scalaVersion := "3.3.7",
   libraryDependencies += "org.scalatest" %% "scalatest-funsuite" % "3.2.19" % Test,
-  Test / testOptions ++= Seq(Tests.Argument("-l", "Docker"), Tests.Filter(!_.startsWith("Manual"))))
+  Test / testOptions ++= Seq(Tests.Argument("-l", "Docker", "-F", "4"), Tests.Filter(!_.startsWith("Manual"))))
 
 // A project without tests does not fail a build in which other tests run. This one only packages the service.
 lazy val empty = project.dependsOn(tagged).settings(scalaVersion := "3.3.7", Compile / mainClass := Some("notes"))

@@ -100,11 +100,17 @@ final class SbtFramework implements TestFramework {
                 ? new Selector[] {new SuiteSelector()}
                 : selection.tests().stream().map(TestSelector::new).toArray(Selector[]::new);
         TaskDef suite = new TaskDef(type.getName(), fingerprint(framework, type).orElseThrow(), true, selectors);
-        Runner runner = framework.runner(new String[0], new String[0], loader);
+        Runner runner = framework.runner(arguments(), new String[0], loader);
         selection.tests().forEach(progress::planned);
         startNext(progress);
         execute(runner.tasks(new TaskDef[] {suite}), progress);
         runner.done();
+    }
+
+    /** Returns the argument by which the build extends ScalaTest's timeouts, if there is one. */
+    private String[] arguments() {
+        String factor = System.getProperty("heddle.spanScaleFactor");
+        return factor != null && name.startsWith("org.scalatest.") ? new String[] {"-F", factor} : new String[0];
     }
 
     private static void execute(Task[] tasks, TestProgress progress) {

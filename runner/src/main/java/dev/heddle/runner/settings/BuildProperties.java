@@ -26,7 +26,7 @@ public final class BuildProperties {
      */
     private static final List<String> OTHERS = List.of(
             "arguments", "jvmArguments", "out", "reports", "scenarios", "schedules", "skip",
-            "command", "log", "module", "noStatus", "replay", "test", "testCommand", "version");
+            "command", "log", "module", "noStatus", "replay", "spanScaleFactor", "test", "testCommand", "version");
 
     /** The Heddle environment variables that are not settings. */
     private static final List<String> OTHER_VARIABLES = List.of("HEDDLE_CACHE", "HEDDLE_JAVA_OPTIONS",

@@ -24,6 +24,8 @@ private object TestArguments {
   /** The arguments that affect only reporting or parallelism. Play's plugin adds several. */
   private val Harmless = "[-+][a-zA-Z]|-[oeP]\\w*|sequential|true|junitxml|console|showtimes|--ignore-runners=.*".r
 
+  val TimeoutFactor = "-Dheddle.spanScaleFactor="
+
   private val FilterOptions = Set("--tag", "--exclude-tag", "--name")
 
   /** Makes each filter one word, as in `--tag=slow`. */
@@ -43,7 +45,7 @@ private object TestArguments {
   def withoutFilter(options: Seq[String]): Seq[String] =
     options.filterNot(word => FilterOptions.exists(option => word.startsWith(option + "=")))
 
-  /** Translates the filters of ScalaTest, MUnit and JUnit into Heddle's options. */
+  /** Translates the filters of ScalaTest, MUnit and JUnit, and ScalaTest's timeout factor, into Heddle's options. */
   def translate(words: List[String], isScalaTest: Boolean, ignore: String => Unit): List[String] = {
     val (options, rest) = words match {
       case Nil => return Nil
@@ -51,6 +53,7 @@ private object TestArguments {
       case "-l" :: tags :: more if isScalaTest => (tags.split(' ').toList.map("--exclude-tag=" + _), more)
       case "-z" :: part :: more if isScalaTest => (List(s"--name=*$part*"), more)
       case "-t" :: name :: more if isScalaTest => (List(s"--name=$name"), more)
+      case "-F" :: factor :: more if isScalaTest => (List(TimeoutFactor + factor), more)
       case ("-u" | "-h" | "-f" | "-C") :: _ :: more if isScalaTest => (Nil, more)
       case Included(tags) :: more => (List(s"--tag=$tags"), more)
       case Excluded(tags) :: more => (List(s"--exclude-tag=$tags"), more)

@@ -20,8 +20,9 @@ private final case class TestModule(
       .partition(tests(_).implClassNames.exists(_.matches("(?i).*(scalatest|munit|junit|jupiter|specs2|testng).*")))
     if (classes.nonEmpty && own.exists(_.isInstanceOf[Tests.Setup])) jvm.log.warn("heddleTest ignores Tests.Setup")
     val filters = classes.map(tests).distinct.map(framework => framework -> filtersOf(framework, selection)).toMap
-    // Frameworks with different filters need separate runs.
-    val byFilter = classes.groupBy(tests.andThen(filters)).toSeq.sortBy(_._2.head)
+    // Frameworks with different filters need separate runs. ScalaTest's timeout factor does not affect the others.
+    val factors = filters.values.flatten.filter(_.startsWith(TestArguments.TimeoutFactor)).toSeq
+    val byFilter = classes.groupBy(test => filters(tests(test)).diff(factors) ++ factors).toSeq.sortBy(_._2.head)
     val groups = if (byFilter.isEmpty && unsupported.nonEmpty) Seq((Nil, Nil)) else byFilter
     val unrunnable = unsupported.map(new RunTask.Unrunnable(_, "", "uses a framework that Heddle cannot run"))
     groups.zipWithIndex.map {
