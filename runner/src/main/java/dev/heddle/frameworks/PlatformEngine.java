@@ -79,7 +79,8 @@ final class PlatformEngine implements TestFramework {
 
     @Override
     public boolean hasTests(Class<?> type) {
-        return TestDescriptor.containsTests(discover(type));
+        // Kotest's root may always register tests, even for a class that is not a spec.
+        return discover(type).getChildren().stream().anyMatch(TestDescriptor::containsTests);
     }
 
     private TestDescriptor discover(Class<?> type) {

@@ -1,6 +1,7 @@
 package dev.heddle.frameworks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.heddle.system.suite.TestProgress;
@@ -29,7 +30,12 @@ class PlatformEngineTest {
 
         @Override
         public TestDescriptor discover(EngineDiscoveryRequest request, UniqueId id) {
-            TestDescriptor root = new EngineDescriptor(id, "Spock");
+            TestDescriptor root = new EngineDescriptor(id, "Spock") {
+                @Override
+                public boolean mayRegisterTests() {
+                    return true;
+                }
+            };
             for (int i = 0; i < features.size(); i++) {
                 root.addChild(test(id.append("spec", "Spec").append("feature", "$feature_" + i), features.get(i)));
             }
@@ -71,6 +77,13 @@ class PlatformEngineTest {
     @Test
     void testsWithTheSameNameStayApart() {
         assertEquals(List.of("twin[$feature_1][1]", "twin[$feature_2][1]"), run("twin"));
+    }
+
+    @Test
+    void aClassHasNoTestsMerelyBecauseTheEngineMayRegisterSome() {
+        PlatformRequests requests = new PlatformRequests(getClass().getClassLoader());
+
+        assertFalse(new PlatformEngine(new LikeSpock(List.of()), requests).hasTests(getClass()));
     }
 
     @Test

@@ -92,6 +92,8 @@ record InheritedSettings(Test from, Test to) {
         if (!own.getIncludeEngines().isEmpty()) {
             own.includeEngines("heddle");
         }
+        // Kotest ignores the filter that keeps other engines from also running their tests without Heddle.
+        own.excludeEngines("kotest");
     }
 
     private static void inheritIfEmpty(Set<String> inherited, Set<String> own) {
