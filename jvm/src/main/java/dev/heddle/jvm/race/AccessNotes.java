@@ -39,8 +39,9 @@ public final class AccessNotes {
     private static final int MAX_OBJECTS = 100;
     /** The number of different calls that are noted for each collection in a step, besides the last change. */
     private static final int MAX_CALLS = 8;
-    /** Matches the flags of Scala's lazy values, and the caches in classes that are generated from Protobuf. */
+    /** Matches the flags of Scala's lazy values, the state of Kotlin's coroutines, and Protobuf's caches. */
     private static final Pattern GENERATED = Pattern.compile("bitmap\\$|\\$lzy|\\.__serializedSize"
+            + "|\\$\\d+\\.(label|[A-Z]\\$\\d+)$"
             + "|Proto\\$\\.(ProtoBytes|dependencies|messagesCompanions|(scala|java)Descriptor)$"
             + "|\\.memoized(IsInitialized|Size|SerializedSize|HashCode)$");
 

@@ -10,7 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AccessNotesTest {
     @ParameterizedTest
     @CsvSource({"shop/Cart.items, 1", "shop/Cart.bitmap$0, 0", "shop/Item.__serializedSizeMemoized, 0",
-        "shop/ItemProto$.scalaDescriptor, 0", "shop/Item.memoizedIsInitialized, 0"})
+        "shop/ItemProto$.scalaDescriptor, 0", "shop/Item.memoizedIsInitialized, 0", "shop/Item.label, 1",
+        "shop/Cart$load$1.label, 0", "shop/Cart$load$1.L$0, 0"})
     void theCachesOfGeneratedCodeGetNoNotes(String field, int expected) {
         StepNotes notes = new StepNotes();
         notes.begin(true, "");
