@@ -12,6 +12,9 @@ import java.util.Optional;
 
 /** The stack traces sampled from one execution, grouped by simulated thread or actor. */
 final class StackSamples {
+    /** The package of the frames below every execution. */
+    private static final String RUNNER_PACKAGE = "dev.heddle.runner.";
+
     private final Map<String, List<List<StackTraceElement>>> byOwner = new LinkedHashMap<>();
     private int count;
 
@@ -24,6 +27,7 @@ final class StackSamples {
 
     private static boolean isUnderTest(StackTraceElement frame) {
         return frame.getModuleName() == null && frame.getFileName() != null && frame.getLineNumber() > 0
+                && !frame.getClassName().startsWith(RUNNER_PACKAGE)
                 && !SpecialCase.SHARED_BY_HEDDLE.appliesTo(frame.getClassName())
                 && !SpecialCase.LINKED_BY_HEDDLE.appliesTo(frame.getClassName());
     }

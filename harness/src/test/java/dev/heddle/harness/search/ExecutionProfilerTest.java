@@ -70,6 +70,14 @@ class ExecutionProfilerTest {
                 samples.describeHotSpot());
     }
 
+    @Test
+    void noLineIsNamedIfOnlyHeddleRan() {
+        StackSamples samples = new StackSamples();
+        samples.add("db", List.of(frame("dev.heddle.postgres.Session", 5), frame("dev.heddle.runner.Main", 9)));
+
+        assertEquals("the largest share, 100%, went to db", samples.describeHotSpot());
+    }
+
     /** Runs two executions, in each of which the first start of the second node lasts for the given ticks. */
     private void runTwice(int ticks, long tickNanos) {
         ToyTarget target = ToyTarget.of(3, Bug.NONE).withOnStart((world, node) -> {
