@@ -19,6 +19,9 @@ import java.util.function.Supplier;
  * simulated thread that it runs.
  */
 public final class Carrier {
+    /** The message of the exception with which a {@linkplain #deny denied} call fails. */
+    public static final String NOT_PERMITTED = "Operation not permitted " + UncontrolledBehavior.REFUSED;
+
     private static final long ID = Memory.offset(Thread.class, "tid");
     private static final Entry[] TABLE = new Entry[1 << 12];
 
@@ -185,12 +188,19 @@ public final class Carrier {
      * @return the message of the exception that the caller has to throw
      */
     public static String deny(String what, String remedy) {
+        recordDenial(what, remedy);
+        return NOT_PERMITTED;
+    }
+
+    /** Like {@link #deny}, but returns the recorded call. */
+    public static UncontrolledBehavior recordDenial(String what, String remedy) {
         Carrier carrier = current();
         carrier.dependsOnProcess();
         Endpoint owner = SimulatedThread.currentOwner();
-        carrier.process().denied(
-                UncontrolledBehavior.by(owner == null ? "setup" : owner.name(), what + Frames.caller(), remedy, false));
-        return "Operation not permitted " + UncontrolledBehavior.REFUSED;
+        UncontrolledBehavior blocked =
+                UncontrolledBehavior.by(owner == null ? "setup" : owner.name(), what + Frames.caller(), remedy, false);
+        carrier.process().denied(blocked);
+        return blocked;
     }
 
     /**

@@ -2,11 +2,12 @@ package dev.heddle.containers;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 
-/** One test that must be skipped, and three that must stay unsupported. */
+/** Two tests that must be skipped, and three that must stay unsupported. */
 class SkipsByAssumption {
     private static final boolean HAS_DOCKER = DockerClientFactory.instance().isDockerAvailable();
 
@@ -14,6 +15,12 @@ class SkipsByAssumption {
     void assumes() {
         assumeTrue(HAS_DOCKER);
         new GenericContainer<>("redis:7").start();
+    }
+
+    @Test
+    void assumesAndRunsTheCommandLine() throws IOException {
+        assumeTrue(HAS_DOCKER);
+        new ProcessBuilder("docker", "compose", "up").start();
     }
 
     @Test

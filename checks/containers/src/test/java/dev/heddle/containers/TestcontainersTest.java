@@ -43,7 +43,7 @@ class TestcontainersTest extends ContainerCheck {
     @Test
     void aTestThatSkipsItselfIsSkippedIfItsImageIsMissing() throws Exception {
         assertSays(heddle(13, "test Skips* --executions 2", VERSION_2),
-                "3 unsupported, 1 passed, 7 skipped without Docker", "mongo:7");
+                "3 unsupported, 1 passed, 8 skipped without Docker", "mongo:7");
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.heddle.jvm.machine;
 
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.disk.ProcessEnded;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.Instructions;
 import dev.heddle.jvm.ShutdownHooks;
@@ -13,11 +15,13 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.rmi.RemoteException;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /** Calls that reach beyond the simulation. They are blocked, or handled within the simulation. */
 public final class OutsideCalls {
     private static final String SAME_PROCESS = "remove the call, because it would also terminate Heddle";
+    private static final Set<String> DOCKER_PROGRAMS = Set.of("docker", "docker-compose");
 
     private OutsideCalls() {}
 
@@ -60,8 +64,15 @@ public final class OutsideCalls {
     @Intercept.BeforeBody("java.lang.ProcessImpl.start")
     public static void beforeProgram(String[] command) throws IOException {
         if (Descriptors.usesFiles()) {
-            throw new IOException(Carrier.deny("started the program " + command[0].replaceFirst(".*/", ""),
-                    "put the command behind an interface, and use an in-memory fake"));
+            String program = command[0].replaceFirst(".*/", "");
+            String what = "started the program " + program;
+            if (DOCKER_PROGRAMS.contains(program)) {
+                UncontrolledBehavior blocked = Carrier.recordDenial(what,
+                        "start the container with Testcontainers; see docs/testcontainers.md");
+                SimulatedProcess.current().jvm().port().remark(new Remark(Remark.Topic.MISSING_IMAGE, blocked.what()));
+                throw new IOException(Carrier.NOT_PERMITTED);
+            }
+            throw new IOException(Carrier.deny(what, "put the command behind an interface, and use an in-memory fake"));
         }
     }
 
