@@ -44,6 +44,9 @@ public final class Probe {
             "(sun\\.|heddle\\.(?!allowNative)|java\\.class\\.path"
                     + "|user\\.(timezone|language|country|region)|surefire\\.real\\.).*");
     private static final Pattern AGENT = Pattern.compile("-(javaagent|agentlib:jdwp|Xrunjdwp).*");
+    /** Since 3.6, Surefire runs JUnit 4 and TestNG on the JUnit Platform, of which such a project has no jar. */
+    private static final List<String> PLATFORM_DEPENDENCIES =
+            List.of("org.junit.platform.commons.JUnitException", "org.opentest4j.TestAbortedException");
 
     private static final Map<Object, Object> INITIAL_PROPERTIES = new HashMap<>(System.getProperties());
     private static final SelectedTests TESTS = new SelectedTests();
@@ -84,6 +87,10 @@ public final class Probe {
             if (className.startsWith(hook.owner) && text.contains(hook.descriptor)) {
                 hooks.add(hook);
             }
+        }
+        if (Boolean.getBoolean("testng.mode.dryrun")) {
+            // This is how TestNG's engine discovers tests, before the build's filters apply.
+            hooks.remove(FrameworkHook.TESTNG_RUN);
         }
         if (hooks.isEmpty()) {
             return null;
@@ -131,12 +138,28 @@ public final class Probe {
             fail(e.toString());
         }
         if (hook.runsTests && !failed) {
-            Stream.of(receiver, argument).map(value -> value.getClass().getProtectionDomain().getCodeSource())
+            frameworkClasses(hook, receiver, argument).stream().map(type -> type.getProtectionDomain().getCodeSource())
                     .filter(source -> source != null && source.getLocation() != null)
                     .forEach(source -> FRAMEWORK_JARS
                             .add(Path.of(URI.create(source.getLocation().toString())).toString()));
             launch(receiver.getClass().desiredAssertionStatus()).write(result);
         }
+    }
+
+    /** Returns a class from each jar that a framework needs. */
+    static List<Class<?>> frameworkClasses(FrameworkHook hook, Object receiver, Object argument) {
+        List<Class<?>> classes = new ArrayList<>(List.of(receiver.getClass(), argument.getClass()));
+        if (hook != FrameworkHook.PLATFORM_RUN) {
+            return classes;
+        }
+        for (String name : PLATFORM_DEPENDENCIES) {
+            try {
+                classes.add(Class.forName(name, false, argument.getClass().getClassLoader()));
+            } catch (ClassNotFoundException absent) {
+                // The build runs its tests without this jar too.
+            }
+        }
+        return classes;
     }
 
     private static synchronized void fail(String reason) {

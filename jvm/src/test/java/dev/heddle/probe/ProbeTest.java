@@ -13,8 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.JUnitException;
+import org.opentest4j.TestAbortedException;
 
 class ProbeTest {
+
+    @Test
+    void anEngineNeedsTheDependenciesOfThePlatform() {
+        List<Class<?>> classes = Probe.frameworkClasses(FrameworkHook.PLATFORM_RUN, this, this);
+
+        assertTrue(classes.containsAll(List.of(JUnitException.class, TestAbortedException.class)), classes.toString());
+    }
 
     @Test
     void aFrameworkThatCannotBeHookedIsReported(@TempDir Path directory) throws Exception {
