@@ -8,11 +8,14 @@ package dev.heddle.harness.world.thread;
 public final class LoopThrottle {
     private static final long LONG_LOOP_NANOS = 2_000_000_000;
 
-    /** The time after which actors count as busy: 20,000 messages in a row, or a million events in a stream. */
+    /** The time after which actors count as busy: 20,000 messages in a row, or 200,000 elements in a stream. */
     private static final long BUSY_MICROS = 20_000;
 
     /** A throttled step takes a hundredth of the busy time so far, like the pause of a thread that spins. */
     private static final int BUSY_TIME_DIVISOR = 100;
+    /** The divisor for steps that are expensive to simulate, such as a stream's batches. */
+    private static final int EXPENSIVE_STEP_DIVISOR = 10;
+    private static final long EXPENSIVE_STEP_MICROS = 100;
     private static final long LONGEST_STEP_MICROS = 20_000;
 
     private final Mode mode;
@@ -54,7 +57,8 @@ public final class LoopThrottle {
             return stepMicros;
         }
         used = true;
-        return Math.min(busyMicros / BUSY_TIME_DIVISOR, LONGEST_STEP_MICROS);
+        int divisor = stepMicros >= EXPENSIVE_STEP_MICROS ? EXPENSIVE_STEP_DIVISOR : BUSY_TIME_DIVISOR;
+        return Math.min(busyMicros / divisor, LONGEST_STEP_MICROS);
     }
 
     /** Records that a loop ended or woke a thread in iterations that {@link Mode#EAGER} would have omitted. */
