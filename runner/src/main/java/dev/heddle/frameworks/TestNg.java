@@ -6,6 +6,7 @@ import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestResult.Status;
 import dev.heddle.system.suite.TestSelection;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.testng.IMethodInstance;
 import org.testng.IMethodInterceptor;
@@ -66,7 +68,7 @@ final class TestNg implements TestFramework {
     }
 
     /** Keeps the selected methods, and the methods that TestNG requires in order to run them. */
-    private record Planner(TestSelection selection, TestProgress progress) implements IMethodInterceptor {
+    record Planner(TestSelection selection, TestProgress progress) implements IMethodInterceptor {
         @Override
         public List<IMethodInstance> intercept(List<IMethodInstance> instances, ITestContext context) {
             List<ITestNGMethod> all = instances.stream().map(IMethodInstance::getMethod).toList();
@@ -74,7 +76,9 @@ final class TestNg implements TestFramework {
             all.stream().filter(method -> selection.includes(method.getMethodName()))
                     .forEach(method -> addWithDependencies(method, all, needed));
             all.stream().filter(needed::contains).map(ITestNGMethod::getMethodName).forEach(progress::planned);
-            return instances.stream().filter(instance -> needed.contains(instance.getMethod())).toList();
+            // TestNG 6.14 sorts the result in place.
+            return instances.stream().filter(instance -> needed.contains(instance.getMethod()))
+                    .collect(Collectors.toCollection(ArrayList::new));
         }
 
         private static void addWithDependencies(

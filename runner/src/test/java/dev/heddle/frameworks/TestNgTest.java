@@ -1,5 +1,6 @@
 package dev.heddle.frameworks;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -177,6 +178,13 @@ class TestNgTest {
     @Test
     void aSelectedMethodRunsAfterItsDependencies() {
         assertEquals("closes SKIPPED, opens PASSED, reads FAILED, writes PASSED", run(DependentSteps.class, "closes"));
+    }
+
+    @Test
+    void thePlannedMethodsCanBeSortedInPlace() {
+        TestNg.Planner planner = new TestNg.Planner(TestSelection.parse("Simple"), new TestProgress(() -> 0));
+
+        assertDoesNotThrow(() -> planner.intercept(List.of(), null).sort(null));
     }
 
     @Test
