@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.event.TimerKind;
+import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.TargetSystem;
@@ -36,8 +37,10 @@ import dev.heddle.system.suite.TestProgram;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestResult;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
@@ -59,6 +62,8 @@ final class TestSystem implements TargetSystem {
 
     /** The exceptions recorded in this execution. */
     private final List<Throwable> thrown = new ArrayList<>();
+    /** The names of the framework's own threads, which make no test concurrent. */
+    private final Set<String> reporters = new HashSet<>();
     private SimulatedProcess process;
     private TestProgress progress;
     private Thread main;
@@ -106,6 +111,7 @@ final class TestSystem implements TargetSystem {
             world.port().expectFaults();
         }
         over = false;
+        reporters.clear();
         beginTest();
         process = jvm.start(node, initial.restarted(world::seed, false));
         process.runsAlone(Map.of());
@@ -186,9 +192,20 @@ final class TestSystem implements TargetSystem {
         }
         boolean waitOfTest = pending.receiver().name().equals(TestNode.NAME)
                 && (pending instanceof Timer || pending.label().equals(Deviations.RESUME));
-        if (!waitOfTest) {
+        if (waitOfTest || reporters.contains(pending.receiver().name())) {
+            return;
+        }
+        // A framework starts its reporters before it runs any of the user's code.
+        if (!progress.isConcurrent() && SimulatedJvm.outside(TestSystem::isInReporter)) {
+            reporters.add(pending.receiver().name());
+        } else {
             progress.createdWork();
         }
+    }
+
+    private static boolean isInReporter() {
+        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                .anyMatch(SpecialCase.TEST_REPORTER::appliesTo));
     }
 
     /** Fails the running test instead of ending the process, so that the other tests still run. */

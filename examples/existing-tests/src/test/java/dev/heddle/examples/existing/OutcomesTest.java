@@ -30,11 +30,12 @@ class OutcomesTest {
     /** Returns the verdicts for a class, keyed by test name. */
     private static Map<String, TestVerdict> judge(String name, int executions, String... settings) {
         try {
+            List<String> keysAndValues = List.of(settings);
             Map<String, TestVerdict> verdicts = new TreeMap<>();
             TestSelection selection = TestSelection.parse(PACKAGE + name);
             EmbeddedSuite.judge(Class.forName(selection.className(), false, OutcomesTest.class.getClassLoader()),
                     selection.tests(), executions,
-                    key -> settings.length > 0 && key.equals(settings[0]) ? settings[1] : null)
+                    key -> keysAndValues.contains(key) ? settings[keysAndValues.indexOf(key) + 1] : null)
                     .forEach(verdict -> verdicts.put(verdict.test(), verdict));
             return verdicts;
         } catch (ClassNotFoundException e) {
@@ -146,5 +147,13 @@ class OutcomesTest {
         Map<String, TestVerdict> verdicts = judge("kits.InScalaTest", 30);
         assertOutcome(Kind.PASSED, verdicts.get("a future is awaited"));
         assertOutcome(Kind.FLAKY, verdicts.get("a future is not awaited"));
+    }
+
+    @Test
+    void theReportersOfScalaTestMakeNoTestConcurrent() {
+        Map<String, TestVerdict> verdicts =
+                judge("kits.InScalaTest", 5, "heddle.time", "1h", "heddle.executions", "5");
+        assertEquals(1, verdicts.get("nothing is concurrent").executions().count());
+        assertEquals(5, verdicts.get("a future is awaited").executions().count());
     }
 }

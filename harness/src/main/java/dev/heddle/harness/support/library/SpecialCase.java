@@ -15,6 +15,8 @@ public enum SpecialCase {
     /** The test frameworks and the JDK's linker. They use clocks and unordered sets, but no test can tell. */
     HIDES_ITS_VARIATION("org.junit.", "junit.", "org.scalatest.", "munit.", "org.testng.", "org.specs2.",
             "org.spockframework.", "java.lang.invoke.", "java.lang.ClassLoader"),
+    /** The classes that start threads only to report the results of tests. */
+    TEST_REPORTER("org.scalatest.DispatchReporter", "org.scalatest.tools.SuiteSortingReporter"),
     /** Heddle's classes that the engine and the code under test exchange. They must be defined only once. */
     SHARED_BY_HEDDLE("dev.heddle.api.", "dev.heddle.system.", "dev.heddle.harness.", "dev.heddle.jvm.",
             "dev.heddle.loading.", "dev.heddle.invariants.", "dev.heddle.junit.", "dev.heddle.lockstep.",

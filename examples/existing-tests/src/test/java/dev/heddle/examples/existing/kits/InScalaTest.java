@@ -11,6 +11,7 @@ import scala.jdk.javaapi.CollectionConverters;
 @SuppressWarnings("this-escape")
 public class InScalaTest extends AnyFunSuite {
     public InScalaTest() {
+        test("nothing is concurrent", () -> {});
         test("a future is awaited", () -> CompletableFuture.supplyAsync(() -> 1).join());
         test("a future is not awaited", () -> {
             CompletableFuture<Integer> future = CompletableFuture.supplyAsync(() -> 1);
