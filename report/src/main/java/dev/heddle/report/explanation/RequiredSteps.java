@@ -4,6 +4,7 @@ import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.fault.Shutdown;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.support.text.Clause.Type;
 import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.log.HttpNotes;
@@ -105,7 +106,9 @@ final class RequiredSteps {
         if (events.size() <= MAX_EVENTS) {
             events.forEach(step -> add(arrivalOf(step).orElse(step)));
         } else {
-            addLatest(described().filter(execution::beginsFault));
+            Map<Event, Integer> lastOfEach = new HashMap<>();
+            described().filter(execution::beginsFault).forEach(step -> lastOfEach.put(execution.event(step), step));
+            addLatest(lastOfEach.values().stream().mapToInt(step -> step));
         }
         addLatest(described().filter(step -> execution.has(step, Kind.FAILED_CALL)));
     }
