@@ -75,6 +75,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         OBSOLETE_COMMAND,
         /** The name of a fault that took effect. */
         FAULT,
+        /** The id of the {@link KnownDefect} at which an execution has ended. Such an execution has no other remark. */
+        KNOWN_DEFECT,
         /** A blocked call, with its caller. */
         BLOCKED_CALL,
         /** The source line or the name of a handler that was blocked indefinitely. */

@@ -6,6 +6,7 @@ import dev.heddle.harness.support.text.StableText;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A violated invariant.
@@ -25,11 +26,17 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
      *
      * @param detail one line
      * @param advice further lines, such as stacks and how to disable a check that the user did not ask for
+     * @param defect the known defect from which the violation follows, if there is one
      */
-    public record Description(String detail, String advice, Evidence evidence) {
+    public record Description(String detail, String advice, Evidence evidence, Optional<KnownDefect> defect) {
         public Description {
             detail = Secrets.mask(StableText.of(detail));
             advice = Secrets.mask(advice);
+        }
+
+        /** Creates a description without a known defect. */
+        public Description(String detail, String advice, Evidence evidence) {
+            this(detail, advice, evidence, Optional.empty());
         }
     }
 
@@ -66,8 +73,18 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
         return description.evidence;
     }
 
+    public Optional<KnownDefect> defect() {
+        return description.defect;
+    }
+
+    /** Returns a copy that follows from a known defect, whose remedy replaces the advice. */
+    public Violation causedBy(KnownDefect defect) {
+        return new Violation(invariant, nodes, kind,
+                new Description(detail(), String.join("\n", defect.lines()), evidence(), Optional.of(defect)));
+    }
+
     public Violation with(Evidence evidence) {
-        return new Violation(invariant, nodes, kind, new Description(detail(), advice(), evidence));
+        return new Violation(invariant, nodes, kind, new Description(detail(), advice(), evidence, defect()));
     }
 
     /** Returns a copy with the given field names or values as its evidence. */
@@ -83,7 +100,7 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
 
     /** Returns a copy with different wording for the same facts. */
     public Violation withWords(String detail, String advice) {
-        return new Violation(invariant, nodes, kind, new Description(detail, advice, evidence()));
+        return new Violation(invariant, nodes, kind, new Description(detail, advice, evidence(), defect()));
     }
 
     /** Returns a copy with the advice for a {@linkplain Invariant#builtIn built-in} invariant. */
@@ -93,9 +110,9 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
                 + "\") to the scenario, or use --skip-property " + invariant);
     }
 
-    /** Returns true if the other violation has the same invariant and kind. */
+    /** Returns true if the other violation has the same invariant and kind, and the same known defect or none. */
     public boolean sameSignature(Violation other) {
-        return sameSignature(other.signature());
+        return sameSignature(other.signature()) && defect().equals(other.defect());
     }
 
     /** Returns true if this violation matches the given {@link #signature}. */

@@ -241,7 +241,7 @@ public final class Coordinator implements AutoCloseable {
             if (world.uncontrolled() != null) {
                 outcome = new Outcome.Unsupported(world.uncontrolled());
             } else if (violated != null) {
-                outcome = violated;
+                outcome = new Outcome.Violated(attribute(violated.violation()), violated.liveness());
             }
         }
 
@@ -352,6 +352,11 @@ public final class Coordinator implements AutoCloseable {
                 .addTo(RecordedEvents.inSimulatedTime(world.history(), world.phases().current(), elapsedNanos));
         return RecordedEvents.withLoadUntil(events,
                 loadWatch().map(LoadWatch::neededUntilNanos).orElse(world.nowNanos()));
+    }
+
+    /** Returns a violation of the current execution, with its {@linkplain TargetSystem#attribute cause}. */
+    Violation attribute(Violation violation) {
+        return system.attribute(violation);
     }
 
     /** Returns the {@linkplain TargetSystem#diagnose cause} of the current execution's hang. */

@@ -1,8 +1,10 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
+import java.util.Optional;
 
 /** The outcome of an execution. */
 public sealed interface Outcome {
@@ -34,6 +36,11 @@ public sealed interface Outcome {
 
     /** The scenario's own code threw an exception. */
     record Faulty(HookError error) implements Outcome {}
+
+    /** Returns the known defect from which the violation follows, if this is such a violation. */
+    default Optional<KnownDefect> defect() {
+        return this instanceof Violated violated ? violated.violation().defect() : Optional.empty();
+    }
 
     /** Returns true if both outcomes have the same type and, for violations, the same failure signature. */
     default boolean sameAs(Outcome other) {

@@ -193,7 +193,9 @@ public final class SelfCheckRunner {
         Optional<Finding> ofOutcome = comparison().flatMap(Comparison::finding).filter(this::isEnabled);
         Optional<Finding> ofLoad = loadVerdict().flatMap(LoadVerdict::violation)
                 .map(violation -> new Finding(violation, Weight.FAILURE, ""));
-        return Stream.of(ofOutcome.stream(), ofLoad.stream(), healthFindings().stream()).flatMap(some -> some).toList();
+        return Stream.of(ofOutcome.stream(), ofLoad.stream(), healthFindings().stream()).flatMap(some -> some)
+                .map(found -> new Finding(coordinator.attribute(found.violation()), found.weight(), found.difference()))
+                .toList();
     }
 
     /** Returns the verdict on the last execution's load, if it was watched. It may take another execution. */

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search;
 
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.replay.ReplayCost;
 import dev.heddle.harness.schedule.Schedule;
@@ -23,6 +24,7 @@ public record FailingExecution(long execution, Outcome outcome, Schedule schedul
         FATAL,
         /** A self-check has failed. The search goes on, so that it reports all such findings. */
         FINDING,
+        /** The behavior may be intended, or follows from a known defect. The search goes on. */
         WARNING
     }
 
@@ -39,7 +41,7 @@ public record FailingExecution(long execution, Outcome outcome, Schedule schedul
     /** Returns a string that is identical for failures of the same kind. */
     public String kind() {
         if (outcome instanceof Outcome.Violated v) {
-            return v.violation().signature();
+            return v.defect().map(KnownDefect::signature).orElse(v.violation().signature());
         }
         return outcome instanceof Outcome.Faulty f
                 ? f.error().getMessage()

@@ -72,6 +72,14 @@ final class JobQueue {
         notifyAll();
     }
 
+    /** Blocks until the random executions below a number have ended. Workers have taken them, as they go in order. */
+    synchronized void awaitExecutionsBelow(long number) throws InterruptedException {
+        Job bound = new Job(number, JobKind.RANDOM_EXECUTION);
+        while (unfinished.headSet(bound).stream().anyMatch(job -> job.kind() == JobKind.RANDOM_EXECUTION)) {
+            wait();
+        }
+    }
+
     /** Returns true if the given job has overtaken one that has still not begun. */
     synchronized boolean hasWaitingBefore(Job job) {
         return firstOfEachKind().stream().anyMatch(other -> other.compareTo(job) < 0);

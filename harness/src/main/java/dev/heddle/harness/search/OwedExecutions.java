@@ -32,13 +32,11 @@ final class OwedExecutions {
     private final FuzzSettings settings;
     private final long seed;
     private final Supplier<MissingEvidence> missing;
-    private final Consumer<Owed> runner;
-
-    /** @param purpose a phrase that describes the execution if it fails */
-    record Owed(NumberedExecution execution, FuzzSettings settings, String purpose) {}
+    private final Consumer<PlannedExecution> runner;
 
     /** @param missing returns the evidence that is missing now, or none if the search has ended */
-    OwedExecutions(FuzzSettings settings, long searchSeed, Supplier<MissingEvidence> missing, Consumer<Owed> runner) {
+    OwedExecutions(FuzzSettings settings, long searchSeed, Supplier<MissingEvidence> missing,
+            Consumer<PlannedExecution> runner) {
         this.settings = settings;
         this.missing = missing;
         this.runner = runner;
@@ -64,23 +62,23 @@ final class OwedExecutions {
         }
     }
 
-    private Owed withoutFaults(int attempt, List<String> requests) {
+    private PlannedExecution withoutFaults(int attempt, List<String> requests) {
         // If an execution has room for few commands, a kind that always fails must not keep the others waiting.
         List<String> kinds = new ArrayList<>(requests);
         Collections.rotate(kinds, -attempt);
         FuzzSettings narrowed = settings.withFaults(any -> false)
                 .withWorkload(FocusedWorkload.of(settings.workload(), kinds))
                 .withDefaultWeights(Map.of(CommandMove.NAME, COMMAND_WEIGHT));
-        return new Owed(execution(attempt), narrowed, "requests without faults");
+        return new PlannedExecution(execution(attempt), narrowed, "requests without faults");
     }
 
     /** Fixes the weights of the faults, because an execution that draws them often leaves some or all of them out. */
-    private Owed withFaults(int attempt) {
+    private PlannedExecution withFaults(int attempt) {
         Rng rng = Rng.ofExecution(seed, attempt);
         Map<String, Double> weights = new TreeMap<>();
         Faults.ALL.stream().filter(settings.faults()::contains).flatMap(kind -> kind.moves().stream())
                 .forEach(move -> weights.put(move.name(), move.drawWeight(rng)));
-        return new Owed(execution(attempt), settings.withDefaultWeights(weights), "all faults at once");
+        return new PlannedExecution(execution(attempt), settings.withDefaultWeights(weights), "all faults at once");
     }
 
     /** Returns an execution with the size of a search's second one, which is still small. */

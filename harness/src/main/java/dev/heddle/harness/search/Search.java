@@ -86,7 +86,10 @@ public final class Search {
         this.queue = queue;
         this.sampler = sampler;
         list = new SharedListPlan(ListSweep.appliesTo(options.settings()), options.dependsOnTime());
-        plans = new SharedPlans(sweep, list, new SharedLoadPlan(LoadSweep.appliesTo(options.settings())));
+        // Only processes have known defects, and only one process knows how all earlier executions have ended.
+        boolean learnsDefects = options.run().limits().timed() && queue.isLocal();
+        plans = new SharedPlans(sweep, list, new SharedLoadPlan(LoadSweep.appliesTo(options.settings())),
+                new DefectAvoidance(learnsDefects));
         pool = new SearchWorkers(queue::stop);
         failures = new EarliestFailures(options);
         clock = new SearchClock(budget());

@@ -55,7 +55,7 @@ public record SearchOptions(
      */
     public String kindOf(FailingExecution failing) {
         boolean byFaults = run.limits().timed() && failing.outcome() instanceof Outcome.Violated violated
-                && violated.violation().kind().isEmpty();
+                && violated.violation().kind().isEmpty() && violated.defect().isEmpty();
         return byFaults ? failing.kind() + " " + FailureSignature.kindsOfFault(failing.schedule()) : failing.kind();
     }
 }

@@ -1,6 +1,7 @@
 package dev.heddle.harness.search;
 
 import dev.heddle.harness.inject.command.RequestResults;
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionEnd;
@@ -67,6 +68,13 @@ public record SearchStatistics(
                 new SearchCoverage(Set.of(caveat), RequestResults.NONE));
     }
 
+    /** Returns the statistics for an execution that has ended at a known defect. It counts for nothing else. */
+    static SearchStatistics ofLost(KnownDefect defect) {
+        Remark lost = new Remark(Remark.Topic.KNOWN_DEFECT, defect.id());
+        return new SearchStatistics(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(Map.of(lost, 1L)), new TreeMap<>(),
+                Matrix.EMPTY, SearchCoverage.NONE);
+    }
+
     SearchStatistics plus(SearchStatistics other) {
         if (other == NONE) {
             return this;
@@ -116,9 +124,22 @@ public record SearchStatistics(
 
     /** Returns the number of undecided executions by invariant id, omitting zero counts. */
     public SortedMap<String, Long> undecided() {
+        return countsByText(Remark.Topic.UNDECIDED);
+    }
+
+    /** Returns the number of executions that ended at each known defect, by its id. No other count includes them. */
+    public SortedMap<String, Long> lostByDefect() {
+        return countsByText(Remark.Topic.KNOWN_DEFECT);
+    }
+
+    /** Returns the number of executions that ended at any known defect. */
+    public long lost() {
+        return lostByDefect().values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private SortedMap<String, Long> countsByText(Remark.Topic topic) {
         SortedMap<String, Long> counts = new TreeMap<>();
-        Remark.Topic.UNDECIDED.textsIn(remarks.keySet())
-                .forEach(id -> counts.put(id, count(new Remark(Remark.Topic.UNDECIDED, id))));
+        topic.textsIn(remarks.keySet()).forEach(text -> counts.put(text, count(new Remark(topic, text))));
         return counts;
     }
 

@@ -5,9 +5,9 @@ import dev.heddle.harness.search.serial.SharedListPlan;
 import dev.heddle.harness.search.sweep.SharedSweep;
 
 /** The plans that the workers of a process share. */
-record SharedPlans(SharedSweep sweep, SharedListPlan list, SharedLoadPlan load) {
+record SharedPlans(SharedSweep sweep, SharedListPlan list, SharedLoadPlan load, DefectAvoidance avoidance) {
     /** Creates the plans of a search that has neither listed requests nor a load. */
     SharedPlans(SharedSweep sweep) {
-        this(sweep, new SharedListPlan(false, false), new SharedLoadPlan(false));
+        this(sweep, new SharedListPlan(false, false), new SharedLoadPlan(false), new DefectAvoidance(false));
     }
 }

@@ -1,9 +1,11 @@
 package dev.heddle.harness.search;
 
 import dev.heddle.harness.inject.command.RequestResults;
+import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionCancelled;
@@ -19,7 +21,6 @@ import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.search.load.LoadSweep;
 import dev.heddle.harness.search.serial.ListSweep;
 import dev.heddle.harness.search.strategy.FuzzSettings;
-import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.harness.search.sweep.Matrix;
 import dev.heddle.harness.search.sweep.Sweep;
 import dev.heddle.harness.search.sweep.SweepContext;
@@ -100,6 +101,7 @@ final class Worker {
             LoadSweep load = new LoadSweep(context, plans.load(), new SweepListener());
             for (Optional<Job> next = jobs.take(); next.isPresent(); next = jobs.take()) {
                 current = next;
+                awaitInputs(next.get(), jobs);
                 busy = true;
                 try {
                     run(next.get(), sweep, list, load);
@@ -110,6 +112,13 @@ final class Worker {
                 busy = false;
                 jobs.finish(next.get());
             }
+        }
+    }
+
+    private void awaitInputs(Job job, JobQueue jobs) throws InterruptedException {
+        long needed = plans.avoidance().dependsOnAllBelow(job.number());
+        if (job.kind() == Job.JobKind.RANDOM_EXECUTION && needed > 0) {
+            jobs.awaitExecutionsBelow(needed);
         }
     }
 
@@ -129,7 +138,7 @@ final class Worker {
             case RANDOM_EXECUTION -> execute(job);
             case OWED_EXECUTIONS -> new OwedExecutions(settings, options.header().seed(),
                     () -> supervisor.needs(job) ? supervisor.missing() : MissingEvidence.NONE,
-                    owed -> execute(job, owed)).run();
+                    owed -> executeUncounted(job, owed)).run();
         }
     }
 
@@ -209,8 +218,8 @@ final class Worker {
         if (supervisor.accepts(finding.signature()) && current.orElseThrow().equals(job)) {
             addUncounted(Matrix.EMPTY, Map.of(finding.signature(), 1L), SearchCoverage.NONE);
         }
-        if (failing.outcome() != outcome) {
-            // Formatting the schedule has thrown, and that error takes the place of the finding.
+        if (failing.outcome() != outcome || outcome.defect().isPresent()) {
+            // A known defect takes the place of the finding, and so does an error in formatting the schedule.
             supervisor.found(job, failing);
             return;
         }
@@ -234,7 +243,7 @@ final class Worker {
             job = new Job(batch, current.orElseThrow().kind());
             ofOwnBatch = current.orElseThrow().equals(job);
             failing = asFailure(batch, outcome, trial, this::name);
-            results = tallyOfLast(failing.signature());
+            results = tallyOfLast(failing);
             addUncounted(Matrix.EMPTY, Map.of(), results.statistics().coverage());
         }
 
@@ -268,29 +277,45 @@ final class Worker {
                 .forEach(failure -> supervisor.found(failure.job, failure.failing));
     }
 
-    private void execute(Job job, OwedExecutions.Owed owed) {
-        Outcome outcome = run(owed.execution(), owed.settings());
+    private void executeUncounted(Job job, PlannedExecution planned) {
+        Outcome outcome = run(planned);
         if (outcome instanceof Outcome.Passed) {
-            reportFindings(job, owed.purpose());
+            reportFindings(job, planned.purpose());
             addUncounted(Matrix.EMPTY, Map.of(), SearchCoverage.ofLast(coordinator));
             return;
         }
-        FailingExecution failing = asFailure(job.number(), outcome, owed.purpose(), this::asListed);
-        SearchStatistics last = SearchStatistics.ofLast(coordinator, failing.signature());
+        FailingExecution failing = asFailure(job.number(), outcome, planned.purpose(), this::asListed);
+        SearchStatistics last = tallyOfLast(failing).statistics();
         addUncounted(Matrix.EMPTY, last.signatures(), last.coverage());
         supervisor.found(job, failing);
     }
 
+    /** Runs the random execution with the job's number, and replaces it while it ends at a known defect. */
     private void execute(Job job) {
-        Outcome outcome = run(new NumberedExecution(options.header().seed(), job.number()), settings);
+        DefectAvoidance avoidance = plans.avoidance();
+        for (PlannedExecution planned : avoidance.plan(options.header().seed(), job.number(), settings)) {
+            Outcome outcome = run(planned);
+            conclude(job, planned, outcome);
+            if (outcome.defect().isEmpty()) {
+                avoidance.counted(planned.execution());
+                return;
+            }
+            avoidance.lost(planned.execution(), Faults.actedIn(coordinator.world()));
+            if (!supervisor.needs(job)) {
+                return;
+            }
+        }
+    }
+
+    private void conclude(Job job, PlannedExecution planned, Outcome outcome) {
         if (outcome instanceof Outcome.Passed) {
-            reportFindings(job, "");
+            reportFindings(job, planned.purpose());
             count(job, tallyOfLast(""));
             return;
         }
-        FailingExecution failing = asFailure(job.number(), outcome, "", this::asListed);
+        FailingExecution failing = asFailure(job.number(), outcome, planned.purpose(), this::asListed);
         supervisor.found(job, failing);
-        count(job, tallyOfLast(failing.signature()));
+        count(job, tallyOfLast(failing));
     }
 
     private void count(Job job, Tally execution) {
@@ -301,6 +326,16 @@ final class Worker {
         }
     }
 
+    private Tally tallyOfLast(FailingExecution failing) {
+        Optional<KnownDefect> defect = failing.outcome().defect();
+        if (defect.isEmpty()) {
+            return tallyOfLast(failing.signature());
+        }
+        // The execution is no evidence.
+        coordinator.world().port().takeRemarks();
+        return new Tally(0, 0, 0, 0, SearchStatistics.ofLost(defect.get()), 0);
+    }
+
     private Tally tallyOfLast(String signature) {
         List<ClientEvent> events = coordinator.world().clients();
         long replies = events.stream().filter(ClientEvent.Replied.class::isInstance).count();
@@ -308,9 +343,10 @@ final class Worker {
                 SearchStatistics.ofLast(coordinator, signature), 0);
     }
 
-    private Outcome run(NumberedExecution execution, FuzzSettings chosen) {
+    private Outcome run(PlannedExecution planned) {
         try {
-            return profiler.profile(coordinator.world(), () -> execution.run(coordinator, chosen, StepListener.NONE));
+            return profiler.profile(coordinator.world(),
+                    () -> planned.execution().run(coordinator, planned.settings(), StepListener.NONE));
         } catch (HookError error) {
             return new Outcome.Faulty(error);
         }
@@ -323,6 +359,10 @@ final class Worker {
             Schedule schedule = new Schedule(headerOfLast(outcome), coordinator.events());
             if (!(outcome instanceof Outcome.Violated violated)) {
                 return new FailingExecution(number, outcome, schedule);
+            }
+            if (violated.defect().isPresent()) {
+                return new FailingExecution(number, outcome, schedule, violated.defect().get().signature(),
+                        ReplayCost.of(coordinator), trial, FailingExecution.Standing.WARNING);
             }
             String step = violated.liveness() ? "" : coordinator.lastStep();
             FailureSignature signature = FailureSignature.of(violated.violation(), step, schedule);

@@ -1,6 +1,7 @@
 package dev.heddle.harness.world;
 
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
@@ -39,6 +40,11 @@ public interface TargetSystem extends AutoCloseable {
     /** Returns the deadlock that causes a hang, or else the hang itself. Called by the watchdog's thread. */
     default UncontrolledBehavior diagnose(UncontrolledBehavior hang) {
         return hang;
+    }
+
+    /** Returns a violation that has just occurred, with its cause if that is a known behavior of the platform. */
+    default Violation attribute(Violation violation) {
+        return violation;
     }
 
     /** Runs the engine's code, which may call the scenario's functions and read the application's objects. */

@@ -19,6 +19,10 @@ record SearchCompleted(Optional<String> lost) implements Obligation {
         if (lost.isPresent()) {
             return Assessment.refuted(this, lost.get());
         }
+        if (observed.executions() == 0 && observed.tally().statistics().lost() > 0) {
+            return Assessment.missing(this, Observed.NOTHING + "every execution ended at a known defect; apply the"
+                    + " remedy that its warning names");
+        }
         if (observed.executions() == 0) {
             return Assessment.missing(this, "the time ran out before the first random execution had ended; increase"
                     + " the time limit"

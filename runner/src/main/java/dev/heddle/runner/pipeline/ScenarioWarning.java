@@ -22,8 +22,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A finding that may be intended. The search has confirmed it from a fresh start, and has left out the requests that
- * it does not seem to need. It gets an explanation and a page, but is not worth the time to minimize it.
+ * A known defect, or a finding that may be intended. The search has confirmed a finding from a fresh start, and has
+ * left out the requests that it does not seem to need. It gets an explanation and a page, but is not worth the time to
+ * minimize it.
  */
 final class ScenarioWarning implements Counterexample {
 
@@ -49,8 +50,12 @@ final class ScenarioWarning implements Counterexample {
                 Explanation.Conclusion.of(violation.evidence().differences()));
     }
 
-    /** Returns the warnings whose steps are explained. A server error comes last, as its exception says most. */
-    static Stream<ScenarioWarning> worthExplaining(List<ScenarioWarning> all) {
+    /**
+     * Returns the warnings whose steps are explained. A known defect has its report instead. A server error comes last,
+     * as its exception says most.
+     */
+    static Stream<ScenarioWarning> worthExplaining(List<ScenarioWarning> warnings) {
+        List<ScenarioWarning> all = warnings.stream().filter(warning -> warning.violation.defect().isEmpty()).toList();
         Comparator<ScenarioWarning> errorsLast =
                 Comparator.comparing(warning -> warning.violation.invariant().equals(SelfCheck.NO_SERVER_ERROR.id()));
         Stream<ScenarioWarning> cheap = all.stream().filter(warning -> !warning.isExpensive());

@@ -1,5 +1,6 @@
 package dev.heddle.runner.result;
 
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.search.FailingExecution;
 import dev.heddle.harness.search.SearchOptions;
@@ -62,6 +63,11 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
         return problem instanceof Problem.Violated violated ? Optional.of(violated) : Optional.empty();
     }
 
+    /** Returns the known defect from which the violation follows, if there is one. */
+    public Optional<KnownDefect> defect() {
+        return violation().flatMap(Problem.Violated::defect);
+    }
+
     /** Returns the run's exit code if this is the primary failure. */
     public int exit() {
         if (problem instanceof Problem.Mistake) {
@@ -70,9 +76,9 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
         return problem instanceof Problem.Unsupported ? ExitCode.UNSUPPORTED : found.schedule.verification().exit();
     }
 
-    /** Returns true for the failure of a self-check, which does not end a search. */
-    public boolean isSelfCheckFailure() {
-        return violation().filter(violated -> SelfCheck.isId(violated.invariant())).isPresent();
+    /** Returns false for the failure of a self-check and for a known defect, after which a search goes on. */
+    public boolean endsSearch() {
+        return defect().isEmpty() && violation().filter(violated -> SelfCheck.isId(violated.invariant())).isEmpty();
     }
 
     boolean exceedsLimit() {
@@ -121,6 +127,7 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
     /** Returns the short form in which a warning is shown. Its page has the steps. */
     public List<String> warningLines() {
         List<String> lines = new ArrayList<>(List.of(problem.headline()));
+        defect().ifPresent(defect -> defect.lines().forEach(line -> lines.add("  " + line)));
         explained.conclusion.forEach(sentence -> lines.add("  " + sentence));
         if (explained.page.isPresent()) {
             lines.add("  see " + explained.page.get());

@@ -125,10 +125,10 @@ public final class MergedSearch {
             return all;
         }
         // A limit depends on the speed of a shard's machine, and must not hide another shard's violation.
-        List<FailureSummary> fatal = all.stream().filter(failure -> !failure.isSelfCheckFailure()).toList();
+        List<FailureSummary> fatal = all.stream().filter(FailureSummary::endsSearch).toList();
         long limits = fatal.stream().takeWhile(FailureSummary::exceedsLimit).count();
-        Stream<FailureSummary> ofSelfChecks = all.stream().filter(FailureSummary::isSelfCheckFailure);
-        return Stream.concat(fatal.stream().limit(limits + 1), ofSelfChecks).toList();
+        Stream<FailureSummary> others = all.stream().filter(failure -> !failure.endsSearch());
+        return Stream.concat(fatal.stream().limit(limits + 1), others).toList();
     }
 
     /** Returns true if a shard found a failure or used up its budget. With a time limit, one execution is enough. */
@@ -140,7 +140,9 @@ public final class MergedSearch {
         SearchSetup.Budget budget = search.setup().budget();
         long assigned = Math.floorDiv(budget.executions() - shard.number(), shard.of()) + 1;
         long needed = budget.timeNanos() == Long.MAX_VALUE ? assigned : Math.min(1, assigned);
-        return !search.failures().isEmpty() || search.tally().executions() >= needed;
+        // Even the replacements of an execution may all have ended at a known defect.
+        long ended = search.tally().executions() + search.tally().statistics().lost();
+        return !search.failures().isEmpty() || ended >= needed;
     }
 
     /** Leaves out line coverage, which JaCoCo can add up only with the classes. */

@@ -1,10 +1,12 @@
 package dev.heddle.runner.result;
 
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The reason why an execution failed, as plain data. */
@@ -15,17 +17,18 @@ public sealed interface Problem {
 
     /** A violated invariant; {@link Violation} describes the components. */
     record Violated(String invariant, List<String> nodes, String signature, String detail, String headline,
-            String advice) implements Problem {
+            String advice, Optional<KnownDefect> defect) implements Problem {
 
         public static Violated of(Violation violation) {
             return new Violated(violation.invariant(), violation.nodes(), violation.signature(), violation.detail(),
-                    violation.headline(), violation.advice());
+                    violation.headline(), violation.advice(), violation.defect());
         }
 
         /** Returns a violation that does not fail its run. */
         public static Violated ofWarning(Violation violation) {
             return new Violated(violation.invariant(), violation.nodes(), violation.signature(), violation.detail(),
-                    "warning (" + violation.invariant() + "): " + violation.detail(), violation.advice());
+                    "warning (" + violation.invariant() + "): " + violation.detail(), violation.advice(),
+                    violation.defect());
         }
     }
 

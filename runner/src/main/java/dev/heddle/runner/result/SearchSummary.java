@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param evidence the facts that determine the verdict if there is no failure
  * @param failures the failures in execution order
- * @param warnings the findings that may be intended, and so do not affect the verdict
+ * @param warnings the known defects, and the findings that may be intended; they do not affect the verdict
  */
 public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<FailureSummary> failures,
         List<FailureSummary> warnings, Coverage coverage) {
@@ -99,10 +100,14 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
 
     /** Returns the line that counts the warnings, if there are any. */
     public Optional<String> warningCount() {
-        String count = Quantity.of(warnings.size(), "warning") + " about behavior that may be intended; ";
-        return warnings.isEmpty()
-                ? Optional.empty()
-                : Optional.of(count + "set failOnWarnings to fail on it, or writeAccepted to accept it");
+        if (warnings.isEmpty()) {
+            return Optional.empty();
+        }
+        String subjects = warnings.stream()
+                .map(warning -> warning.defect().isPresent() ? "known defects" : "behavior that may be intended")
+                .distinct().sorted().collect(Collectors.joining(" or "));
+        return Optional.of(Quantity.of(warnings.size(), "warning") + " about " + subjects
+                + "; set failOnWarnings to fail on it, or writeAccepted to accept it");
     }
 
     /** Returns the exit code of the run. */
@@ -138,6 +143,10 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         List<String> lines = new ArrayList<>();
         if (exit() != ExitCode.VIOLATION || setup.budget().keepGoing()) {
             lines.add(tally().statistics().line());
+        }
+        long lost = tally().statistics().lost();
+        if (lost > 0) {
+            lines.add("not counted: " + Quantity.of(lost, "execution") + " that ended at a known defect");
         }
         if (exit() == ExitCode.OK) {
             lines.addAll(proof());

@@ -45,7 +45,7 @@ record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObse
         }
         FailureSummary primary = result.primary().orElseThrow();
         List<String> others = new ArrayList<>();
-        result.failures().stream().filter(other -> other != primary && other.isSelfCheckFailure())
+        result.failures().stream().filter(other -> other != primary && !other.endsSearch())
                 .forEach(other -> others.add("also: " + other.problem().headline()));
         result.warningCount().ifPresent(others::add);
         if (result.failures().size() + result.warnings().size() > 1) {

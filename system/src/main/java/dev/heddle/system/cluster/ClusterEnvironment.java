@@ -3,6 +3,7 @@ package dev.heddle.system.cluster;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.jvm.net.TcpNetwork;
+import dev.heddle.system.defect.ClusterHistory;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.journal.Database;
 import dev.heddle.system.journal.StoredObject;
@@ -24,6 +25,7 @@ public final class ClusterEnvironment {
     private final List<Node> members;
     private final NodeAddresses addresses;
     private final Discovery discovery;
+    private final ClusterHistory history;
 
     public ClusterEnvironment(Definition scenario, World world, TcpNetwork tcp) {
         this.scenario = scenario;
@@ -31,6 +33,7 @@ public final class ClusterEnvironment {
         members = world.nodes().stream().filter(node -> scenario.canBeMember(node.index())).toList();
         addresses = new NodeAddresses(members, scenario.spec.identicalNodes, tcp);
         discovery = new Discovery(world.port(), world.cluster(), members, node -> processes[node.index()]);
+        history = new ClusterHistory(world::nowNanos);
     }
 
     public void started(ActorProcess process) {
@@ -39,6 +42,10 @@ public final class ClusterEnvironment {
 
     public void ended(ActorProcess process) {
         processes[process.node().index()] = null;
+    }
+
+    public ClusterHistory history() {
+        return history;
     }
 
     public Database database() {

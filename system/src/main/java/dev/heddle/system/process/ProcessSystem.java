@@ -3,6 +3,7 @@ package dev.heddle.system.process;
 import dev.heddle.api.Client;
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.event.TimerKind;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
@@ -15,6 +16,7 @@ import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.system.client.Sessions;
 import dev.heddle.system.cluster.ClusterEnvironment;
+import dev.heddle.system.defect.KnownDefects;
 import dev.heddle.system.journal.Database;
 import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.list.FileCall;
@@ -142,6 +144,11 @@ public final class ProcessSystem extends ScenarioSystem {
         if (owner != null && owner.node() != null && owner.node().up() && !owner.isOnServer()) {
             SimulatedJvm.runOutside(() -> world.loggedExceptions().add(owner.node(), text));
         }
+    }
+
+    @Override
+    public Violation attribute(Violation violation) {
+        return KnownDefects.attribute(violation, cluster.history());
     }
 
     @Override

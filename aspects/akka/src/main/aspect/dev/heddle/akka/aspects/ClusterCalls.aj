@@ -1,5 +1,6 @@
 package dev.heddle.akka.aspects;
 
+import akka.actor.Address;
 import akka.cluster.UniqueAddress;
 import com.typesafe.config.Config;
 import dev.heddle.akka.cluster.ConfigResults;
@@ -8,7 +9,7 @@ import dev.heddle.loading.Advises;
 import scala.collection.immutable.Set;
 
 /**
- * Advice that caches results of Akka Cluster's configuration checks, records the split-brain resolver's decisions, and
+ * Advice that caches results of Akka Cluster's configuration checks, records joins, downings and departures, and
  * replaces Cluster Bootstrap.
  */
 public aspect ClusterCalls {
@@ -27,9 +28,19 @@ public aspect ClusterCalls {
     }
 
     @Advises(value = "akka.cluster.sbr.SplitBrainResolverBase", method = "observeDecision")
-    before(Object decision, Set<UniqueAddress> members) :
-            execution(void akka.cluster.sbr..*.observeDecision(..)) && args(decision, members, ..) {
-        ProcessAdvice.onDowning(decision, members);
+    before(Object resolver, Object decision, Set<UniqueAddress> members) :
+            execution(void akka.cluster.sbr..*.observeDecision(..)) && this(resolver) && args(decision, members, ..) {
+        ProcessAdvice.onDowning(resolver, decision, members);
+    }
+
+    @Advises(value = "akka.cluster.ClusterCoreDaemon", method = "join")
+    before(Address address) : execution(void akka.cluster.ClusterCoreDaemon.join(Address)) && args(address) {
+        ProcessAdvice.beforeJoin(address);
+    }
+
+    @Advises(value = "akka.cluster.Cluster", method = "shutdown")
+    before() : execution(void akka.cluster.Cluster.shutdown()) {
+        ProcessAdvice.beforeClusterStops();
     }
 
     @Advises(value = "akka.management.cluster.bootstrap.ClusterBootstrap", method = "start")

@@ -12,6 +12,7 @@ import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.akka.actor.DroppedMessages;
 import dev.heddle.akka.actor.TypedActors;
 import dev.heddle.akka.cluster.MemberList;
+import dev.heddle.akka.cluster.MemberRecorder;
 import dev.heddle.akka.cluster.SimulatedDurableStore;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.internal.Payloads;
@@ -75,6 +76,8 @@ final class NodeHost extends RemotingHost
     private final List<Running> actors = new ArrayList<>();
     /** The last decision of the split-brain resolver, or null. */
     private DowningDecision downing;
+    /** The recorders of the clustered systems, oldest first. */
+    private final List<MemberRecorder> recorders = new ArrayList<>();
 
     /**
      * A running actor.
@@ -116,6 +119,7 @@ final class NodeHost extends RemotingHost
         router.connect(new ClientRefs(this, own.provider(), host::client));
         if (own == systems.clustered()) {
             port.contacts().joinsCluster(node());
+            recorders.add(new MemberRecorder(own, node(), environment.history(), other -> nameAt(other.toString())));
         }
         if (own == systems.clustered() && simulatesDiscovery(own.settings().config())) {
             environment.discover(this);
@@ -127,6 +131,11 @@ final class NodeHost extends RemotingHost
         RemotingSettings settings = new RemotingSettings(config);
         return environment.isMember(node()) && settings.isClustered() && settings.seedNodes().isEmpty()
                 && !ServerSettings.discoverByServer(config);
+    }
+
+    /** Returns the recorder of the latest clustered system, if there is one. */
+    Optional<MemberRecorder> recorder() {
+        return recorders.isEmpty() ? Optional.empty() : Optional.of(recorders.get(recorders.size() - 1));
     }
 
     String name() {
@@ -229,6 +238,7 @@ final class NodeHost extends RemotingHost
     @Override
     public void crashed() {
         environment.ended(this);
+        recorders.forEach(MemberRecorder::exited);
         database.crashed(node());
     }
 
@@ -263,6 +273,9 @@ final class NodeHost extends RemotingHost
         String parentType = parent == null ? "" : parent.props().actorClass().getName();
         String path = pathOf(cell);
         UniqueActor unique = uniqueActor(type, parentType, path);
+        if (unique != null && unique.kind() == UniqueActor.Kind.SINGLETON) {
+            recorder().ifPresent(recorder -> recorder.singletonStarted(cell, parent));
+        }
         boolean application = type.equals(TYPED_ACTOR)
                 ? unique != null || isStartedByApplication(cell, parent, path)
                 : !type.startsWith("akka.");

@@ -8,12 +8,14 @@ import akka.cluster.UniqueAddress;
 import com.typesafe.config.Config;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.cluster.ConfigResults;
+import dev.heddle.akka.cluster.MemberRecorder;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.system.reflection.Internals;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The methods called by the advice on cluster processes. They have no effect on other actor systems. */
@@ -47,12 +49,27 @@ public final class ProcessAdvice {
     }
 
     /** Called when the split-brain resolver removes members from the cluster. */
-    public static void onDowning(Object decision, scala.collection.Iterable<UniqueAddress> members) {
+    public static void onDowning(Object resolver, Object decision, scala.collection.Iterable<UniqueAddress> members) {
         if (NodeHost.running() != null) {
             List<Address> addresses = new ArrayList<>();
             members.foreach(member -> addresses.add(member.address()));
             NodeHost.running().recordDowning(decision.toString(), addresses);
         }
+        recorder().ifPresent(recorder -> recorder.decided(resolver, decision, members));
+    }
+
+    /** Called before a member asks to join the cluster at an address, which may be its own. */
+    public static void beforeJoin(Address address) {
+        recorder().ifPresent(recorder -> recorder.joins(address));
+    }
+
+    /** Called before the cluster extension stops. */
+    public static void beforeClusterStops() {
+        recorder().ifPresent(MemberRecorder::left);
+    }
+
+    private static Optional<MemberRecorder> recorder() {
+        return Optional.ofNullable(NodeHost.running()).flatMap(NodeHost::recorder);
     }
 
     /** Returns the configuration cache of the running node, or null. */

@@ -125,6 +125,12 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
                 cascade, moving, steadyCommands);
     }
 
+    /** Returns this profile with a cascade of one fault, beside which only minor faults happen. */
+    Profile withOneSeriousFault() {
+        return new Profile(number, size, turn, stallRate, preemptionRate, timerRate, callRate, packetRate, 1, false,
+                steadyCommands);
+    }
+
     /** Returns the turn at the given 0-based position in the portfolio's cycle. */
     static Turn turn(long number) {
         int slot = (int) (number % PORTFOLIO.size());

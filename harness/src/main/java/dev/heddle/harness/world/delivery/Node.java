@@ -4,6 +4,8 @@ import dev.heddle.harness.support.random.NodeRandom;
 import dev.heddle.harness.world.disk.NodeDisk;
 import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.host.NetworkHost;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A node: a top-level actor and all its descendants, which crash together. */
 public final class Node {
@@ -32,6 +34,7 @@ public final class Node {
     long pausedUntilNanos;
     boolean wasPaused;
     boolean wasSlow;
+    private final List<Stall> stalls = new ArrayList<>();
     /** The extra latency of the next call to a database or service. */
     long slowCallNanos;
     /** The start and end of the period during which work has been continuously waiting for a thread. */
@@ -75,6 +78,16 @@ public final class Node {
     /** Returns true if a fault in this round has paused this incarnation, or delayed a message to or from it. */
     public boolean wasSlow() {
         return wasSlow;
+    }
+
+    /** Returns the stalls of this incarnation, in all rounds. */
+    public List<Stall> stalls() {
+        return List.copyOf(stalls);
+    }
+
+    void stall(long fromNanos, long untilNanos) {
+        wasSlow = true;
+        stalls.add(new Stall(fromNanos, untilNanos));
     }
 
     /** Returns the number of starts: 0 before the boot, 1 after it. */
@@ -273,6 +286,7 @@ public final class Node {
         pausedUntilNanos = 0;
         wasPaused = false;
         wasSlow = false;
+        stalls.clear();
         slowCallNanos = 0;
         failingCall = 0;
         busyUntilNanos = 0;
@@ -292,6 +306,7 @@ public final class Node {
         pausedUntilNanos = 0;
         wasPaused = false;
         wasSlow = false;
+        stalls.clear();
         // Index 0 is free for this purpose, because the node's own random numbers start at index 1.
         crashSeed = NodeRandom.draw(seed, index, incarnation, 0);
         disk.mount();

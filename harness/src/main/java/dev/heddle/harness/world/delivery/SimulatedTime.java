@@ -170,8 +170,10 @@ public final class SimulatedTime extends TimeModel {
 
     /** Adds a delay to the next message from one node to another. */
     public void delayNext(Node from, Node to, long nanos) {
-        from.wasSlow |= from != to;
-        to.wasSlow |= from != to;
+        if (from != to) {
+            from.stall(nowNanos(), nowNanos() + nanos);
+            to.stall(nowNanos(), nowNanos() + nanos);
+        }
         latencies.delayNext(from, to, nanos);
     }
 
@@ -205,7 +207,7 @@ public final class SimulatedTime extends TimeModel {
     public void pause(Node node, long untilNanos) {
         node.pausedUntilNanos = Math.max(node.pausedUntilNanos, untilNanos);
         node.wasPaused = true;
-        node.wasSlow = true;
+        node.stall(nowNanos(), untilNanos);
         firstTimer = null;
     }
 

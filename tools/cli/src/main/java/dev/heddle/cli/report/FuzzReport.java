@@ -82,6 +82,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .put("minimized", primary.flatMap(FuzzReport::minimized))
                 .put("violations", reportsSeveral() ? violations(result.failures()) : List.of())
                 .put("warnings", violations(result.warnings()))
+                .put("knownDefects", tally().statistics().lostByDefect())
                 .put("masks", tally().statistics().texts(Remark.Topic.MASK))
                 .put("signatures", tally().statistics().signatures())
                 .put("blocked", tally().statistics().texts(Remark.Topic.BLOCKED_CALL))
@@ -100,7 +101,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
     /** Returns true if the search has gone on after its first failure. */
     private boolean reportsSeveral() {
         return result.setup().budget().keepGoing()
-                || result.failures().stream().anyMatch(FailureSummary::isSelfCheckFailure);
+                || result.failures().stream().anyMatch(failing -> !failing.endsSearch());
     }
 
     /** Returns no obligations after a failure, which has ended the search before it could meet them. */
@@ -194,7 +195,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
 
     /** Returns true for a finding that is not the first. There may be many, and the summary page lists them. */
     private boolean isFurtherFinding(FailureSummary failing) {
-        return failing.isSelfCheckFailure() && failing.replayable() && failing != result.primary().orElseThrow();
+        return !failing.endsSearch() && failing.replayable() && failing != result.primary().orElseThrow();
     }
 
     private String conclusion() {

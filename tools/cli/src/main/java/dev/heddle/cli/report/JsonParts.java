@@ -1,5 +1,6 @@
 package dev.heddle.cli.report;
 
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.report.json.Json;
@@ -37,7 +38,8 @@ public final class JsonParts {
                 .put("nodes", violation.nodes())
                 .put("detail", violation.detail())
                 .put("headline", violation.headline())
-                .put("advice", violation.advice().isEmpty() ? null : violation.advice());
+                .put("advice", violation.advice().isEmpty() ? null : violation.advice())
+                .put("knownDefect", violation.defect().map(KnownDefect::id));
     }
 
     /** Returns the {@code rejected} member, or null if the argument is null. */

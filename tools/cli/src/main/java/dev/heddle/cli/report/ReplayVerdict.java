@@ -161,6 +161,7 @@ public record ReplayVerdict(
         }
         lines.addAll(skippedLines());
         explanation.lines().stream().skip(1).forEach(lines::add);
+        result.outcome().defect().ifPresent(defect -> defect.lines().forEach(line -> lines.add("  " + line)));
         if (result.outcome() instanceof Outcome.Violated) {
             lines.addAll(result.caveats().ofFailure());
         }

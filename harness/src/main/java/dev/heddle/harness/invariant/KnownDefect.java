@@ -1,0 +1,25 @@
+package dev.heddle.harness.invariant;
+
+import java.util.List;
+
+/**
+ * A defect or a documented limit of the platform on which the application runs. A violation that follows from one says
+ * nothing about the application.
+ *
+ * @param id a short name, such as {@code two-crashes}
+ * @param mechanism a clause that says what the platform has done
+ * @param remedy a clause that says what the user can do
+ * @param report the page of Heddle's documentation that has the details
+ */
+public record KnownDefect(String id, String mechanism, String remedy, String report) {
+    /** Returns the string that stands for all violations with this cause, also in a list of accepted failures. */
+    public String signature() {
+        return "known defect " + id;
+    }
+
+    /** Returns the lines that follow the headline of a violation with this cause. */
+    public List<String> lines() {
+        return List.of("not a bug in your code, but the " + signature() + ": " + mechanism, "remedy: " + remedy,
+                "report: " + report);
+    }
+}

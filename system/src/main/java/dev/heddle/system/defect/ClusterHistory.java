@@ -1,0 +1,85 @@
+package dev.heddle.system.defect;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/** The members and events of all clusters in one execution. Recording them does not change the execution. */
+public final class ClusterHistory {
+    private final LongSupplier clock;
+    private final List<MemberHistory> members = new ArrayList<>();
+    private final List<ClusterEvent> events = new ArrayList<>();
+
+    /** @param clock returns the simulated time in nanoseconds */
+    public ClusterHistory(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    /** Records a clustered actor system that has started. */
+    public void add(MemberHistory member) {
+        members.add(member);
+    }
+
+    public void add(ClusterEvent event) {
+        events.add(event);
+    }
+
+    /**
+     * Records the start of a singleton, which may be a coordinator of sharding.
+     *
+     * @param handedOverBy the node whose confirmation of a handover has caused the start, if there is one
+     */
+    public void singletonStarted(MemberHistory member, String path, Optional<String> handedOverBy,
+            BooleanSupplier isRunning) {
+        peersOf(member).filter(other -> other.runsSingleton(path))
+                .forEach(other -> events.add(new ClusterEvent.SecondSingleton(handedOverBy, other.identity().node())));
+        member.startsSingleton(path, isRunning);
+    }
+
+    /** Records that a seed node has formed a cluster by joining itself. */
+    public void seedFormedCluster(MemberHistory seed) {
+        if (peersOf(seed).filter(MemberHistory::isActive).anyMatch(other -> !other.membership().known().isEmpty())) {
+            events.add(new ClusterEvent.SecondCluster());
+        }
+    }
+
+    private Stream<MemberHistory> peersOf(MemberHistory member) {
+        return members().filter(other -> other != member)
+                .filter(other -> other.identity().cluster().equals(member.identity().cluster()));
+    }
+
+    /** Returns the simulated time in nanoseconds. */
+    public long nowNanos() {
+        return clock.getAsLong();
+    }
+
+    Stream<MemberHistory> members() {
+        return members.stream();
+    }
+
+    Stream<MemberHistory> members(Set<Long> uids) {
+        return members().filter(member -> uids.contains(member.identity().uid()));
+    }
+
+    <E extends ClusterEvent> Stream<E> events(Class<E> type) {
+        return events.stream().filter(type::isInstance).map(type::cast);
+    }
+
+    /**
+     * Returns the members that a decision has downed, but that were still active after the removal margin. By then, the
+     * surviving side may have taken over their singletons and shards.
+     */
+    Stream<MemberHistory> survivorsOf(ResolverDecision decision) {
+        if (decision.downed().contains(decision.decider())) {
+            return Stream.empty();
+        }
+        return members(decision.downed()).filter(member -> {
+            long deadlineNanos = decision.nanos() + member.timeouts().removalMargin().toNanos();
+            return nowNanos() >= deadlineNanos && member.wasActiveAt(deadlineNanos);
+        });
+    }
+}

@@ -1,0 +1,21 @@
+package dev.heddle.system.defect;
+
+import dev.heddle.harness.invariant.KnownDefect;
+
+/** The singleton manager's request for a handover from a former owner, whose new incarnation confirms it. */
+final class HandoverFromWrongNode implements Recognizer {
+    @Override
+    public KnownDefect defect() {
+        return new KnownDefect("rolling-update",
+                "two nodes restarted within the removal margin, and a third asked the wrong one to hand over a"
+                        + " singleton",
+                "leave at least 30 seconds between the restarts of two nodes, or give singletons and shards a lease",
+                "docs/upstream/pekko-singleton-hand-over.md");
+    }
+
+    @Override
+    public boolean hasOccurred(ClusterHistory history) {
+        return history.events(ClusterEvent.SecondSingleton.class)
+                .anyMatch(start -> start.handedOverBy().filter(node -> !node.equals(start.runningOn())).isPresent());
+    }
+}

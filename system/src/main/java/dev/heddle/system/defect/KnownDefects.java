@@ -1,0 +1,68 @@
+package dev.heddle.system.defect;
+
+import dev.heddle.harness.invariant.KnownDefect;
+import dev.heddle.harness.invariant.Violation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The list of known defects, and the rule for which of them excuse a violation. */
+public final class KnownDefects {
+    /** The defects that the user cannot avoid by following Akka's documentation. The first that occurred is named. */
+    private static final List<Recognizer> UNAVOIDABLE = List.of(
+            new HandoverFromWrongNode(),
+            new PauseOutlastsRemoval(),
+            new StaleReportSplitsCluster(),
+            new StaleReportDownsMajority(),
+            new ForgottenJoiner(),
+            new MinorityDownsItself());
+
+    private static final List<Recognizer> AVOIDABLE = List.of(new SeedFormsSecondCluster());
+
+    /** The least {@code stable-after} in seconds, by cluster size, from "Split Brain Resolver" in Akka's reference. */
+    private static final NavigableMap<Long, Integer> RECOMMENDED_SECONDS =
+            new TreeMap<>(Map.of(5L, 7, 10L, 10, 20L, 13, 50L, 17, 100L, 20, Long.MAX_VALUE, 30));
+
+    private KnownDefects() {}
+
+    /**
+     * Returns a violation that has just occurred, with the known defect from which it follows. If the user could have
+     * avoided that defect, the violation only gains advice, and remains the user's.
+     */
+    public static Violation attribute(Violation violation, ClusterHistory history) {
+        Optional<KnownDefect> unavoidable = firstOccurred(UNAVOIDABLE, history);
+        if (unavoidable.isPresent()) {
+            KnownDefect defect = unavoidable.get();
+            return adviceOnTimeouts(history).map(remedy -> advised(violation, defect.mechanism(), remedy))
+                    .orElseGet(() -> violation.causedBy(defect));
+        }
+        return firstOccurred(AVOIDABLE, history).map(defect -> advised(violation, defect.mechanism(), defect.remedy()))
+                .orElse(violation);
+    }
+
+    private static Optional<KnownDefect> firstOccurred(List<Recognizer> recognizers, ClusterHistory history) {
+        return recognizers.stream().filter(one -> one.hasOccurred(history)).map(Recognizer::defect).findFirst();
+    }
+
+    private static Violation advised(Violation violation, String cause, String remedy) {
+        return violation.withWords(violation.detail(), "cause: " + cause + "\nremedy: " + remedy);
+    }
+
+    /** Returns the remedy for timeouts that are shorter than recommended, if any member has such timeouts. */
+    private static Optional<String> adviceOnTimeouts(ClusterHistory history) {
+        long nodes = history.members().map(member -> member.identity().node()).distinct().count();
+        Duration recommended = Duration.ofSeconds(RECOMMENDED_SECONDS.ceilingEntry(nodes).getValue());
+        String atLeast = " to at least " + recommended.toSeconds() + "s, as recommended for " + nodes + " nodes";
+        List<MemberHistory.Timeouts> all = history.members().map(MemberHistory::timeouts).toList();
+        if (all.stream().anyMatch(timeouts -> timeouts.stableAfter().compareTo(recommended) < 0)) {
+            return Optional.of("raise cluster.split-brain-resolver.stable-after" + atLeast);
+        }
+        if (all.stream().anyMatch(timeouts -> timeouts.removalMargin().compareTo(recommended) < 0)) {
+            return Optional.of("remove cluster.down-removal-margin, or raise it" + atLeast);
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,96 @@
+package dev.heddle.system.defect;
+
+import dev.heddle.harness.world.delivery.Stall;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/** The life of one clustered actor system. A restarted node is another member, with another uid. */
+public final class MemberHistory {
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final Identity identity;
+    private final Timeouts timeouts;
+    private final Probe probe;
+    /** For the path of each singleton that has started here, a test of whether it still runs. */
+    private final Map<String, BooleanSupplier> singletons = new HashMap<>();
+    private long leftNanos = NEVER;
+    private boolean exited;
+    private List<Stall> stallsAtExit = List.of();
+
+    /** @param cluster the name of the actor system */
+    public record Identity(String node, String cluster, long uid) {}
+
+    /**
+     * The settings that give the two sides of a partition time to agree.
+     *
+     * @param removalMargin the time within which a downed member is expected to have stopped
+     */
+    public record Timeouts(Duration stableAfter, Duration removalMargin) {}
+
+    /** The current state of a member whose process runs. */
+    public interface Probe {
+        Membership membership();
+
+        List<Stall> stalls();
+    }
+
+    public MemberHistory(Identity identity, Timeouts timeouts, Probe probe) {
+        this.identity = identity;
+        this.timeouts = timeouts;
+        this.probe = probe;
+    }
+
+    /** Records that the member has stopped taking part in its cluster, at a simulated time. */
+    public void left(long nanos) {
+        leftNanos = Math.min(leftNanos, nanos);
+    }
+
+    /** Records that the member's process has crashed or exited, at a simulated time. */
+    public void exited(long nanos) {
+        left(nanos);
+        stallsAtExit = probe.stalls();
+        exited = true;
+    }
+
+    public Identity identity() {
+        return identity;
+    }
+
+    Timeouts timeouts() {
+        return timeouts;
+    }
+
+    boolean isActive() {
+        return leftNanos == NEVER;
+    }
+
+    /** Returns true if the member was still active at a simulated time that is not in the future. */
+    boolean wasActiveAt(long nanos) {
+        return leftNanos >= nanos;
+    }
+
+    /** Returns true if the member had left its cluster by the given time, but its process still runs. */
+    boolean lingersSince(long nanos) {
+        return !exited && leftNanos <= nanos;
+    }
+
+    /** Returns the knowledge of a member that is active. */
+    Membership membership() {
+        return probe.membership();
+    }
+
+    List<Stall> stalls() {
+        return exited ? stallsAtExit : probe.stalls();
+    }
+
+    void startsSingleton(String path, BooleanSupplier isRunning) {
+        singletons.put(path, isRunning);
+    }
+
+    boolean runsSingleton(String path) {
+        return !exited && singletons.containsKey(path) && singletons.get(path).getAsBoolean();
+    }
+}

@@ -1,0 +1,21 @@
+package dev.heddle.system.defect;
+
+import java.util.Set;
+
+/**
+ * A member's current knowledge of its cluster.
+ *
+ * @param known the uids of the members that it knows, including its own once it has been admitted
+ */
+public record Membership(Standing standing, Set<Long> known) {
+    /** A member's own status, as far as it matters here. */
+    public enum Standing {
+        /** No cluster has admitted the member yet. */
+        OUTSIDE,
+        /** The member has been admitted, and waits for the leader to promote it. */
+        JOINING,
+        UP,
+        /** The member is leaving, or knows that it has been downed. */
+        LEAVING
+    }
+}

@@ -1,0 +1,21 @@
+package dev.heddle.system.defect;
+
+import dev.heddle.harness.invariant.KnownDefect;
+
+/** The resolver's failure to check for a majority if old reports make cut-off members seem connected (akka 32875). */
+final class StaleReportSplitsCluster implements Recognizer {
+    @Override
+    public KnownDefect defect() {
+        return new KnownDefect("second-failure",
+                "a node was cut off soon after another link had failed, and outdated reachability records made the"
+                        + " split-brain resolver keep both sides running",
+                "use the resolver's lease-majority strategy, or give singletons and shards a lease",
+                "docs/upstream/pekko-stale-reachability.md");
+    }
+
+    @Override
+    public boolean hasOccurred(ClusterHistory history) {
+        return history.events(ResolverDecision.class).filter(ResolverDecision::restsOnStaleReport)
+                .flatMap(history::survivorsOf).findAny().isPresent();
+    }
+}
