@@ -2,7 +2,6 @@ package dev.heddle.system.defect;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -28,15 +27,11 @@ public final class ClusterHistory {
         events.add(event);
     }
 
-    /**
-     * Records the start of a singleton, which may be a coordinator of sharding.
-     *
-     * @param handedOverBy the node whose confirmation of a handover has caused the start, if there is one
-     */
-    public void singletonStarted(MemberHistory member, String path, Optional<String> handedOverBy,
+    /** Records the start of the singleton with the given actor path. */
+    public void singletonStarted(MemberHistory member, String path, SingletonStart.Reason reason,
             BooleanSupplier isRunning) {
-        peersOf(member).filter(other -> other.runsSingleton(path))
-                .forEach(other -> events.add(new ClusterEvent.SecondSingleton(handedOverBy, other.identity().node())));
+        events.add(new SingletonStart(nowNanos(), reason, peersOf(member).filter(other -> other.runsSingleton(path))
+                .map(other -> other.identity().node()).toList()));
         member.startsSingleton(path, isRunning);
     }
 

@@ -15,7 +15,11 @@ final class HandoverFromWrongNode implements Recognizer {
 
     @Override
     public boolean hasOccurred(ClusterHistory history) {
-        return history.events(ClusterEvent.SecondSingleton.class)
-                .anyMatch(start -> start.handedOverBy().filter(node -> !node.equals(start.runningOn())).isPresent());
+        return history.events(SingletonStart.class).anyMatch(HandoverFromWrongNode::bypassesOwner);
+    }
+
+    private static boolean bypassesOwner(SingletonStart start) {
+        return start.reason() instanceof SingletonStart.HandedOver handover
+                && start.alsoRunningOn().stream().anyMatch(owner -> !owner.equals(handover.by()));
     }
 }

@@ -16,6 +16,7 @@ public final class KnownDefects {
             new HandoverFromWrongNode(),
             new PauseOutlastsRemoval(),
             new StaleReportSplitsCluster(),
+            new NewMemberSkipsMargin(),
             new StaleReportDownsMajority(),
             new ForgottenJoiner(),
             new MinorityDownsItself());

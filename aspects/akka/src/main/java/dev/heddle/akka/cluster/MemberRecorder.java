@@ -10,14 +10,13 @@ import akka.dispatch.Envelope;
 import com.typesafe.config.Config;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Stall;
-import dev.heddle.system.defect.ClusterEvent;
 import dev.heddle.system.defect.ClusterHistory;
 import dev.heddle.system.defect.MemberHistory;
 import dev.heddle.system.defect.Membership;
+import dev.heddle.system.defect.SingletonStart;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -57,10 +56,6 @@ public final class MemberRecorder implements MemberHistory.Probe {
         return cluster.selfUniqueAddress().longUid();
     }
 
-    public void add(ClusterEvent event) {
-        history.add(event);
-    }
-
     /** Records a decision of the split-brain resolver, which is about to down the given members. */
     public void decided(Object resolver, Object decision, scala.collection.Iterable<?> downed) {
         history.add(Resolvers.decision(resolver, decision, downed, history.nowNanos()));
@@ -76,11 +71,19 @@ public final class MemberRecorder implements MemberHistory.Probe {
 
     /** Records a singleton, which its manager is creating in the current handler. */
     public void singletonStarted(ActorCell singleton, ActorCell manager) {
-        Optional<String> handedOverBy = Optional.ofNullable(manager.currentMessage())
-                .filter(envelope -> envelope.message().getClass().getName().endsWith("$HandOverDone$"))
-                .map(Envelope::sender).map(sender -> names.apply(sender.path().address()));
-        history.singletonStarted(member, singleton.self().path().toStringWithoutAddress(), handedOverBy,
-                () -> !singleton.isTerminated());
+        history.singletonStarted(member, singleton.self().path().toStringWithoutAddress(),
+                reasonIn(manager.currentMessage()), () -> !singleton.isTerminated());
+    }
+
+    /** @param handled null if the manager is not in a handler */
+    private SingletonStart.Reason reasonIn(Envelope handled) {
+        // The classes of these messages are in a module that may be missing.
+        String message = handled == null ? "" : handled.message().getClass().getSimpleName();
+        return switch (message) {
+            case "HandOverDone$" -> new SingletonStart.HandedOver(names.apply(handled.sender().path().address()));
+            case "InitialOldestState" -> new SingletonStart.OldestOnArrival();
+            default -> new SingletonStart.OtherReason();
+        };
     }
 
     /** Records that the cluster extension is stopping. */
