@@ -26,6 +26,7 @@ public final class ScriptedCluster implements Cluster {
     private final NodeView[] views;
     private final List<ClientEvent> events = new ArrayList<>();
     private final Set<List<Integer>> cutLinks = new HashSet<>();
+    private final Set<Integer> unready = new HashSet<>();
     private boolean faultFree = true;
     private boolean inRecoveryPhase;
     private long nowNanos;
@@ -51,6 +52,11 @@ public final class ScriptedCluster implements Cluster {
     public void crash(int node) {
         faultFree = false;
         views[node] = null;
+    }
+
+    /** Makes a node fail its readiness probe. */
+    public void withdraw(int node) {
+        unready.add(node);
     }
 
     /** Cuts the link between two nodes in both directions. */
@@ -124,6 +130,11 @@ public final class ScriptedCluster implements Cluster {
     @Override
     public boolean connected(int from, int to) {
         return !cutLinks.contains(List.of(from, to));
+    }
+
+    @Override
+    public boolean isReady(int node) {
+        return !unready.contains(node);
     }
 
     @Override

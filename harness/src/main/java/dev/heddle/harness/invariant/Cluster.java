@@ -38,6 +38,11 @@ public interface Cluster {
         return StableText.of(value);
     }
 
+    /** Returns true if a node is running, has joined its cluster if it has one, and is not shutting down. */
+    default boolean isReady(int node) {
+        return true;
+    }
+
     /** Returns true if messages from one node reach the other. */
     boolean connected(int from, int to);
 

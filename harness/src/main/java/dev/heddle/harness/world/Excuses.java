@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  */
 public final class Excuses {
     /**
-     * The time for which elections, hand-offs and backoffs may lose requests after a fault. With Akka's defaults,
-     * downing a node and waiting for its lease takes about three minutes.
+     * The longest time for which elections, hand-offs and backoffs may lose requests after a fault. With Akka's
+     * defaults, downing a node and waiting for its lease takes about three minutes. Most {@link Unrest} ends sooner.
      */
     private static final long AFTERMATH_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -52,9 +52,10 @@ public final class Excuses {
     private final ClientHistory clients;
     private final boolean simulatedTime;
     private final BooleanSupplier isUnderLoad;
+    private final Unrest unrest;
 
-    /** The circumstances of an execution that widen the excuses. */
-    record Conditions(boolean simulatedTime, BooleanSupplier isUnderLoad) {}
+    /** The circumstances of an execution that widen or narrow the excuses. */
+    record Conditions(boolean simulatedTime, BooleanSupplier isUnderLoad, Unrest unrest) {}
 
     Excuses(FaultMarks marks, Contacts contacts, ClientHistory clients, Conditions conditions) {
         this.marks = marks;
@@ -62,6 +63,7 @@ public final class Excuses {
         this.clients = clients;
         simulatedTime = conditions.simulatedTime();
         isUnderLoad = conditions.isUnderLoad();
+        unrest = conditions.unrest();
     }
 
     /**
@@ -196,6 +198,10 @@ public final class Excuses {
             return true;
         }
         List<Node> workers = contacts.workersOf(origin.node());
+        long recoveryNanos = phases.isRecovering() ? phases.recoveryDeadlineNanos() - phases.recoveryBeginNanos() : 0;
+        if (hadDealtWithFaults(workers, origin.time(), recoveryNanos)) {
+            return false;
+        }
         MarkTime since = exposedSince(operation, workers);
         // An HTTP server that died before it responded has accepted no work, and its caller has got an error.
         Predicate<Node> reportedLoss =
@@ -204,7 +210,6 @@ public final class Excuses {
             return true;
         }
         // The remaining faults lose nothing themselves, so they do not explain a reply that was long overdue.
-        long recoveryNanos = phases.isRecovering() ? phases.recoveryDeadlineNanos() - phases.recoveryBeginNanos() : 0;
         long overdueNanos = origin.time().nanos() + Math.max(AFTERMATH_NANOS, recoveryNanos);
         if (simulatedTime && reach.stream().noneMatch(node -> marks.wasMarkedBy(node, overdueNanos))) {
             return false;
@@ -214,6 +219,18 @@ public final class Excuses {
             return true;
         }
         return workers.stream().anyMatch(node -> mayHaveMovedWork(node, since));
+    }
+
+    /** Returns true if a request met a cluster that had dealt with all faults, and no new one got in its way. */
+    private boolean hadDealtWithFaults(List<Node> workers, MarkTime sent, long recoveryNanos) {
+        if (!simulatedTime || workers.stream().noneMatch(contacts::coordinates)) {
+            return false;
+        }
+        // The cluster does not show that a failed actor is still waiting for its restart.
+        if (workers.stream().anyMatch(node -> isFeltSince(node, Harm.ACTOR_FAILURE, sent))) {
+            return false;
+        }
+        return unrest.spares(sent.nanos(), recoveryNanos);
     }
 
     /** Returns the time from which a loss can block a request, which may wait in a stash behind an earlier one. */

@@ -107,6 +107,11 @@ public interface TargetSystem extends AutoCloseable {
         return false;
     }
 
+    /** Returns the system's stability since the last call. */
+    default Stability stability() {
+        return Stability.UNKNOWN;
+    }
+
     /** Called at the end of an execution, while its nodes still run, so that the system can add its remarks. */
     default void executionEnded() {}
 

@@ -65,6 +65,7 @@ public final class World {
     final Contacts contacts;
     final Excuses excuses;
     final FailureTracker failures;
+    private final Unrest unrest;
     final StepContext context;
     private final ApplicationLog log = new ApplicationLog();
     private final Network network;
@@ -92,9 +93,10 @@ public final class World {
         marks = new FaultMarks(size(), context, history);
         contacts = new Contacts(nodes.all());
         clients = new ClientHistory(history, marks);
-        excuses = new Excuses(
-                marks, contacts, clients, new Excuses.Conditions(options.timing().simulated(), this::isUnderLoad));
         failures = new FailureTracker(nodes, context, marks);
+        unrest = new Unrest(nodes.all(), marks, failures);
+        excuses = new Excuses(marks, contacts, clients,
+                new Excuses.Conditions(options.timing().simulated(), this::isUnderLoad, unrest));
         network = new Network(options.network(), nodes.all().size(), context::nowNanos, marks);
         pendingEvents = new PendingEvents(options.timing(), size(), network, timers, history, failures, context);
         deliveries = new Deliveries(pendingEvents, context, history, failures);
@@ -143,6 +145,7 @@ public final class World {
         phases.reset();
         failures.clear();
         marks.clear();
+        unrest.clear();
         contacts.clear();
         preemptions.clear();
         census.clear();
@@ -173,6 +176,9 @@ public final class World {
         assert threads().isOwnedByCaller() : "a thread ran without being scheduled";
         assert !(action instanceof Pending pending) || isPending(pending) : "the chosen step is not pending";
         assert !(action instanceof Pending pending) || model().allows(pending) : "the chosen step is not due";
+        if (simulated()) {
+            unrest.sample(system, nowNanos());
+        }
         boolean belongsInSchedule = simulated() ? action instanceof Intervention : phases.isBeforeRecovery();
         history.performed(action, belongsInSchedule);
         if (port.calls().isWanted()) {
@@ -340,8 +346,16 @@ public final class World {
 
     /** Returns true if each of the application's running processes would pass a readiness probe. */
     public boolean isServing() {
-        return nodes().stream().allMatch(
-                node -> node.isServer() || !(node.handle() instanceof NodeProcess process) || process.isServing());
+        return nodes().stream().allMatch(node -> node.isServer() || passesProbe(node));
+    }
+
+    /** See {@link Cluster#isReady}. */
+    boolean isReady(Node node) {
+        return node.up() && !terminated(node) && passesProbe(node);
+    }
+
+    private static boolean passesProbe(Node node) {
+        return !(node.handle() instanceof NodeProcess process) || process.isServing();
     }
 
     /** Returns true if a node is up but its top-level actor has stopped. */

@@ -63,6 +63,11 @@ public final class WorldView implements MonitoredSystem.MonitorView {
     }
 
     @Override
+    public boolean isReady(int node) {
+        return world.isReady(world.nodes().get(node));
+    }
+
+    @Override
     public boolean faultFree() {
         return world.faultFree();
     }

@@ -13,6 +13,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.world.Stability;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
@@ -36,6 +37,7 @@ public final class Bench {
     public Consumer<Node> onStop = node -> {};
     /** Supplies the view of a node's state. */
     public Function<Node, NodeView> view = node -> null;
+    public Stability stability = Stability.UNKNOWN;
 
     public Bench(int nodes, NetworkKind network, Timing timing) {
         List<String> names = new ArrayList<>();
@@ -198,6 +200,11 @@ public final class Bench {
     }
 
     private final class Idle implements TargetSystem {
+        @Override
+        public Stability stability() {
+            return stability;
+        }
+
         @Override
         public void start(Node node) {
             log.add("start " + node + " " + node.incarnation());

@@ -111,6 +111,48 @@ class ExcusesTest {
         assertEquals(excused, isExcused(request()));
     }
 
+    /** Lets time pass in steps of a second, as it does in a system with heartbeats. */
+    private void tick(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            bench.arm("n1", "tick", bench.world.nowNanos() + TimeUnit.SECONDS.toNanos(1));
+            bench.world.endStep();
+            bench.runToEnd();
+        }
+    }
+
+    /** Crashes a member of a cluster, which loses a request. */
+    private void crashMember() {
+        port.contacts().joinsCluster(bench.node("n1"));
+        request("lost");
+        bench.crash("n3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STABLE, 10, true", "STABLE, 30, false", "CHANGING, 200, true", "UNKNOWN, 110, true",
+            "UNKNOWN, 130, false"})
+    void anExcuseEndsWhenTheClusterHasDealtWithTheFault(Stability stability, int seconds, boolean excused) {
+        crashMember();
+        bench.recover("n3");
+        bench.stability = stability;
+        tick(seconds);
+        assertEquals(excused, isExcused(request()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, true", "130, false"})
+    void aLaterFaultExcusesOnlyAReplyThatWasNotOverdue(int seconds, boolean excused) {
+        crashMember();
+        bench.stability = Stability.STABLE;
+        tick(30);
+        int request = request();
+        tick(seconds);
+        assertFalse(isExcused(request), "the cluster has removed n3");
+        bench.crash("n2");
+        bench.stability = Stability.CHANGING;
+        tick(3);
+        assertEquals(excused, isExcused(request));
+    }
+
     @Test
     void aRequestThatAStalledServerClosedUnreadIsExcused() {
         int request = request();

@@ -1,5 +1,7 @@
 package dev.heddle.system.cluster;
 
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.world.Stability;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.jvm.net.TcpNetwork;
@@ -24,6 +26,7 @@ public final class ClusterEnvironment {
     private final List<Node> members;
     private final NodeAddresses addresses;
     private final Discovery discovery;
+    private final StabilityWatch stability = new StabilityWatch(database);
 
     public ClusterEnvironment(Definition scenario, World world, TcpNetwork tcp) {
         this.scenario = scenario;
@@ -67,6 +70,21 @@ public final class ClusterEnvironment {
     /** Lets a {@linkplain #isMember member} without seed nodes look for its cluster. */
     public void discover(ActorProcess process) {
         discovery.discover(process);
+    }
+
+    /** Returns the cluster's stability since the last call. */
+    public Stability stability(Cluster cluster) {
+        Map<String, ClusterView> views = new TreeMap<>();
+        boolean starting = false;
+        for (Node member : members) {
+            ClusterView view = ClusterView.of(cluster, member.index());
+            if (view != null) {
+                views.put(member.name(), view);
+            } else {
+                starting |= member.up();
+            }
+        }
+        return stability.next(views, starting, cluster.nowNanos());
     }
 
     public Definition scenario() {

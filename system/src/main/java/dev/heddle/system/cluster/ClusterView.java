@@ -109,6 +109,17 @@ public final class ClusterView implements ProcessView {
         return members.getClass().getClassLoader();
     }
 
+    /** Returns true if the process has an actor system that belongs to a cluster. */
+    boolean isClustered() {
+        return members.exists();
+    }
+
+    /** Returns true if the members are exactly the named nodes, and all of them are up and reachable. */
+    boolean seesExactly(List<String> nodes) {
+        return members.reachable() == nodes.size() && members.all().size() == nodes.size()
+                && members.voting().containsAll(nodes);
+    }
+
     /** Returns the number of members that are up and reachable. */
     long reachableMembers() {
         return members.reachable();

@@ -86,6 +86,11 @@ public final class Database {
         return mine;
     }
 
+    /** Returns true if a lease of a crashed node has yet to expire. */
+    public boolean hasAbandonedLease(long nowNanos) {
+        return leases.values().stream().anyMatch(lease -> lease.expiresNanos != NEVER && nowNanos < lease.expiresNanos);
+    }
+
     /** Called when a node crashes, so that it no longer renews its leases. */
     public void crashed(String node, long nowNanos) {
         leases.replaceAll((name, lease) -> lease.holder.node.equals(node) && lease.expiresNanos == NEVER

@@ -4,6 +4,7 @@ import dev.heddle.api.Client;
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.event.TimerKind;
+import dev.heddle.harness.world.Stability;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
@@ -198,6 +199,11 @@ public final class ProcessSystem extends ScenarioSystem {
     @Override
     public boolean hasStarted() {
         return servers.areReady();
+    }
+
+    @Override
+    public Stability stability() {
+        return cluster.stability(world.cluster());
     }
 
     @Override

@@ -4,9 +4,11 @@ import dev.heddle.api.Property;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Query;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.support.text.Clause;
@@ -16,12 +18,14 @@ import dev.heddle.system.command.SessionCalls;
 import dev.heddle.system.definition.Definition;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -53,19 +57,19 @@ record Availability(Definition scenario, Duration limit,
     private final class AvailabilityMonitor implements RecoveryPhaseMonitor {
         /** The first command sent with each distinct text. */
         private final Map<String, ClientEvent> commands = new LinkedHashMap<>();
-        /** The commands for which no retry has been answered in this round's recovery phase. */
-        private final Map<String, ClientEvent> unconfirmed = new LinkedHashMap<>();
+        /** The retries of each command in this round's recovery phase, by the command's text. */
+        private final Map<String, Retries> retries = new LinkedHashMap<>();
         /** The texts of the running sessions, by operation. */
         private final Map<Integer, String> openSessions = new HashMap<>();
 
         /** The texts of the sessions whose last run has succeeded, oldest first. */
         private final List<String> servedSessions = new ArrayList<>();
-        /** The command text of each retry, by operation. */
-        private final Map<Integer, String> retries = new HashMap<>();
+        /** The retries that were sent, by operation. If a scenario names its operations, several have the same. */
+        private final Map<Integer, List<ClientEvent>> sent = new HashMap<>();
+        /** The nodes that must serve: those that have been ready since this round's first queries. */
+        private final BitSet required = new BitSet();
         /** The time at which each singleton was last seen running. */
         private final Map<String, Long> singletons = new TreeMap<>();
-        /** The last unacceptable reply to each retried command, keyed by the command's text. */
-        private final Map<String, String> errors = new HashMap<>();
 
         private final RecoveryPhaseMonitor reader =
                 scenario.readBacks == null ? null : (RecoveryPhaseMonitor) scenario.readBacks.newMonitor();
@@ -75,7 +79,7 @@ record Availability(Definition scenario, Duration limit,
         private boolean retrying;
         private int seen;
 
-        /** Checks the singletons once per second. */
+        /** Checks the nodes and the singletons once per second. */
         @Override
         public Violation afterStep(Cluster cluster, int acted) {
             long now = cluster.nowNanos();
@@ -83,6 +87,7 @@ record Availability(Definition scenario, Duration limit,
                 return null;
             }
             checkedNanos = now;
+            excuseAbsentNodes(cluster);
             List<ProcessView> views = IntStream.range(0, cluster.size()).mapToObj(cluster::view)
                     .map(ProcessView.class::cast).toList();
             views.stream().filter(Objects::nonNull).flatMap(view -> view.singletons().stream())
@@ -147,7 +152,7 @@ record Availability(Definition scenario, Duration limit,
                     onSent(event);
                 }
             }
-            assert unconfirmed.size() <= commands.size() : "a command is retried that no client has sent";
+            assert retries.size() == commands.size() : "a command is retried that no client has sent";
         }
 
         private void onSent(ClientEvent event) {
@@ -156,13 +161,24 @@ record Availability(Definition scenario, Duration limit,
                 return;
             }
             if (retrying) {
-                retries.put(event.operation(), event.text());
-            } else if (isOwnCommand(event)) {
-                commands.putIfAbsent(event.text(), event);
-                unconfirmed.putIfAbsent(event.text(), event);
+                onRetry(event);
+            } else if (isOwnCommand(event) && !commands.containsKey(event.text())) {
+                commands.put(event.text(), event);
+                retries.put(event.text(), newRetries(event));
             }
             if (event.begins(ClientEvent.Role.SESSION) && commands.containsKey(event.text())) {
                 openSessions.put(event.operation(), event.text());
+            }
+        }
+
+        private Retries newRetries(ClientEvent command) {
+            return new Retries(scenario.receiversLike(command).stream().map(scenario.nodes()::indexOf).toList());
+        }
+
+        private void onRetry(ClientEvent retry) {
+            if (retries.containsKey(retry.text())) {
+                retries.get(retry.text()).sentTo(retry.node());
+                sent.computeIfAbsent(retry.operation(), operation -> new ArrayList<>()).add(retry);
             }
         }
 
@@ -189,7 +205,7 @@ record Availability(Definition scenario, Duration limit,
             old.removeAll(lastOfClient.values());
             servedSessions.removeAll(old);
             old.forEach(commands::remove);
-            old.forEach(unconfirmed::remove);
+            old.forEach(retries::remove);
             openSessions.values().removeAll(old);
         }
 
@@ -204,25 +220,23 @@ record Availability(Definition scenario, Duration limit,
         }
 
         private void noteRetry(ClientEvent.Replied reply) {
-            String command = retries.get(reply.operation());
-            if (command == null) {
-                return;
-            }
-            if (serves.test(reply)) {
-                unconfirmed.remove(command);
-                confirmed = true;
-            } else {
-                errors.put(command, reply.text());
+            // The reply may come from a node to which the receiver has forwarded the command.
+            for (ClientEvent retry : sent.getOrDefault(reply.operation(), List.of())) {
+                if (serves.test(reply)) {
+                    retries.get(retry.text()).servedBy(retry.node());
+                    confirmed = true;
+                } else {
+                    retries.get(retry.text()).refusedBy(retry.node(), reply.reply());
+                }
             }
         }
 
         @Override
         public void nextRound(Cluster cluster) {
             readNewEvents(cluster);
-            unconfirmed.clear();
-            unconfirmed.putAll(commands);
-            retries.clear();
-            errors.clear();
+            retries.replaceAll((text, old) -> new Retries(old.receivers));
+            sent.clear();
+            required.clear();
             retrying = false;
             if (reader != null) {
                 reader.nextRound(cluster);
@@ -240,12 +254,54 @@ record Availability(Definition scenario, Duration limit,
             if (!retrying && !servedSessions.isEmpty()) {
                 forgetOldSessions();
             }
-            List<Query> queries = unconfirmed.values().stream().map(command -> new Query(command.client(),
-                    scenario.receiversLike(command), command.text())).toList();
-            retrying = true;
+            if (!retrying) {
+                required.set(0, cluster.size());
+                retrying = true;
+            }
+            excuseAbsentNodes(cluster);
             // A retry could mask a lost write, so all acknowledged commands are read back first.
             List<Query> reads = reader == null ? List.of() : reader.queries(cluster);
-            return reads.isEmpty() ? queries : reads;
+            if (!reads.isEmpty()) {
+                return reads;
+            }
+            List<Query> queries = new ArrayList<>();
+            retries.forEach((text, ofCommand) -> nodesToAsk(ofCommand, cluster).forEach(
+                    node -> queries.add(new Query(commands.get(text).client(), List.of(cluster.name(node)), text))));
+            return queries;
+        }
+
+        private List<Integer> nodesToAsk(Retries ofCommand, Cluster cluster) {
+            if (ofCommand.isServed()) {
+                return laggards(ofCommand);
+            }
+            List<Integer> ready = ofCommand.receivers.stream().filter(cluster::isReady).toList();
+            return ready.isEmpty() ? ofCommand.receivers : ready;
+        }
+
+        /** Returns the nodes that have yet to serve a command. */
+        private List<Integer> laggards(Retries ofCommand) {
+            return ofCommand.receivers.stream().filter(node -> required.get(node) && !ofCommand.isSatisfiedWith(node))
+                    .toList();
+        }
+
+        /** Excuses a node for the rest of the round, because it may not have the time to serve after its return. */
+        private void excuseAbsentNodes(Cluster cluster) {
+            for (int node : required.stream().toArray()) {
+                required.set(node, cluster.isReady(node) && !isRemoved(node, cluster));
+            }
+        }
+
+        /** Returns true if a node takes itself for a member, but none of the other members does. */
+        private boolean isRemoved(int node, Cluster cluster) {
+            int[] others = IntStream.range(0, cluster.size())
+                    .filter(other -> other != node && seesAsUp(cluster, other, other)).toArray();
+            return others.length > 0 && seesAsUp(cluster, node, node)
+                    && IntStream.of(others).noneMatch(other -> seesAsUp(cluster, other, node));
+        }
+
+        private boolean seesAsUp(Cluster cluster, int observer, int node) {
+            return scenario.hasProcesses() && cluster.view(observer) instanceof ProcessView view
+                    && view.isUp(cluster.name(node));
         }
 
         @Override
@@ -254,7 +310,7 @@ record Availability(Definition scenario, Duration limit,
                 return false;
             }
             readNewEvents(cluster);
-            return !unconfirmed.isEmpty();
+            return retries.values().stream().anyMatch(open -> !open.isServed() || !laggards(open).isEmpty());
         }
 
         /** Returns true, because this property sends further commands itself. */
@@ -266,13 +322,25 @@ record Availability(Definition scenario, Duration limit,
         @Override
         public Violation unmet(Cluster cluster) {
             readNewEvents(cluster);
-            return unconfirmed.values().stream().filter(command -> retries.containsValue(command.text()))
-                    .findFirst()
-                    .map(command -> Violation.of(id(), List.of(), describe(command, cluster))).orElse(null);
+            excuseAbsentNodes(cluster);
+            for (ClientEvent command : commands.values()) {
+                Retries ofCommand = retries.get(command.text());
+                if (ofCommand.wasSent() && !ofCommand.isServed()) {
+                    return Violation.of(id(), List.of(), describeUnserved(command, cluster));
+                }
+            }
+            for (Map.Entry<String, Retries> command : retries.entrySet()) {
+                Retries ofCommand = command.getValue();
+                Optional<Integer> stuck = laggards(ofCommand).stream().filter(ofCommand::wasSentTo).findFirst();
+                if (stuck.isPresent()) {
+                    return stuck(stuck.get(), command.getKey(), cluster);
+                }
+            }
+            return null;
         }
 
-        private Clause describe(ClientEvent command, Cluster cluster) {
-            String error = errors.get(command.text());
+        private Clause describeUnserved(ClientEvent command, Cluster cluster) {
+            String error = retries.get(command.text()).lastRefusal().map(Reply::text).orElse(null);
             if (command.begins(ClientEvent.Role.SESSION)) {
                 return Clause.of("a session of %s did not succeed after faults stopped; %s",
                         cluster.name(command.node()),
@@ -280,6 +348,17 @@ record Availability(Definition scenario, Duration limit,
             }
             return error == null ? Clause.of("no node replied to %s after faults stopped", command.text())
                     : Clause.of("no node served %s after faults stopped; the last reply was %s", command.text(), error);
+        }
+
+        private Violation stuck(int node, String command, Cluster cluster) {
+            Retries ofCommand = retries.get(command);
+            Clause reply = ofCommand.refusalOf(node).map(last -> Clause.of("its last reply was %s", last.text()))
+                    .orElse(Clause.of("it sent no reply"));
+            Clause rest = Clause.of("did not serve %s after faults stopped; %s", command, reply);
+            // The nodes are no evidence, because the same bug can hit any of them.
+            String detail = "unlike " + cluster.name(ofCommand.server()) + ", " + cluster.name(node) + " "
+                    + rest.words();
+            return new Violation(id(), List.of(cluster.name(node)), "node", detail).with(Evidence.in(rest));
         }
     }
 }

@@ -9,10 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.api.Scenario;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.world.Stability;
 import dev.heddle.system.ScriptedCluster;
+import dev.heddle.system.journal.Database;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the invariants that read the members, singletons and downing decisions of a {@link ClusterView}. */
 class ClusterInvariantsTest {
@@ -55,6 +60,39 @@ class ClusterInvariantsTest {
         var running = new ClusterView.Running(List.of(actors), dataCenter, List::of);
         cluster.show(node, new ClusterView(ALL_UP, running, null, false));
         return oneSingleton.afterStep(cluster, node);
+    }
+
+    private static Map<String, ClusterView> allUpWith(UniqueActor... actorsOfFirst) {
+        var running = new ClusterView.Running(List.of(actorsOfFirst), "east", List::of);
+        return Map.of("n1", new ClusterView(ALL_UP, running, null, false), "n2", view(ALL_UP, null), "n3",
+                view(ALL_UP, null));
+    }
+
+    @Test
+    void aClusterIsStableOnlyIfItsMembersAreTheRunningNodes() {
+        StabilityWatch watch = new StabilityWatch(new Database());
+        assertEquals(Stability.UNKNOWN, watch.next(Map.of(), true, 0));
+        assertEquals(Stability.STABLE, watch.next(allUpWith(), false, 0));
+        assertEquals(Stability.CHANGING, watch.next(allUpWith(), true, 0));
+        assertEquals(Stability.CHANGING, watch.next(Map.of("n1", view(ALL_UP, null)), false, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ENTITY, STABLE", "SINGLETON, CHANGING"})
+    void aClusterChangesWhenAnActorStopsAndWhileASingletonIsMissing(UniqueActor.Kind kind, Stability later) {
+        StabilityWatch watch = new StabilityWatch(new Database());
+        assertEquals(Stability.STABLE, watch.next(allUpWith(new UniqueActor(kind, "job")), false, 0));
+        assertEquals(Stability.CHANGING, watch.next(allUpWith(), false, 0));
+        assertEquals(later, watch.next(allUpWith(), false, 0));
+    }
+
+    @Test
+    void aClusterChangesUntilTheLeaseOfACrashedNodeHasExpired() {
+        Database database = new Database();
+        database.acquire("shard", new Database.Holder("owner", "n4", 100), 0);
+        database.crashed("n4", 0);
+        assertEquals(Stability.CHANGING, new StabilityWatch(database).next(allUpWith(), false, 99));
+        assertEquals(Stability.STABLE, new StabilityWatch(database).next(allUpWith(), false, 100));
     }
 
     private void observeFault() {

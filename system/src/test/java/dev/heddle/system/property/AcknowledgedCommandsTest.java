@@ -34,7 +34,7 @@ class AcknowledgedCommandsTest {
     }
 
     private List<String> queriesOf(Monitor asking) {
-        return asking.queries(cluster).stream().map(Query::text).toList();
+        return asking.queries(cluster).stream().map(Query::text).distinct().toList();
     }
 
     private ClientEvent query() {

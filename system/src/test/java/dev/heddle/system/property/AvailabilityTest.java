@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
 import dev.heddle.harness.inject.command.Workload;
@@ -19,12 +20,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AvailabilityTest {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final ScriptedCluster cluster = new ScriptedCluster(Scenario.processes(3, () -> {})
-            .clientsSend(random -> "buy").check(Property.staysAvailable(LIMIT, reply -> !reply.equals("busy"))));
+            .clientsSend(random -> "buy").check(Property.staysAvailable(LIMIT, "ok"::equals)));
     private final Monitor monitor = cluster.monitor("available");
 
     /** A cluster member that is up, and runs these singletons. */
@@ -38,12 +41,43 @@ class AvailabilityTest {
         public void fields(BiConsumer<String, Object> field) {}
     }
 
+    /** A process that sees these nodes as up. */
+    private record Sees(List<String> members) implements ProcessView {
+        @Override
+        public boolean isUp(String node) {
+            return members.contains(node);
+        }
+
+        @Override
+        public void fields(BiConsumer<String, Object> field) {}
+    }
+
     private List<String> retries() {
-        return monitor.queries(cluster).stream().map(Query::text).toList();
+        return monitor.queries(cluster).stream().map(Query::text).distinct().toList();
     }
 
     private ClientEvent retry() {
         return cluster.send(monitor.queries(cluster).get(0));
+    }
+
+    /** Sends a round of retries, and gives the replies in the order of the nodes. A dash stands for no reply. */
+    private void retryAll(String... replies) {
+        for (Query query : monitor.queries(cluster)) {
+            ClientEvent retry = cluster.send(query);
+            String reply = replies[retry.node()];
+            if (reply.matches("[0-9]+")) {
+                int status = Integer.parseInt(reply);
+                cluster.receive(retry, cluster.scenario.clientCommands().reply(new HttpReply(status, ""), status >= 500));
+            } else if (reply.endsWith("Exception")) {
+                cluster.replyWithError(retry, reply);
+            } else if (!reply.equals("-")) {
+                cluster.reply(retry, reply);
+            }
+        }
+    }
+
+    private List<String> askedNodes() {
+        return monitor.queries(cluster).stream().flatMap(query -> query.nodes().stream()).toList();
     }
 
     private Violation after(int seconds) {
@@ -78,13 +112,79 @@ class AvailabilityTest {
     @Test
     void aServedRetrySatisfiesThePropertyOnlyForItsRound() {
         cluster.send(0, "buy");
-        cluster.reply(retry(), "ok");
+        retryAll("ok", "ok", "ok");
         assertFalse(monitor.awaits(cluster));
         assertNull(monitor.atEnd(cluster, true));
         assertTrue(monitor.judged());
 
         monitor.nextRound(cluster);
         assertEquals(List.of("buy"), retries());
+    }
+
+    @Test
+    void aStuckNodeIsAskedAgainAndThenNamed() {
+        cluster.send(0, "buy");
+        retryAll("ok", "-", "ok");
+        assertTrue(monitor.awaits(cluster));
+        assertEquals(List.of("n2"), askedNodes());
+        assertEquals("unlike n1, n2 did not serve buy after faults stopped; it sent no reply",
+                monitor.atEnd(cluster, true).detail());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ok ok 307                                   | true
+            ok ok NotLeader                             | true
+            ok NotLeaderException NotLeaderException    | true
+            ok busy busy                                | true
+            ok 503 503                                  | true
+            ok ok busy                                  | false
+            ok ok 503                                   | false
+            ok 500 500                                  | false
+            ok AskTimeoutException AskTimeoutException  | false
+            ok NotLeader -                              | false
+            307 NotLeader NotLeader                     | false
+            """)
+    void aRefusalCountsOnlyIfItLeavesTheCommandToANodeThatServes(String replies, boolean holds) {
+        cluster.send(0, "buy");
+        retryAll(replies.split(" "));
+        assertEquals(holds, !monitor.awaits(cluster));
+        assertEquals(holds, monitor.atEnd(cluster, true) == null);
+    }
+
+    @Test
+    void aNodeThatIsNotReadyIsNotAsked() {
+        cluster.send(0, "buy");
+        cluster.withdraw(1);
+        assertEquals(List.of("n1", "n3"), askedNodes());
+        retryAll("ok", "-", "ok");
+        assertFalse(monitor.awaits(cluster));
+    }
+
+    @Test
+    void aNodeThatLeavesAfterItWasAskedIsExcused() {
+        cluster.send(0, "buy");
+        retryAll("ok", "-", "ok");
+        cluster.withdraw(1);
+        assertNull(monitor.atEnd(cluster, true));
+    }
+
+    @Test
+    void aNodeThatTheOthersHaveRemovedIsExcused() {
+        cluster.send(0, "buy");
+        cluster.show(0, new Sees(List.of("n1", "n3")));
+        cluster.show(1, new Sees(List.of("n1", "n2", "n3")));
+        cluster.show(2, new Sees(List.of("n1", "n3")));
+        retryAll("ok", "-", "ok");
+        assertNull(monitor.atEnd(cluster, true));
+    }
+
+    @Test
+    void someNodeMustServeEvenIfNoneIsReady() {
+        cluster.send(0, "buy");
+        List.of(0, 1, 2).forEach(cluster::withdraw);
+        retryAll("-", "-", "-");
+        assertNotNull(monitor.atEnd(cluster, true));
     }
 
     @Test

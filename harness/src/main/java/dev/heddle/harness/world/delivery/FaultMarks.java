@@ -135,6 +135,14 @@ public final class FaultMarks {
         return latest[node.index()][harm.ordinal()];
     }
 
+    /** Returns the last time at which a node is known to have suffered any harm, or -1. */
+    public long latestNanos(Node node) {
+        if (!isMarked(node)) {
+            return MarkTime.NEVER.nanos();
+        }
+        return Arrays.stream(Harm.values()).mapToLong(harm -> latest(node, harm).nanos()).max().orElseThrow();
+    }
+
     /**
      * Records an effect of a fault that ends by itself, and that the application cannot shorten, such as the pause
      * before a restart. The deadlines of a recovery phase start after it.
