@@ -516,6 +516,7 @@
         <module>checks/benchmarks</module>
         <module>checks/scoreboard</module>
         <module>checks/cluster-defects</module>
+        <module>checks/correct-clusters</module>
       </modules>
     </profile>
     <!-- Some tests read /proc, or compare the simulation with the real system, and the simulation follows Linux. -->

@@ -9,9 +9,11 @@ conformance      landing  the conformance suite, and Testcontainers
 end-to-end       landing  the command line on two JDKs, the scripts, and the quick rows of the scoreboard
 pages            landing  the documentation, and the report in a browser
 builds           landing  sbt and Gradle builds, among them Play and specs2
+correct-clusters landing  the default search of three correct clustered applications, with three seeds
 slow             nightly  the slowest long tests of the product
 saved-schedules  nightly  the product's tests with the tag nightly, which mostly explain saved schedules
 pekko            nightly  the adapter's long tests on Pekko
+more-clusters    nightly  the default search of nine more correct clustered applications
 kafka            nightly  the Kafka broker, and the order service
 examples         nightly  the long tests of the other examples
 libraries        nightly  the other tests in checks/: drivers, pools, caches and HTTP clients
@@ -111,7 +113,28 @@ job_builds() {
     run_builds "${LANDING_BUILDS[@]}"
 }
 
+job_correct_clusters() {
+    search_correct_clusters landing
+}
+
+search_correct_clusters() { # a group of checks/correct-clusters/run
+    local program programs seed commands=()
+    build
+    step "the searches"
+    programs=$(checks/correct-clusters/run --list "$1")
+    for program in $programs; do
+        for seed in 1 2 3; do
+            commands+=("checks/correct-clusters/run '$program' $seed")
+        done
+    done
+    in_parallel "${commands[@]}"
+}
+
 # ---- the other jobs ----
+
+job_more_clusters() {
+    search_correct_clusters nightly
+}
 
 job_slow() {
     build

@@ -1,0 +1,2 @@
+/** Ordinary clustered applications without bugs, whose searches must pass. */
+package dev.heddle.examples.correct;
