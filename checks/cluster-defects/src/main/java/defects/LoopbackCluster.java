@@ -65,6 +65,13 @@ final class LoopbackCluster {
 
     /** Starts a node, has it join another node or itself, and waits until it is up. */
     void start(int node, int seed) throws Exception {
+        join(node, seed);
+        await(() -> Cluster.get(node(node)).selfMember().status() == MemberStatus.up());
+        note("n" + node + " is up");
+    }
+
+    /** Starts a node, and has it ask another node or itself to admit it. */
+    void join(int node, int seed) {
         ActorSystem system = ActorSystem.create(NAME, ConfigFactory.parseString(config)
                 .withFallback(ConfigFactory.parseString("pekko.remote.artery.canonical.port = " + (BASE_PORT + node)))
                 .withFallback(ConfigFactory.load()));
@@ -72,8 +79,6 @@ final class LoopbackCluster {
         system.registerOnTermination(() -> note("n" + node + " has ended"));
         application.accept(system);
         Cluster.get(system).join(address(seed));
-        await(() -> Cluster.get(system).selfMember().status() == MemberStatus.up());
-        note("n" + node + " is up");
     }
 
     /** Starts the nodes in order, so that n1 is the oldest, and gives them time to learn about each other. */
@@ -88,6 +93,11 @@ final class LoopbackCluster {
     long membersUp(int node) {
         return StreamSupport.stream(Cluster.get(node(node)).state().getMembers().spliterator(), false)
                 .filter(member -> member.status() == MemberStatus.up()).count();
+    }
+
+    /** Returns the number of members that a node knows, with any status. */
+    int members(int node) {
+        return Cluster.get(node(node)).state().members().size();
     }
 
     boolean hasEnded(int node) {
