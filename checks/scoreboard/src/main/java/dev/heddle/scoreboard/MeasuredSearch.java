@@ -6,6 +6,7 @@ import dev.heddle.scoreboard.Score.Result;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,12 +28,14 @@ import java.util.stream.Stream;
 record MeasuredSearch(Path root, Path checkout, Path out) {
     private static final long POLL_MILLIS = 50;
     private static final String VIOLATION = "violation: ";
+    private static final String COMMENT = "# ";
+    private static final String KNOWN_DEFECT = "known defect ";
     private static final List<Integer> EXITS_WITH_FAILURE = List.of(10, 130);
 
     /** @param interrupts false to let Heddle verify and explain its failure, which can take minutes */
     Score run(BugRow row, int seed, boolean interrupts) throws IOException, InterruptedException {
         Process process = start(row.command(), seed);
-        double cpuSeconds = cpuSecondsToFailure(process);
+        double cpuSeconds = cpuSecondsToFailure(row, process);
         while (!process.waitFor(4 * POLL_MILLIS, TimeUnit.MILLISECONDS)) {
             // Heddle responds to an interrupt immediately while it waits for the JVM that verifies the failure.
             if (interrupts && process.children().findAny().isPresent()) {
@@ -40,18 +43,18 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
             }
         }
         String json = Files.readString(out.resolve("result.json"));
-        return new Score(row.name(), seed, counts(row, process.exitValue(), json, signature()), cpuSeconds);
+        return new Score(row.name(), seed, counts(row, process.exitValue(), json, signature(row)), cpuSeconds);
     }
 
     /**
      * Waits until the process saves a failure or exits. Returns the CPU time that it and its descendants have used by
      * then.
      */
-    private double cpuSecondsToFailure(Process process) throws IOException, InterruptedException {
+    private double cpuSecondsToFailure(BugRow row, Process process) throws IOException, InterruptedException {
         Map<Long, Duration> cpuByProcess = new HashMap<>();
         boolean searching = true;
         for (int poll = 1; searching; poll++) {
-            searching = !process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) && schedule().isEmpty();
+            searching = !process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) && signature(row).isEmpty();
             // Listing the descendants scans all processes on the machine, so it is not done on every poll.
             Stream<ProcessHandle> descendants = !searching || poll % 20 == 0 ? process.descendants() : Stream.empty();
             Stream.concat(Stream.of(process.toHandle()), descendants)
@@ -73,19 +76,29 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
                 .start();
     }
 
-    private Optional<Path> schedule() throws IOException {
+    /** Returns the signature of the first saved schedule. Known defects count only in their own rows. */
+    private Optional<String> signature(BugRow row) throws IOException {
         try (Stream<Path> files = Files.walk(out)) {
-            return files.filter(file -> file.toString().endsWith(".schedule")).sorted().findFirst();
-        } catch (UncheckedIOException renamedMeanwhile) {
+            for (Path file : files.filter(one -> one.toString().endsWith(".schedule")).sorted().toList()) {
+                String signature = signatureIn(Files.readAllLines(file));
+                if (!signature.startsWith(KNOWN_DEFECT) || row.isShownBy(signature)) {
+                    return Optional.of(signature);
+                }
+            }
+            return Optional.empty();
+        } catch (UncheckedIOException | NoSuchFileException renamedMeanwhile) {
             return Optional.empty();
         }
     }
 
-    private Optional<String> signature() throws IOException {
-        Optional<Path> schedule = schedule();
-        return schedule.isEmpty() ? Optional.empty()
-                : Files.readAllLines(schedule.get()).stream().filter(line -> line.startsWith(VIOLATION))
-                        .map(line -> line.substring(VIOLATION.length())).findFirst();
+    private static String signatureIn(List<String> schedule) {
+        return textAfter(COMMENT + KNOWN_DEFECT, schedule).map(KNOWN_DEFECT::concat)
+                .or(() -> textAfter(VIOLATION, schedule)).orElse("");
+    }
+
+    private static Optional<String> textAfter(String prefix, List<String> lines) {
+        return lines.stream().filter(line -> line.startsWith(prefix)).map(line -> line.substring(prefix.length()))
+                .findFirst();
     }
 
     /**
@@ -99,9 +112,10 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
         if (work.get("tests") instanceof List<?> tests) {
             work = tests.size() == 1 ? (Map<?, ?>) tests.get(0) : Map.of();
         }
-        if (work.get("warnings") instanceof List<?> warnings && !warnings.isEmpty()) {
+        Optional<Map<?, ?>> warning = firstWarning(row, work);
+        if (warning.isPresent()) {
             // A warning counts as a failure, although the exit code is 0.
-            Number first = (Number) ((Map<?, ?>) warnings.get(0)).get("execution");
+            Number first = (Number) warning.get().get("execution");
             return new Counts(signature.filter(row::isShownBy).isPresent() ? Result.FOUND : Result.WRONG,
                     first.longValue() + 1, 0);
         }
@@ -111,6 +125,13 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
         return new Counts(result(row, exit, signature),
                 work.get("execution") instanceof Number first ? first.longValue() + 1 : executions.longValue(),
                 work.get("deliveries") instanceof Number steps ? steps.longValue() : 0);
+    }
+
+    private static Optional<Map<?, ?>> firstWarning(BugRow row, Map<?, ?> work) {
+        List<?> warnings = work.get("warnings") instanceof List<?> listed ? listed : List.of();
+        return warnings.stream().<Map<?, ?>>map(warning -> (Map<?, ?>) warning)
+                .filter(warning -> !(warning.get("knownDefect") instanceof String id) || row.isShownBy(KNOWN_DEFECT + id))
+                .findFirst();
     }
 
     private static Result result(BugRow row, int exit, Optional<String> signature) {

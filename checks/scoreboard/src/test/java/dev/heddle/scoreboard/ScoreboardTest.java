@@ -97,6 +97,13 @@ class ScoreboardTest {
     }
 
     @Test
+    void aKnownDefectDoesNotCountInAnotherRow() throws IOException {
+        String json = "{\"executions\":9,\"warnings\":[{\"execution\":4,\"knownDefect\":\"two-crashes\"}]}";
+        assertEquals(new Counts(Result.MISSED, 9, 0),
+                MeasuredSearch.counts(TABLE.rows().get(0), 0, json, Optional.empty()));
+    }
+
+    @Test
     void renewedFileKeepsItsCommentsAndLosesObsoleteRows(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("scores"), "# why\nbug 1 missed 9 9 9\ngone 1 found 1 1 1\n");
         Score renewed = Score.parse("bug 1 found 2 30 4.5");

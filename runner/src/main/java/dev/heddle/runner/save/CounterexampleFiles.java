@@ -39,9 +39,9 @@ public final class CounterexampleFiles {
     }
 
     private Saved write(FailingExecution failing, String name) {
-        String text = ScheduleFormat.write(
-                failing.schedule(), ScheduleOrigin.FOUND,
-                List.of(summary(failing), "execution " + failing.execution()));
+        List<String> comments = new ArrayList<>(List.of(summary(failing), "execution " + failing.execution()));
+        failing.outcome().defect().ifPresent(defect -> comments.add(defect.signature()));
+        String text = ScheduleFormat.write(failing.schedule(), ScheduleOrigin.FOUND, comments);
         return new Saved(failing, files.saveSchedule(name, text));
     }
 
