@@ -1,6 +1,7 @@
 package dev.heddle.harness.toy;
 
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
@@ -39,6 +40,11 @@ final class ToySystem implements TargetSystem {
     @Override
     public NodeView view(Node node) {
         return (ToyNode) node.handle();
+    }
+
+    @Override
+    public Violation attribute(Violation violation) {
+        return violation.detail().contains(ToyTarget.DEFECT.id()) ? violation.causedBy(ToyTarget.DEFECT) : violation;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.NetworkKind;
@@ -29,6 +30,9 @@ import java.util.stream.IntStream;
 public record ToyTarget(
         List<String> nodes, Bug bug, BiConsumer<World, Node> onStart, Supplier<String> claimSuffix,
         Preferences preferences, int recoveryMillis) implements Target {
+    /** The cause of each violation whose detail contains this defect's id. */
+    public static final KnownDefect DEFECT = new KnownDefect("toy-defect", "the toy broke", "mend it", "toys.md");
+
     public static ToyTarget of(int nodes, Bug bug) {
         List<String> names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList();
         return new ToyTarget(names, bug, (port, node) -> {}, () -> "", Preferences.DEFAULT, 0);

@@ -143,10 +143,13 @@ class ClusterTest {
         ExplanationFile.check(finds("sold-once violated", () -> seats(Seat::inMemory)));
     }
 
-    /** This is a defect of Pekko itself; see docs/upstream/pekko-stale-reachability.md. */
+    /** This is a known defect of Pekko itself, and so only a warning; see docs/upstream/pekko-stale-reachability.md. */
     @Test
     void findsTwoJobsIfAPartitionFollowsABrokenLink() {
-        String explanation = finds("one-singleton violated", ClusterTest::job).getMessage();
+        String explanation = assertThrows(AssertionError.class, () -> Heddle.settings().failOnWarnings()
+                .minimizeTime(Duration.ofSeconds(5)).fuzz(ClusterTest::job)).getMessage();
+        assertTrue(explanation.contains("one-singleton violated"), explanation);
+        assertTrue(explanation.contains("known defect second-failure"), explanation);
         assertTrue(explanation.contains("DownIndirectlyConnected"), explanation);
     }
 

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +27,8 @@ class ClusterTargetTest {
     /** The opening, the events of the schedule with the cluster's reactions and their context, and the conclusions. */
     private static final int MAX_LINES = 30;
     private static final Path SCHEDULES = Path.of("../../examples/cluster/schedules");
+    private static final Path RECOMMENDED = Path.of("../../checks/scoreboard/resolver.conf");
+    private static final Pattern KNOWN_DEFECT = Pattern.compile("\"knownDefect\": ?\"([a-z-]+)\"");
 
     @TempDir
     private Path directory;
@@ -60,6 +64,48 @@ class ClusterTargetTest {
         List<String> explanation = checkedExplanation(SCHEDULES.resolve(defect + ".schedule"));
         assertTrue(explanation.size() <= MAX_LINES && explanation.toString().matches(".*" + decision + ".*"),
                 explanation.toString());
+    }
+
+    /** Each row of the table in docs/reference/clusters.md. One JVM replays them all, as its start takes longest. */
+    @Test
+    void eachKnownDefectIsRecognizedInItsSchedule() {
+        List<String> defects = List.of("second-failure", "two-crashes", "rolling-update", "new-member",
+                "stays-joining", "lost-majority", "long-pause");
+        Stream<String> files = defects.stream().map(defect -> SCHEDULES.resolve(defect + ".schedule").toString());
+
+        CliRun run = distribution(Stream.concat(Stream.of("replay", "--json"), files).toArray(String[]::new));
+
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertEquals(defects, KNOWN_DEFECT.matcher(run.out()).results().map(found -> found.group(1)).toList());
+    }
+
+    @Test
+    void whatTheUserCanAvoidIsNoKnownDefect() throws IOException {
+        Path impatient = Files.writeString(directory.resolve("impatient.schedule"),
+                Files.readString(SCHEDULES.resolve("long-pause.schedule"))
+                        .replace("Provider\"", "Provider\",akka.cluster.split-brain-resolver.stable-after=5s"));
+
+        CliRun run =
+                distribution("replay", "--json", SCHEDULES.resolve("seed-node.schedule").toString(), "" + impatient);
+
+        assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
+        assertFalse(KNOWN_DEFECT.matcher(run.out()).find(), run.out());
+        assertTrue(run.out().contains("use Cluster Bootstrap") && run.out().contains("at least 7s"), run.out());
+    }
+
+    @Test
+    void aKnownDefectIsAWarningUnlessWarningsFail() {
+        List<String> search = List.of("fuzz", "cluster", "--nodes", "3", "--config", RECOMMENDED.toString(),
+                "--seed", "1", "--executions", "30", "--no-minimize", "--out", directory.toString());
+
+        CliRun passing = distribution(search.toArray(String[]::new));
+        CliRun failing =
+                distribution(Stream.concat(search.stream(), Stream.of("--fail-on-warnings")).toArray(String[]::new));
+
+        assertEquals(ExitCode.OK, passing.exit(), passing.toString());
+        assertTrue(passing.toString().contains("known defect second-failure"), passing.toString());
+        assertTrue(passing.out().contains("no violation: 30 executions"), passing.out());
+        assertEquals(ExitCode.VIOLATION, failing.exit(), failing.toString());
     }
 
     private static List<String> checkedExplanation(Path schedule) {

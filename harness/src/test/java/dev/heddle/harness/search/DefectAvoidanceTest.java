@@ -1,0 +1,69 @@
+package dev.heddle.harness.search;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.inject.fault.Crash;
+import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.toy.Bug;
+import dev.heddle.harness.toy.ToyTarget;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DefectAvoidanceTest {
+    private static final FuzzSettings SETTINGS = ToyTarget.of(3, Bug.NONE).settings(NetworkKind.FIFO);
+    private static final int EXECUTIONS = 300;
+
+    private final DefectAvoidance avoidance = new DefectAvoidance(true);
+
+    @Test
+    void changesNothingUntilAnExecutionIsLost() {
+        assertEquals(0, countLost(planned -> false));
+        assertEquals(new PlannedExecution(new NumberedExecution(1, EXECUTIONS), SETTINGS, ""), firstFor(EXECUTIONS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 5, 9})
+    void losesAtMostATenthToADefectThatNeedsTwoFaults(int period) {
+        int lost = countLost(planned -> !planned.execution().cautious() && planned.execution().number() % period == 0);
+        assertTrue(lost > 0 && lost <= EXECUTIONS / 10, lost + " were lost");
+    }
+
+    @Test
+    void losesAtMostATenthToADefectThatOneFaultCauses() {
+        int lost = countLost(planned -> planned.settings().faults().contains(Crash.KIND));
+        assertTrue(lost <= EXECUTIONS / 10, lost + " were lost");
+        assertTrue(firstFor(EXECUTIONS).settings().faults().size() >= SETTINGS.faults().size() - 1);
+    }
+
+    @Test
+    void anExecutionDoesNotDependOnThoseOfItsOwnPeriod() {
+        PlannedExecution before = firstFor(15);
+        for (long number = 8; number < 15; number++) {
+            avoidance.lost(new NumberedExecution(1, number), Set.of());
+        }
+        assertEquals(before, firstFor(15));
+    }
+
+    private PlannedExecution firstFor(long number) {
+        return avoidance.plan(1, number, SETTINGS).get(0);
+    }
+
+    private int countLost(Predicate<PlannedExecution> meetsDefect) {
+        int lost = 0;
+        for (long number = 0; number < EXECUTIONS; number++) {
+            List<PlannedExecution> attempts = avoidance.plan(1, number, SETTINGS);
+            List<PlannedExecution> failed = attempts.stream().takeWhile(meetsDefect).toList();
+            failed.forEach(planned -> avoidance.lost(planned.execution(), Set.of(Crash.KIND.id())));
+            avoidance.counted(attempts.get(failed.size()).execution());
+            lost += failed.size();
+        }
+        return lost;
+    }
+}

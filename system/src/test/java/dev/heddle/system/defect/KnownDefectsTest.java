@@ -1,0 +1,213 @@
+package dev.heddle.system.defect;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.harness.invariant.KnownDefect;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.world.delivery.Stall;
+import dev.heddle.system.defect.Membership.Standing;
+import dev.heddle.system.defect.ResolverDecision.Report;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Each defect is recognized by its mechanism, and a history with only its symptom stays a failure. */
+class KnownDefectsTest {
+    private static final String NONE = "none";
+
+    private long nowNanos;
+    private final ClusterHistory history = new ClusterHistory(() -> nowNanos);
+    private final List<FakeMember> members = new ArrayList<>();
+
+    private final class FakeMember implements MemberHistory.Probe {
+        final List<Stall> stalls = new ArrayList<>();
+        final MemberHistory life;
+        Membership membership = new Membership(Standing.UP, Set.of(1L, 2L, 3L));
+
+        FakeMember(long uid, Duration stableAfter) {
+            life = new MemberHistory(new MemberHistory.Identity("n" + uid, "shop", uid),
+                    new MemberHistory.Timeouts(stableAfter, stableAfter), this);
+            history.add(life);
+        }
+
+        @Override
+        public Membership membership() {
+            return membership;
+        }
+
+        @Override
+        public List<Stall> stalls() {
+            return stalls;
+        }
+    }
+
+    @Test
+    void staleReportsThatKeepBothSidesRunning() {
+        start(3, 20);
+        downOnStaleReports();
+        pass(19);
+        assertEquals(NONE, defect());
+        pass(1);
+        assertEquals("second-failure", defect());
+    }
+
+    @Test
+    void staleReportsAreHarmlessIfTheOtherSideStops() {
+        start(3, 20);
+        downOnStaleReports();
+        pass(5);
+        member(1).life.left(nowNanos);
+        member(2).life.exited(nowNanos);
+        pass(60);
+        assertEquals(NONE, defect());
+    }
+
+    @Test
+    void aSplitWithAnUnknownMechanismIsAFailure() {
+        start(3, 20);
+        decide(3, false, Set.of(1L, 2L), new Report(3, 1), new Report(3, 2));
+        pass(60);
+        assertEquals(NONE, defect());
+    }
+
+    @Test
+    void aShortStableAfterMakesADefectTheUsers() {
+        start(3, 5);
+        downOnStaleReports();
+        pass(60);
+        assertEquals(NONE, defect());
+        assertTrue(attributed().advice().contains("stable-after to at least 7s"), attributed().advice());
+    }
+
+    @Test
+    void aStaleReportThatDownsTheMajority() {
+        start(5, 20);
+        decide(3, true, Set.of(1L, 2L, 3L, 4L, 5L), new Report(2, 1), new Report(3, 1), new Report(3, 2),
+                new Report(4, 2), new Report(5, 2));
+        assertEquals("two-crashes", defect());
+    }
+
+    @Test
+    void downingAllBecauseOfALinkThatIsReallyBrokenIsAFailure() {
+        start(5, 20);
+        decide(3, true, Set.of(1L, 2L, 3L, 4L, 5L), new Report(2, 1), new Report(1, 2));
+        assertEquals(NONE, defect());
+    }
+
+    @Test
+    void aHandoverThatTheOwnerHasNotConfirmed() {
+        start(3, 20);
+        startSingleton(2, new SingletonStart.OtherReason());
+        startSingleton(3, new SingletonStart.HandedOver("n2"));
+        assertEquals(NONE, defect());
+        startSingleton(1, new SingletonStart.HandedOver("n2"));
+        assertEquals("rolling-update", defect());
+    }
+
+    @Test
+    void aNewMemberThatDoesNotWaitForTheDownedOnes() {
+        start(3, 20);
+        startSingleton(1, new SingletonStart.OldestOnArrival());
+        pass(30);
+        decide(2, true, Set.of(1L, 2L), new Report(1, 2));
+        assertEquals(NONE, defect());
+        startSingleton(3, new SingletonStart.OldestOnArrival());
+        assertEquals("new-member", defect());
+    }
+
+    @Test
+    void onlyALongStallExplainsThatADownedMemberGoesOn() {
+        start(3, 20);
+        decide(2, false, Set.of(1L), new Report(2, 1), new Report(3, 1));
+        member(1).stalls.add(new Stall(0, TimeUnit.SECONDS.toNanos(1)));
+        pass(30);
+        assertEquals(NONE, defect());
+        member(1).stalls.add(new Stall(0, nowNanos));
+        assertEquals("long-pause", defect());
+    }
+
+    @Test
+    void aJoinerThatNoRunningMemberKnows() {
+        start(3, 20);
+        member(2).membership = new Membership(Standing.UP, Set.of(1L, 2L));
+        member(3).membership = new Membership(Standing.JOINING, Set.of(1L, 2L, 3L));
+        assertEquals(NONE, defect());
+        member(1).life.exited(nowNanos);
+        assertEquals("stays-joining", defect());
+    }
+
+    @Test
+    void aLostMajorityExplainsOnlyTheTimeWithoutACluster() {
+        loseMajority();
+        member(3).life.exited(nowNanos);
+        pass(60);
+        assertEquals("lost-majority", defect());
+        members.add(new FakeMember(4, Duration.ofSeconds(20)));
+        assertEquals(NONE, defect());
+    }
+
+    @Test
+    void aProcessThatOutlivesItsDowningIsTheUsersMistake() {
+        loseMajority();
+        pass(60);
+        assertEquals(NONE, defect());
+    }
+
+    @Test
+    void aSecondClusterOfASeedNodeIsAFailureWithItsCause() {
+        start(3, 20);
+        history.seedFormedCluster(member(1).life);
+        assertEquals(NONE, defect());
+        assertTrue(attributed().advice().contains("Cluster Bootstrap"), attributed().advice());
+    }
+
+    private void loseMajority() {
+        start(3, 20);
+        member(1).life.exited(nowNanos);
+        member(2).life.exited(nowNanos);
+        pass(25);
+        decide(3, false, Set.of(3L), new Report(3, 1), new Report(3, 2));
+        member(3).life.left(nowNanos);
+    }
+
+    private void downOnStaleReports() {
+        decide(3, true, Set.of(1L, 2L), new Report(1, 2), new Report(2, 1), new Report(3, 1), new Report(3, 2));
+    }
+
+    private void start(int nodes, int stableAfterSeconds) {
+        for (long uid = 1; uid <= nodes; uid++) {
+            members.add(new FakeMember(uid, Duration.ofSeconds(stableAfterSeconds)));
+        }
+    }
+
+    private FakeMember member(int uid) {
+        return members.get(uid - 1);
+    }
+
+    private void decide(long decider, boolean indirect, Set<Long> downed, Report... reports) {
+        Set<Long> all = LongStream.rangeClosed(1, members.size()).boxed().collect(Collectors.toSet());
+        history.add(new ResolverDecision(nowNanos, decider, indirect, all, downed, Set.of(reports)));
+    }
+
+    private void startSingleton(int uid, SingletonStart.Reason reason) {
+        history.singletonStarted(member(uid).life, "/system/job", reason, () -> true);
+    }
+
+    private void pass(int seconds) {
+        nowNanos += TimeUnit.SECONDS.toNanos(seconds);
+    }
+
+    private Violation attributed() {
+        return KnownDefects.attribute(Violation.of("available", List.of(), "no reply"), history);
+    }
+
+    private String defect() {
+        return attributed().defect().map(KnownDefect::id).orElse(NONE);
+    }
+}
