@@ -69,10 +69,10 @@ public record SearchStatistics(
     }
 
     /** Returns the statistics for an execution that has ended at a known defect. It counts for nothing else. */
-    static SearchStatistics ofLost(KnownDefect defect) {
+    static SearchStatistics ofLost(KnownDefect defect, Map<String, Long> signatures) {
         Remark lost = new Remark(Remark.Topic.KNOWN_DEFECT, defect.id());
-        return new SearchStatistics(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(Map.of(lost, 1L)), new TreeMap<>(),
-                Matrix.EMPTY, SearchCoverage.NONE);
+        return new SearchStatistics(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(Map.of(lost, 1L)),
+                new TreeMap<>(signatures), Matrix.EMPTY, SearchCoverage.NONE);
     }
 
     SearchStatistics plus(SearchStatistics other) {

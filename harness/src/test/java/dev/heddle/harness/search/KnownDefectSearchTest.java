@@ -49,6 +49,15 @@ class KnownDefectSearchTest {
     }
 
     @Test
+    void anAcceptedDefectIsOnlyCounted() {
+        SearchResult result = prepare(DEFECTIVE, 1).accepting(ToyTarget.DEFECT.signature()::equals).run(NO_TICK);
+        SearchStatistics statistics = result.tally().statistics();
+
+        assertEquals(List.of(), result.failures());
+        assertEquals(Map.of(ToyTarget.DEFECT.signature(), statistics.lost()), statistics.signatures());
+    }
+
+    @Test
     void theNumberOfWorkersChangesNothing() {
         SearchResult one = search(DEFECTIVE, 1);
         SearchResult three = search(DEFECTIVE, 3);
@@ -87,10 +96,14 @@ class KnownDefectSearchTest {
     }
 
     private static SearchResult search(ToyTarget target, int jobs) {
+        return prepare(target, jobs).run(NO_TICK);
+    }
+
+    private static Search prepare(ToyTarget target, int jobs) {
         SearchOptions usual = SearchSetup.of(Bug.NONE, EXECUTIONS).with(target).options();
         RunOptions run = RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED)
                 .withLimits(Limits.ofTime(Duration.ofSeconds(2)));
         return new Search(() -> target, new SearchOptions(usual.header(), usual.invariants(), run, usual.settings(),
-                EXECUTIONS, usual.time(), jobs, false)).run(NO_TICK);
+                EXECUTIONS, usual.time(), jobs, false));
     }
 }

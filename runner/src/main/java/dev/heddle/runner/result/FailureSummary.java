@@ -142,6 +142,7 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
         String message = violation().isPresent() ? shortestViolation().detail()
                 : unsupportedAction().orElse(problem.headline());
         List<String> details = new ArrayList<>(List.of("execution " + Quantity.of(found.execution)));
+        defect().ifPresent(defect -> details.addAll(defect.lines()));
         details.addAll(explained.steps);
         TestVerdict.Saved files = bestSchedule()
                 .map(file -> new TestVerdict.Saved(file, explained.page.orElse(null), explained.replay)).orElse(null);

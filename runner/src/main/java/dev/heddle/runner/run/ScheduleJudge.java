@@ -128,6 +128,10 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
     private CaseResult judged(Replay.Result result, RunObserver observer, String how) {
         String origin = "  when " + file() + " is replayed" + how;
         if (result.outcome() instanceof Outcome.Violated violated) {
+            boolean isRecorded = violated.violation().sameSignature(saved.schedule().header().violation());
+            if (violated.defect().isPresent() && !isRecorded) {
+                return stale("it now ends at the " + violated.defect().get().signature());
+            }
             observer.reproduced(violated.violation().headline());
             return explained(result, violated.violation(), origin);
         }
@@ -149,6 +153,7 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
     private CaseResult explained(Replay.Result result, Violation violation, String origin) {
         Header header = saved.schedule().header();
         List<String> what = new ArrayList<>(List.of(violation.headline(), origin));
+        violation.defect().ifPresent(defect -> defect.lines().forEach(line -> what.add("  " + line)));
         if (!header.bugs().isEmpty() || !header.targetOptions().isEmpty()) {
             what.add("  with the seeded bugs and target options that the schedule has recorded");
         }

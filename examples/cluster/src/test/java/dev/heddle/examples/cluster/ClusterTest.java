@@ -146,8 +146,8 @@ class ClusterTest {
     /** This is a known defect of Pekko itself, and so only a warning; see docs/upstream/pekko-stale-reachability.md. */
     @Test
     void findsTwoJobsIfAPartitionFollowsABrokenLink() {
-        String explanation = assertThrows(AssertionError.class, () -> Heddle.settings().failOnWarnings()
-                .minimizeTime(Duration.ofSeconds(5)).fuzz(ClusterTest::job)).getMessage();
+        String explanation = assertThrows(AssertionError.class, () -> Heddle.settings().set("failOnWarnings", true)
+                .executions(40).minimizeTime(Duration.ofSeconds(5)).fuzz(ClusterTest::job)).getMessage();
         assertTrue(explanation.contains("one-singleton violated"), explanation);
         assertTrue(explanation.contains("known defect second-failure"), explanation);
         assertTrue(explanation.contains("DownIndirectlyConnected"), explanation);

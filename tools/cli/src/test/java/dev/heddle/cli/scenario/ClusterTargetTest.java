@@ -108,6 +108,17 @@ class ClusterTargetTest {
         assertEquals(ExitCode.VIOLATION, failing.exit(), failing.toString());
     }
 
+    @Test
+    void aRegressionScheduleOfAnotherBugIsNotFailedByAKnownDefect() throws IOException {
+        Path other = Files.writeString(directory.resolve("other.schedule"),
+                Files.readString(SCHEDULES.resolve("rolling-update.schedule"))
+                        .replace("violation: one-singleton", "violation: one-entity"));
+
+        CliRun run = distribution("replay", "--as-test", other.toString());
+
+        assertEquals(ExitCode.INCONCLUSIVE, run.exit(), run.toString());
+    }
+
     private static List<String> checkedExplanation(Path schedule) {
         CliRun run = distribution("replay", schedule.toString(), "--json");
         assertEquals(ExitCode.VIOLATION, run.exit(), run.toString());
