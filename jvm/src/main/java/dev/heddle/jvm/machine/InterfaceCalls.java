@@ -33,6 +33,7 @@ public final class InterfaceCalls {
     private static NetworkInterface create(String name, int index, InetAddress address) {
         Object binding = Memory.UNSAFE.allocateInstance(InterfaceAddress.class);
         set(binding, "address", address);
+        set(binding, "broadcast", isLoopback(name) ? null : Hosts.subnetBroadcast());
         Memory.UNSAFE.putShort(binding, Memory.offset(InterfaceAddress.class, "maskLength"), (short) Byte.SIZE);
         Object created = Memory.UNSAFE.allocateInstance(NetworkInterface.class);
         set(created, "name", name);
@@ -77,9 +78,15 @@ public final class InterfaceCalls {
         return true;
     }
 
-    @Intercept.Native({INTERFACE + "isP2P0", INTERFACE + "supportsMulticast0"})
-    public static boolean isSpecial() {
+    @Intercept.Native(INTERFACE + "isP2P0")
+    public static boolean isPointToPoint() {
         return false;
+    }
+
+    /** Returns false for the loopback interface, as Linux does. */
+    @Intercept.Native(INTERFACE + "supportsMulticast0")
+    public static boolean supportsMulticast(String name) {
+        return !isLoopback(name);
     }
 
     @Intercept.Native(INTERFACE + "isLoopback0")

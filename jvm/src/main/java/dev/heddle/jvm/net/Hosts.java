@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -18,6 +19,8 @@ public final class Hosts {
     private static final int NODES = 0;
     private static final int SERVICES = 1;
     private static final int MOVED = 100;
+    /** The broadcast addresses of any local network, of the nodes' subnet, and of the loopback interface. */
+    private static final Set<String> BROADCAST = Set.of("255.255.255.255", "10.255.255.255", "127.255.255.255");
 
     /** @param owner the node that this host's address is tied to, or null */
     private record Host(int network, int number, Node owner) {}
@@ -104,6 +107,19 @@ public final class Hosts {
     Optional<Node> nodeAt(InetAddress address) {
         return Optional.ofNullable(leases.get(address)).map(Lease::host).filter(host -> host.network == NODES)
                 .map(Host::owner);
+    }
+
+    static boolean isBroadcast(InetAddress address) {
+        return BROADCAST.contains(address.getHostAddress());
+    }
+
+    /** Returns the broadcast address of the subnet that all hosts are on. */
+    public static InetAddress subnetBroadcast() {
+        try {
+            return InetAddress.getByAddress(new byte[] {10, -1, -1, -1});
+        } catch (UnknownHostException e) {
+            throw new AssertionError(e);
+        }
     }
 
     /** Returns true if an address is the former address of a host. */

@@ -23,7 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Socket options, with Linux defaults. Only the keep-alive and linger options have an effect. */
+/** Socket options with Linux defaults. Those for tuning and routing, such as buffer sizes, have no effect. */
 final class OptionValues {
     private static final int BUFFER_BYTES = 65_536;
     private static final int MAX_LINGER_SECONDS = 65_535;

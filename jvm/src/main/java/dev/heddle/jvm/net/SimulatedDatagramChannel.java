@@ -7,7 +7,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketAddress;
-import java.net.SocketException;
 import java.net.SocketOption;
 import java.nio.ByteBuffer;
 import java.nio.channels.AlreadyConnectedException;
@@ -19,6 +18,7 @@ import java.nio.channels.UnresolvedAddressException;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /** A channel for a simulated UDP socket. */
 final class SimulatedDatagramChannel extends DatagramChannel implements Selectable {
@@ -28,6 +28,7 @@ final class SimulatedDatagramChannel extends DatagramChannel implements Selectab
     SimulatedDatagramChannel(SelectorProvider provider, DatagramState state) {
         super(provider);
         this.state = state;
+        state.memberships.channel = this;
     }
 
     @Override
@@ -140,13 +141,15 @@ final class SimulatedDatagramChannel extends DatagramChannel implements Selectab
     }
 
     @Override
-    public MembershipKey join(InetAddress group, NetworkInterface device) throws SocketException {
-        throw state.host.refuse("joined a multicast group");
+    public MembershipKey join(InetAddress group, NetworkInterface device) throws IOException {
+        openState();
+        return state.memberships.join(group, device, null);
     }
 
     @Override
-    public MembershipKey join(InetAddress group, NetworkInterface device, InetAddress source) throws SocketException {
-        return join(group, device);
+    public MembershipKey join(InetAddress group, NetworkInterface device, InetAddress source) throws IOException {
+        openState();
+        return state.memberships.join(group, device, Objects.requireNonNull(source, "source"));
     }
 
     @Override

@@ -12,18 +12,19 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
+import java.nio.channels.MembershipKey;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
-/**
- * The implementation of a {@link java.net.DatagramSocket}. It can join a multicast group, but receives nothing from it.
- */
+/** The implementation of a {@link java.net.DatagramSocket} or a {@link java.net.MulticastSocket}. */
 final class SimulatedDatagramImpl extends DatagramSocketImpl {
     private static final Map<Integer, SocketOption<?>> OPTIONS = Map.of(
             SO_SNDBUF, StandardSocketOptions.SO_SNDBUF, SO_RCVBUF, StandardSocketOptions.SO_RCVBUF,
             IP_TOS, StandardSocketOptions.IP_TOS, SO_REUSEADDR, StandardSocketOptions.SO_REUSEADDR,
-            SO_BROADCAST, StandardSocketOptions.SO_BROADCAST);
+            SO_BROADCAST, StandardSocketOptions.SO_BROADCAST, SO_REUSEPORT, StandardSocketOptions.SO_REUSEPORT,
+            IP_MULTICAST_IF2, StandardSocketOptions.IP_MULTICAST_IF);
 
     /** The packet fields that are accessed directly, because {@code setLength} would also truncate later datagrams. */
     private static final long CAPACITY = Memory.offset(DatagramPacket.class, "bufLength");
@@ -96,18 +97,38 @@ final class SimulatedDatagramImpl extends DatagramSocketImpl {
     }
 
     @Override
-    public void setOption(int id, Object value) {
+    public void setOption(int id, Object value) throws SocketException {
         if (id == SO_TIMEOUT) {
             timeoutMillis = (Integer) value;
+        } else if (id == IP_MULTICAST_LOOP) {
+            // The old option is true if looping back is disabled.
+            state.options.set(StandardSocketOptions.IP_MULTICAST_LOOP, !(Boolean) value);
+        } else if (id == IP_MULTICAST_IF) {
+            selectInterface((InetAddress) value);
         } else if (OPTIONS.containsKey(id)) {
             state.options.set(OPTIONS.get(id), value);
         }
+    }
+
+    /** Chooses the interface for outgoing multicast datagrams by its address, which need not be this node's. */
+    private void selectInterface(InetAddress address) throws SocketException {
+        NetworkInterface device = NetworkInterface.getByInetAddress(address);
+        if (device != null) {
+            state.options.set(StandardSocketOptions.IP_MULTICAST_IF, device);
+        }
+    }
+
+    private InetAddress interfaceAddress() {
+        NetworkInterface device = state.options.get(StandardSocketOptions.IP_MULTICAST_IF);
+        return device == null ? new InetSocketAddress(0).getAddress() : device.getInetAddresses().nextElement();
     }
 
     @Override
     public Object getOption(int id) {
         return switch (id) {
             case SO_TIMEOUT -> timeoutMillis;
+            case IP_MULTICAST_LOOP -> !state.options.get(StandardSocketOptions.IP_MULTICAST_LOOP);
+            case IP_MULTICAST_IF -> interfaceAddress();
             case SO_BINDADDR -> (state.bound == null ? new InetSocketAddress(0) : state.bound).getAddress();
             default -> OPTIONS.containsKey(id) ? state.options.get(OPTIONS.get(id)) : false;
         };
@@ -151,14 +172,38 @@ final class SimulatedDatagramImpl extends DatagramSocketImpl {
     }
 
     @Override
-    protected void join(InetAddress group) {}
+    protected void join(InetAddress group) throws SocketException {
+        joinGroup(new InetSocketAddress(group, 0), null);
+    }
 
     @Override
-    protected void leave(InetAddress group) {}
+    protected void leave(InetAddress group) throws SocketException {
+        leaveGroup(new InetSocketAddress(group, 0), null);
+    }
 
     @Override
-    protected void joinGroup(SocketAddress group, NetworkInterface device) {}
+    protected void joinGroup(SocketAddress group, NetworkInterface device) throws SocketException {
+        if (membership(group, device).isPresent()) {
+            throw new SocketException("Already a member of group");
+        }
+        state.memberships.join(((InetSocketAddress) group).getAddress(), orDefault(device), null);
+    }
 
     @Override
-    protected void leaveGroup(SocketAddress group, NetworkInterface device) {}
+    protected void leaveGroup(SocketAddress group, NetworkInterface device) throws SocketException {
+        membership(group, device).orElseThrow(() -> new SocketException("Not a member of group")).drop();
+    }
+
+    private Optional<MembershipKey> membership(SocketAddress group, NetworkInterface device) throws SocketException {
+        return state.memberships.find(((InetSocketAddress) group).getAddress(), orDefault(device), null);
+    }
+
+    /** Returns the given interface, or else the one for outgoing multicast datagrams, or else the machine's first. */
+    private NetworkInterface orDefault(NetworkInterface device) throws SocketException {
+        if (device != null) {
+            return device;
+        }
+        NetworkInterface outgoing = state.options.get(StandardSocketOptions.IP_MULTICAST_IF);
+        return outgoing != null ? outgoing : NetworkInterface.getNetworkInterfaces().nextElement();
+    }
 }

@@ -6,6 +6,7 @@ import java.net.SocketException;
 import java.net.SocketImpl;
 import java.net.SocketImplFactory;
 import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.Pipe;
 import java.nio.channels.ServerSocketChannel;
@@ -36,7 +37,10 @@ public final class SimulatedSockets extends SelectorProvider implements SocketIm
 
     /** Returns the implementation of a new {@link java.net.DatagramSocket}. */
     public DatagramSocketImpl createDatagramSocketImpl() {
-        return new SimulatedDatagramImpl(new DatagramState(caller.get()));
+        DatagramState state = new DatagramState(caller.get());
+        // Unlike a channel, a socket may broadcast by default.
+        state.options.set(StandardSocketOptions.SO_BROADCAST, true);
+        return new SimulatedDatagramImpl(state);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.heddle.jvm.net;
 
+import static java.net.StandardSocketOptions.IP_MULTICAST_LOOP;
+
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.NetworkBehavior.Protocol;
 import dev.heddle.harness.support.text.Clause;
@@ -15,8 +17,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The UDP ports of one execution. A datagram arrives or is lost, and its sender never learns which. */
+/**
+ * The UDP ports of one execution. A datagram arrives or is lost, and its sender never learns which.
+ *
+ * <p>All nodes are on one subnet. A multicast or broadcast datagram becomes one packet for each node that listens, so
+ * a fault can keep it from some nodes while others receive it.
+ */
 final class UdpNetwork {
     /** A datagram as seen by its receiver. */
     record Datagram(InetSocketAddress source, byte[] data) {}
@@ -46,32 +54,79 @@ final class UdpNetwork {
         sockets.remove(socket);
     }
 
-    Optional<DatagramState> socketAt(Node node, int portNumber) {
-        return sockets.stream().filter(socket -> socket.host.node() == node && socket.bound.getPort() == portNumber)
-                .findFirst();
+    /** Returns true if a socket cannot be bound to an address, because another socket on its node has it. */
+    boolean isInUse(DatagramState socket, InetSocketAddress address) {
+        return sockets.stream().anyMatch(other -> other.host.node() == socket.host.node() && other.overlaps(address)
+                && !other.sharesPortWith(socket));
+    }
+
+    /** Returns the socket that gets a unicast datagram. As on Linux, that is the latest of the best matches. */
+    private Optional<DatagramState> receiverAt(Node node, InetSocketAddress to) {
+        Comparator<DatagramState> byMatch = Comparator.comparing((DatagramState socket) -> socket.bound.equals(to))
+                .thenComparing(socket -> socket.bound.getAddress().isAnyLocalAddress());
+        return sockets.stream().filter(socket -> socket.host.node() == node && socket.takesUnicastAt(to.getPort()))
+                .reduce((earlier, later) -> byMatch.compare(earlier, later) > 0 ? earlier : later);
     }
 
     /** Sends bytes from a bound socket. */
     void send(DatagramState socket, InetSocketAddress to, byte[] data) {
+        InetAddress source = sourceAddress(socket.host.node(), to);
+        Datagram datagram = new Datagram(new InetSocketAddress(source, socket.bound.getPort()), data);
+        port.remark(Protocol.UDP.remark());
+        if (isForMany(to.getAddress())) {
+            sendToMany(socket, to, datagram);
+        } else {
+            sendToOne(socket, to, datagram);
+        }
+    }
+
+    private void sendToMany(DatagramState socket, InetSocketAddress to, Datagram datagram) {
+        Node from = socket.host.node();
+        boolean loopsBack = !to.getAddress().isMulticastAddress() || socket.options.get(IP_MULTICAST_LOOP);
+        List<Node> nodes = listeners(to, datagram).map(listener -> listener.host.node()).distinct()
+                .filter(node -> node != from || loopsBack).toList();
+        remarkOn(nodes.isEmpty() ? Remark.Topic.SOUGHT : Remark.Topic.SEEN, to);
+        for (Node node : nodes) {
+            if (node != from) {
+                from.host().reachPeer();
+            }
+            transmit(from, node, datagram, () -> listeners(to, datagram)
+                    .filter(listener -> listener.host.node() == node).forEach(listener -> listener.add(datagram)));
+        }
+    }
+
+    private Stream<DatagramState> listeners(InetSocketAddress to, Datagram datagram) {
+        return sockets.stream().filter(socket -> socket.listensTo(to, datagram.source().getAddress()));
+    }
+
+    private void sendToOne(DatagramState socket, InetSocketAddress to, Datagram datagram) {
         Node from = socket.host.node();
         Node node = destination(from, to);
-        Datagram datagram = new Datagram(new InetSocketAddress(sourceAddress(from, to), socket.bound.getPort()), data);
-        Runnable arrives = () -> socketAt(node, to.getPort()).ifPresent(receiver -> receiver.add(datagram));
-        port.remark(Protocol.UDP.remark());
+        Runnable arrives = () -> receiverAt(node, to).ifPresent(receiver -> receiver.add(datagram));
         if (node != null && node != from) {
             from.host().reachPeer();
         }
         if (node == null && to.getPort() == NameServer.PORT) {
-            new NameServer(port, hosts, from).answer(data, reply -> socket.add(new Datagram(to, reply)));
+            new NameServer(port, hosts, from).answer(datagram.data(), reply -> socket.add(new Datagram(to, reply)));
         } else if (node == null) {
             remarkOn(Remark.Topic.SOUGHT, to);
-        } else if (!port.impairments().reach(from, node)) {
+        } else if (!port.impairments().reach(from, node) || !hosts.isVacated(to.getAddress())) {
             remarkOn(Remark.Topic.SEEN, to);
-            arrives.run();
-        } else if (!hosts.isVacated(to.getAddress())) {
-            remarkOn(Remark.Topic.SEEN, to);
-            port.send(new InFlight(from, node, data.length, arrives));
+            transmit(from, node, datagram, arrives);
         }
+    }
+
+    private void transmit(Node from, Node to, Datagram datagram, Runnable arrives) {
+        if (port.impairments().reach(from, to)) {
+            port.send(new InFlight(from, to, datagram.data().length, arrives));
+        } else {
+            arrives.run();
+        }
+    }
+
+    /** Returns true for a multicast or broadcast address. */
+    static boolean isForMany(InetAddress address) {
+        return address.isMulticastAddress() || Hosts.isBroadcast(address);
     }
 
     InetAddress sourceAddress(Node from, InetSocketAddress to) {
@@ -89,7 +144,7 @@ final class UdpNetwork {
     /** Returns the node at an address, or null. As with TCP, a loopback address also reaches the other nodes. */
     private Node destination(Node from, InetSocketAddress to) {
         return hosts.nodeAt(to.getAddress()).or(() -> sockets.stream()
-                .filter(socket -> isLocal(to) && socket.bound.getPort() == to.getPort())
+                .filter(socket -> isLocal(to) && socket.takesUnicastAt(to.getPort()))
                 .map(socket -> socket.host.node()).min(Comparator.comparing(node -> node != from))).orElse(null);
     }
 

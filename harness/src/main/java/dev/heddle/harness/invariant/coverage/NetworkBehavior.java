@@ -46,7 +46,6 @@ public enum NetworkBehavior {
     EXHAUSTED("port exhaustion", "ip(7) ip_local_port_range", Protocol.TCP),
     URGENT("urgent data", "tcp(7) MSG_OOB", Protocol.TCP),
     REORDERED("reordered datagrams", "udp(7); Jepsen packet reorder", Protocol.UDP),
-    MULTICAST("multicast", "ip(7) IP_ADD_MEMBERSHIP", Protocol.UDP),
     SEVERAL_ADDRESSES("several addresses for one name", "resolv.conf(5) rotate", Protocol.DNS),
     CERTIFICATES("expiring certificates", "Istio certificate rotation", Protocol.TLS),
     STREAMS("HTTP/2 to services", "Envoy grpc_status", Protocol.HTTP),
