@@ -142,6 +142,12 @@ public final class Connection implements Impairments.Flow {
     void connect(Supplier<TcpNetwork.Listener> lookup) {
         listeners = lookup;
         transmitter.send(Segment.Kind.CONNECT, () -> {
+            if (meetsFullBacklog()) {
+                if (!isOver()) {
+                    transmitter.retransmit(Segment.Kind.CONNECT);
+                }
+                return;
+            }
             TcpNetwork.Listener listener = listeners.get();
             peer = new Connection(port, peerNode, node, new Addresses(remote, local), path);
             peer.peer = this;
@@ -154,6 +160,18 @@ public final class Connection implements Impairments.Flow {
                 listener.accepts().accept(peer);
             }
         });
+    }
+
+    /**
+     * Returns true if the other machine would drop this end's connection request. Only a paused process has a limited
+     * backlog, because the speed at which a running process accepts connections is not simulated.
+     */
+    boolean meetsFullBacklog() {
+        if (peer != null || isExternal() || peerNode == null || !peerNode.isPaused(port.nowNanos())) {
+            return false;
+        }
+        TcpNetwork.Listener listener = listeners.get();
+        return listener != null && listener.isBacklogFull().getAsBoolean();
     }
 
     @Override

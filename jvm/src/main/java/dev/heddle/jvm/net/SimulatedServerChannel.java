@@ -33,7 +33,7 @@ final class SimulatedServerChannel extends ServerSocketChannel implements Select
     @Override
     public ServerSocketChannel bind(SocketAddress local, int backlog) throws IOException {
         bindOnce(local);
-        state.listen();
+        state.listen(backlog);
         return this;
     }
 

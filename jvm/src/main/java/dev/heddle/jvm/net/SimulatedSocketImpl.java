@@ -51,7 +51,7 @@ final class SimulatedSocketImpl extends SocketImpl {
 
     @Override
     protected void listen(int backlog) {
-        state.listen();
+        state.listen(backlog);
     }
 
     @Override

@@ -18,6 +18,9 @@ import java.util.function.BooleanSupplier;
 
 /** The state of a socket, which is a listener or a connection. Sockets and channels both use this class. */
 class SocketState {
+    private static final int DEFAULT_BACKLOG = 50;
+    /** Linux's {@code somaxconn}. */
+    private static final int MAX_BACKLOG = 4_096;
 
     final SocketOwner host;
     final OptionValues options;
@@ -107,13 +110,17 @@ class SocketState {
         bound = host.network().bind(host.node(), address);
     }
 
-    void listen() {
+    /** @param wantedBacklog the length of the backlog, or less than 1 for the default */
+    void listen(int wantedBacklog) {
+        int limit = wantedBacklog < 1 ? DEFAULT_BACKLOG : Math.min(wantedBacklog, MAX_BACKLOG);
+        // Linux queues one connection more than the limit.
+        BooleanSupplier isFull = () -> backlog.size() > limit;
         listener = new TcpNetwork.Listener(host.node(), bound, accepted -> {
             host.network().track(accepted);
             backlog.add(accepted);
             accepted.notes.entersBacklog();
             changed();
-        });
+        }, isFull);
         host.network().add(listener);
     }
 

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -55,8 +56,9 @@ public final class TcpNetwork implements Impairments.Sockets {
      * A port that accepts connections.
      *
      * @param accepts receives the listener's end of each new connection
+     * @param isBacklogFull returns true if as many connections wait to be accepted as the application allows
      */
-    record Listener(Node node, InetSocketAddress address, Consumer<Connection> accepts) {
+    record Listener(Node node, InetSocketAddress address, Consumer<Connection> accepts, BooleanSupplier isBacklogFull) {
         boolean isWildcard() {
             return address.getAddress().isAnyLocalAddress();
         }
@@ -179,7 +181,7 @@ public final class TcpNetwork implements Impairments.Sockets {
         Listener listener = new Listener(node, new InetSocketAddress(portNumber), connection -> {
             track(connection);
             accepts.accept(connection);
-        });
+        }, () -> false);
         usedPorts.add(portNumber);
         add(listener);
         return () -> remove(listener);

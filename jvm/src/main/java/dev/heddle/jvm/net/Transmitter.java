@@ -147,7 +147,8 @@ final class Transmitter {
 
     /** Returns true if the other machine would acknowledge a segment. */
     boolean reachesPeer() {
-        return !Segment.isOff(peerNode) && path.towards(peerNode) != NetworkPath.State.DARK;
+        return !Segment.isOff(peerNode) && path.towards(peerNode) != NetworkPath.State.DARK
+                && !connection.meetsFullBacklog();
     }
 
     /**

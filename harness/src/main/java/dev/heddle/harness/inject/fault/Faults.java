@@ -47,7 +47,7 @@ public final class Faults {
                 world.time().pause(node, endNanos);
             });
 
-    /** A pause, as in garbage collection. The node handles nothing, but its clocks keep running. */
+    /** A pause, as in garbage collection. The node's code stops, but its clocks and its kernel keep running. */
     public static final FaultKind PAUSE = PAUSED.atRandom(0.0005, 0.025, 10, world -> true);
 
     static final Type SLOW_CALL = new Type("slow-service",

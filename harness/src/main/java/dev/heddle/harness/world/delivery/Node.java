@@ -70,6 +70,11 @@ public final class Node {
         return endpoint;
     }
 
+    /** Returns true if the node is paused at the current time, which the caller passes. */
+    public boolean isPaused(long nowNanos) {
+        return nowNanos < pausedUntilNanos;
+    }
+
     /** Returns true if the node has been paused since its last start. */
     public boolean wasPaused() {
         return wasPaused;

@@ -137,7 +137,9 @@ public final class PendingEvents {
 
     public void ready(Pending pending, Runnable turn) {
         pending.turn = turn;
-        if (pending instanceof Task task && task.runsAtOnce() && !task.isRecorded()) {
+        // A packet can arrive at a paused node, whose code must not run in that step.
+        boolean isPaused = pending.receiver().node().isPaused(context.nowNanos());
+        if (pending instanceof Task task && task.runsAtOnce() && !task.isRecorded() && !isPaused) {
             atOnce.add(task);
         } else {
             addReady(pending);

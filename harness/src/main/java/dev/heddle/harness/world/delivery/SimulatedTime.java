@@ -203,7 +203,7 @@ public final class SimulatedTime extends TimeModel {
         }
     }
 
-    /** Pauses a node until the given time. Its clocks keep running. */
+    /** Pauses a node until the given time. Its clocks and its kernel keep running. */
     public void pause(Node node, long untilNanos) {
         node.pausedUntilNanos = Math.max(node.pausedUntilNanos, untilNanos);
         node.wasPaused = true;
@@ -422,8 +422,14 @@ public final class SimulatedTime extends TimeModel {
         return a.serial < b.serial ? a : b;
     }
 
-    /** Returns the due time in nanoseconds, postponed to the end of the receiver's pause. */
+    /**
+     * Returns the due time in nanoseconds, postponed to the end of the receiver's pause. A packet is not postponed,
+     * because the kernel of a paused process still completes handshakes and buffers data.
+     */
     public static long dueNanos(Pending pending) {
+        if (pending instanceof Packet) {
+            return pending.dueNanos;
+        }
         return Math.max(pending.dueNanos, pending.receiver().node().pausedUntilNanos);
     }
 }
