@@ -72,6 +72,11 @@ public interface Cluster {
         return 0;
     }
 
+    /** Returns true if a node has been paused since its last start. */
+    default boolean hasPausedAnyNode() {
+        return false;
+    }
+
     /** Returns false if the last step ran no application actor, task or thread. */
     default boolean ranApplication() {
         return true;

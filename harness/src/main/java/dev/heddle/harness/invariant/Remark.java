@@ -21,6 +21,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         OBSTACLE,
         /** Most sessions of the subject client did not finish. The text is empty. */
         UNFINISHED,
+        /** Like {@link #UNFINISHED}, but a pause may have taken the time that the sessions needed. */
+        UNFINISHED_AFTER_PAUSE,
         /** The subject process started successfully, or finished its work without an error. The text is empty. */
         CAME_UP,
         /** The reason why a process failed to start, with a suggested fix. */

@@ -151,6 +151,11 @@ public final class WorldView implements MonitoredSystem.MonitorView {
     }
 
     @Override
+    public boolean hasPausedAnyNode() {
+        return world.nodes().stream().anyMatch(Node::wasPaused);
+    }
+
+    @Override
     public DataRace race() {
         return record(world.failures.race(), true);
     }

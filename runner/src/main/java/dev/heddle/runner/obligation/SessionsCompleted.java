@@ -22,7 +22,9 @@ record SessionsCompleted(String subject) implements Obligation {
                     + " completion; check where it blocks and which address it connects to, or run more executions");
         }
         long unfinished = observed.count(new Remark(Remark.Topic.UNFINISHED, subject, ""));
-        if (observed.isAtLeastHalf(unfinished)) {
+        // A pause can outlast its execution, which then does not show whether the sessions would have finished.
+        long undecided = observed.count(new Remark(Remark.Topic.UNFINISHED_AFTER_PAUSE, subject, ""));
+        if (unfinished > 0 && 2 * unfinished >= observed.executions() - undecided) {
             return Assessment.refuted(this, "in " + observed.share(unfinished) + ", most sessions of " + subject
                     + " did not finish; add Property.repliesToEachCommand for an explanation, or make executions"
                     + " longer");

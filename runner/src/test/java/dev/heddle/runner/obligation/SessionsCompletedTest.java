@@ -28,6 +28,18 @@ class SessionsCompletedTest {
     }
 
     @Test
+    void executionsThatAPauseMayHaveCutShortDoNotCount() {
+        search.remark(Topic.SESSION_COMPLETED, "shopper", "");
+        search.count(new Remark(Topic.UNFINISHED_AFTER_PAUSE, "shopper", ""), 6);
+        search.count(new Remark(Topic.UNFINISHED, "shopper", ""), 1);
+        search.assertMet(sessions);
+
+        search.count(new Remark(Topic.UNFINISHED, "shopper", ""), 2);
+        search.assertRefuted(sessions, "in 2 of 10 executions, most sessions of shopper did not finish; add"
+                + " Property.repliesToEachCommand for an explanation, or make executions longer");
+    }
+
+    @Test
     void sessionsMustFinishInMostExecutions() {
         search.remark(Topic.SESSION_COMPLETED, "shopper", "");
         search.count(new Remark(Topic.UNFINISHED, "shopper", ""), 4);

@@ -64,10 +64,12 @@ record ClientAssertions() implements Invariant {
 
         @Override
         public Violation atEnd(Cluster cluster, boolean afterRecovery) {
+            Remark.Topic topic =
+                    cluster.hasPausedAnyNode() ? Remark.Topic.UNFINISHED_AFTER_PAUSE : Remark.Topic.UNFINISHED;
             started.forEach((client, startedCount) -> {
                 boolean mostAreUnfinished = finished.getOrDefault(client, 0) * 2 < startedCount;
                 if (mostAreUnfinished) {
-                    cluster.remark(new Remark(Remark.Topic.UNFINISHED, client, ""));
+                    cluster.remark(new Remark(topic, client, ""));
                 }
             });
             return null;
