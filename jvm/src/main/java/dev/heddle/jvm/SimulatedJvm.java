@@ -218,7 +218,7 @@ public final class SimulatedJvm {
      * Ends the run with an error after the current step. Waiting code cannot catch this error, unlike one passed to
      * {@link #fail}.
      */
-    public void failAfterStep(HookError error) {
+    public void failAfterStep(Error error) {
         world.threads().fail(error);
     }
 

@@ -193,6 +193,11 @@ public final class Port {
         return pendingEvents.nextSerial();
     }
 
+    /** Returns true if the network neither reorders nor duplicates the messages between two endpoints. */
+    public boolean keepsOrder() {
+        return pendingEvents.network().keepsOrder();
+    }
+
     /** Returns true if messages have latencies and timers fire when they are due. */
     public boolean isTimeSimulated() {
         return pendingEvents.time() instanceof SimulatedTime;

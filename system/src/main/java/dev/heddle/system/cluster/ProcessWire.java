@@ -1,6 +1,5 @@
 package dev.heddle.system.cluster;
 
-import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
 import java.util.function.Consumer;
 
@@ -16,7 +15,6 @@ public interface ProcessWire {
      * Receives an incoming message.
      *
      * @param arrives called with the receiving system, once that system is listening
-     * @param lane the recipient, or null if the message uses no lane
      */
-    void receive(SystemAddress to, Consumer<RemoteSystem> arrives, Endpoint lane, Message arrived);
+    void receive(SystemAddress to, Consumer<RemoteSystem> arrives, InboundPath path, Message arrived);
 }

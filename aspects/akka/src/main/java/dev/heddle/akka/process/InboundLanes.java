@@ -6,6 +6,7 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.NamedTask;
 import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.system.cluster.InboundPath;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,15 +17,34 @@ import java.util.List;
  * <p>Only messages to the application's own actors use a lane here. Such a message waits for a later step only if
  * another one was sent after it, or its lane is occupied. Any other message is dispatched after all lanes have been
  * drained, like a death watch notification in Artery.
+ *
+ * <p>A deserializer is application code, so it may wait or be preempted. It then holds up its own lane and the messages
+ * without a lane, except for those of the control stream.
  */
 final class InboundLanes {
     private final SimulatedProcess process;
     private final Port port;
-    private final List<Waiting> waiting = new ArrayList<>();
+    /** The messages that have arrived and have not reached their recipients, oldest first. */
+    private final List<Incoming> incoming = new ArrayList<>();
     /** The most recently sent message that uses a lane. */
     private Message latest;
 
-    private record Waiting(Endpoint lane, Message message, Runnable dispatch) {}
+    private enum Progress {
+        AWAITS_STEP, DUE, DISPATCHING
+    }
+
+    private static final class Incoming {
+        final InboundPath path;
+        final Message message;
+        final Runnable dispatch;
+        Progress progress = Progress.AWAITS_STEP;
+
+        Incoming(InboundPath path, Message message, Runnable dispatch) {
+            this.path = path;
+            this.message = message;
+            this.dispatch = dispatch;
+        }
+    }
 
     InboundLanes(SimulatedProcess process) {
         this.process = process;
@@ -36,38 +56,59 @@ final class InboundLanes {
         latest = message;
     }
 
-    /**
-     * Dispatches an incoming message, now or in a later step.
-     *
-     * @param lane the recipient, or null if the message does not use a lane
-     */
-    void arrive(Endpoint lane, Message message, Runnable dispatch) {
-        if (lane != null && (message != latest || firstIn(lane) != null)) {
-            port.queue(message);
-            waiting.add(new Waiting(lane, message, dispatch));
-            port.ready(new NamedTask(lane, "inbound-lane", true), () -> passOn(firstIn(lane)));
-            return;
-        }
-        while (lane == null && !waiting.isEmpty()) {
-            passOn(waiting.get(0));
-        }
-        passOn(new Waiting(lane, message, dispatch));
+    boolean isEmpty() {
+        return incoming.isEmpty();
     }
 
-    private Waiting firstIn(Endpoint lane) {
-        return waiting.stream().filter(one -> one.lane == lane).findFirst().orElse(null);
+    /** Dispatches an incoming message, now or in a later step. */
+    void arrive(InboundPath path, Message message, Runnable dispatch) {
+        Endpoint lane = path.lane();
+        boolean takesStep = lane != null && (message != latest || isOccupied(lane));
+        port.queue(message);
+        incoming.add(new Incoming(path, message, dispatch));
+        if (takesStep) {
+            port.ready(new NamedTask(lane, "inbound-lane", true), () -> advance(lane));
+        } else if (lane != null) {
+            advance(lane);
+        } else {
+            incoming.stream().filter(one -> one.progress == Progress.AWAITS_STEP)
+                    .forEach(one -> one.progress = Progress.DUE);
+            dispatchDue();
+        }
     }
 
-    /**
-     * Dispatches a waiting message.
-     *
-     * @param next null if the message has already been dispatched
-     */
-    private void passOn(Waiting next) {
-        if (next != null) {
-            waiting.remove(next);
+    private boolean isOccupied(Endpoint lane) {
+        return incoming.stream().anyMatch(one -> one.path.lane() == lane);
+    }
+
+    /** Lets the next message of a lane pass. There is none if the lanes have been drained in the meantime. */
+    private void advance(Endpoint lane) {
+        incoming.stream().filter(one -> one.path.lane() == lane && one.progress == Progress.AWAITS_STEP).findFirst()
+                .ifPresent(one -> one.progress = Progress.DUE);
+        dispatchDue();
+    }
+
+    private void dispatchDue() {
+        for (Incoming next = nextDue(); next != null && process.isAlive(); next = nextDue()) {
+            next.progress = Progress.DISPATCHING;
             port.discard(next.message);
             process.run(next.message.to(), Activity.passingOn(next.message, next.dispatch));
+            incoming.remove(next);
         }
+    }
+
+    /** Returns the oldest message that is due and need not wait for an earlier one, or null. */
+    private Incoming nextDue() {
+        for (Incoming candidate : incoming) {
+            if (candidate.progress == Progress.DUE && !isHeldUp(candidate)) {
+                return candidate;
+            }
+        }
+        return null;
+    }
+
+    private boolean isHeldUp(Incoming candidate) {
+        return incoming.stream().takeWhile(earlier -> earlier != candidate)
+                .anyMatch(earlier -> candidate.path.follows(earlier.path));
     }
 }

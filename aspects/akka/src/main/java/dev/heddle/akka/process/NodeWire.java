@@ -17,6 +17,7 @@ import dev.heddle.harness.world.delivery.NamedTask;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.machine.ExpectedPeers;
+import dev.heddle.system.cluster.InboundPath;
 import dev.heddle.system.cluster.NodeAddresses;
 import dev.heddle.system.cluster.ProcessWire;
 import dev.heddle.system.cluster.RemoteSystem;
@@ -98,8 +99,8 @@ final class NodeWire implements ProcessWire {
     }
 
     @Override
-    public void receive(SystemAddress to, Consumer<RemoteSystem> arrives, Endpoint lane, Message arrived) {
-        at(to).receive(arrives, lane, arrived);
+    public void receive(SystemAddress to, Consumer<RemoteSystem> arrives, InboundPath path, Message arrived) {
+        at(to).receive(arrives, path, arrived);
     }
 
     /** Returns the transport of the actor system with the given provider, or null if it has none. */
@@ -145,6 +146,8 @@ final class NodeWire implements ProcessWire {
         private RemotingSettings settings;
         private SimulatedTransport transport;
         private boolean listening;
+        /** True while the early messages are being delivered. A deserializer may suspend their delivery. */
+        private boolean catchingUp;
 
         SystemWire(SystemAddress address) {
             this.address = address;
@@ -159,8 +162,16 @@ final class NodeWire implements ProcessWire {
         }
 
         void listen() {
-            while (!early.isEmpty()) {
-                early.remove(0).accept(transport);
+            if (catchingUp) {
+                return;
+            }
+            catchingUp = true;
+            try {
+                while (!early.isEmpty()) {
+                    early.remove(0).accept(transport);
+                }
+            } finally {
+                catchingUp = false;
             }
             listening = true;
         }
@@ -187,14 +198,15 @@ final class NodeWire implements ProcessWire {
             ProcessWire receiver = peer(target);
             if (receiver != null) {
                 Endpoint lane = route == Route.ORDINARY ? laneOf(owner, to) : null;
+                InboundPath path = new InboundPath(lane, route.isControl());
                 // Each system in a process has its own connection.
                 String connection = (receiver == NodeWire.this ? "/connection-" + address.port() : "")
                         + (route == Route.CONTROL ? "/control" : "");
                 Endpoint from =
                         connection.isEmpty() ? node.endpoint() : port.endpoint(node, node.name() + connection);
                 Message sent = new RemoteMessage(from, owner.endpoint(),
-                        new RemoteMessage.Content(message, texts, route != Route.ORDINARY),
-                        arrived -> receiver.receive(target, arrives, lane, arrived));
+                        new RemoteMessage.Content(message, texts, route.isLossless()),
+                        arrived -> receiver.receive(target, arrives, path, arrived));
                 if (lane != null) {
                     receiver.expect(sent);
                 }
@@ -247,9 +259,10 @@ final class NodeWire implements ProcessWire {
             }
         }
 
-        private void receive(Consumer<RemoteSystem> arrives, Endpoint lane, Message arrived) {
-            if (listening) {
-                lanes.arrive(lane, arrived, () -> NodeWire.this.at(address).pass(arrives));
+        private void receive(Consumer<RemoteSystem> arrives, InboundPath path, Message arrived) {
+            // The lanes may hold earlier messages that were meant for the previous system at this address.
+            if (listening || !lanes.isEmpty()) {
+                lanes.arrive(path, arrived, () -> NodeWire.this.at(address).pass(arrives));
             } else {
                 early.add(arrives);
             }
@@ -271,14 +284,23 @@ final class NodeWire implements ProcessWire {
 
         @Override
         public void later(Runnable code) {
-            port.ready(new NamedTask(node.endpoint(), "outbound", true, true),
-                    () -> process.run(node.endpoint(), code));
+            if (process.isAlive()) {
+                port.ready(new NamedTask(node.endpoint(), "outbound", true, true),
+                        () -> process.run(node.endpoint(), code));
+            }
         }
 
         @Override
         public void failed(Throwable cause) {
             transport.system().log().error(cause, "Failed to serialize message");
             port.failed(new Failure(node.index(), node.name(), cause));
+        }
+
+        @Override
+        public void reordered(String description) {
+            if (port.keepsOrder()) {
+                process.jvm().failAfterStep(new AssertionError(description));
+            }
         }
     }
 }

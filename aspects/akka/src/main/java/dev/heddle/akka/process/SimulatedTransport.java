@@ -39,8 +39,6 @@ import dev.heddle.system.cluster.RemoteSystem;
 import dev.heddle.system.cluster.SystemAddress;
 import dev.heddle.system.journal.StoredObject;
 import java.net.BindException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -64,9 +62,8 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     private final int queueSize;
     /** The uids of the quarantined systems. The value is true if the system has left gracefully. */
     private final Map<Long, Boolean> quarantined = new HashMap<>();
-    /** The messages that have not been serialized yet, and their count per address. */
-    private final Deque<Runnable> outbound = new ArrayDeque<>();
-    private final Map<SystemAddress, Integer> queued = new HashMap<>();
+    private final SendQueue outbound;
+    private final DeliveryOrder order;
     /** The uid of the incarnation that last sent a message, keyed by address. */
     private final Map<SystemAddress, Long> peers = new HashMap<>();
     /** The systems with which this one has exchanged a message. */
@@ -104,6 +101,9 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
 
         /** Reports a message that cannot be serialized, or is too large. */
         void failed(Throwable cause);
+
+        /** Reports that a message has been overtaken, which is a bug in Heddle unless the network may reorder. */
+        void reordered(String description);
     }
 
     /** The delivery modes for a message. */
@@ -113,8 +113,27 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
         /** Delivered in order with other messages, and lost only if the receiver crashes. */
         RELIABLE,
         /** Delivered reliably over a separate connection, so it can overtake ordinary messages. */
-        CONTROL
+        CONTROL,
+        /** Lost if the connection breaks, but not held up while an ordinary message is serialized or deserialized. */
+        HEARTBEAT;
+
+        /** Returns true if Artery would use its control stream. */
+        boolean isControl() {
+            return this == CONTROL || this == HEARTBEAT;
+        }
+
+        boolean isLossless() {
+            return this == RELIABLE || this == CONTROL;
+        }
     }
+
+    /**
+     * A message that has not been serialized yet.
+     *
+     * @param sender null if there is none
+     * @param number the position among all messages that this system has sent
+     */
+    private record Outgoing(Object message, ActorRef sender, RemoteActorRef recipient, long number) {}
 
     SimulatedTransport(ExtendedActorSystem system, RemoteActorRefProvider provider, Wire wire) {
         super(system, provider);
@@ -123,6 +142,8 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
         settings = new RemotingSettings(system.settings().config());
         frameBytes = settings.frameBytes();
         queueSize = settings.queueSize();
+        outbound = new SendQueue(wire::later);
+        order = new DeliveryOrder(wire::reordered);
     }
 
     private static UniqueAddress unique(RemoteSystem system) {
@@ -159,7 +180,7 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
         RemoteSystem to = wire.at(address);
         // Actor selections bypass the quarantine, because they may reach a new incarnation.
         boolean selection = message instanceof ActorSelectionMessage;
-        Object content = selection ? ((ActorSelectionMessage) message).msg() : message;
+        Object content = contentOf(message);
         if (closed) {
             return;
         }
@@ -167,39 +188,34 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
         if (isQuarantined || isSuperfluous(message)) {
             return;
         }
-        if (outbound.isEmpty() && Texts.isInternal(content)) {
-            transmit(message, content, sender, recipient);
+        Route route = routeOf(message, recipient.path());
+        SendQueue.OutboundStream stream = outbound.streamOf(address, route);
+        Outgoing outgoing = new Outgoing(message, sender, recipient, order.nextNumber());
+        if (outbound.isClear(stream) && Texts.isInternal(content)) {
+            outbound.transmitOrAdd(stream, () -> transmit(outgoing, route));
             return;
         }
         // System messages have a buffer of their own.
-        if (!(message instanceof SystemMessage)) {
-            int queuedCount = queued.merge(address, 1, Integer::sum);
-            if (queuedCount > queueSize) {
-                system().eventStream().publish(new Dropped(
-                        message, "Due to overflow of send queue, size [" + queueSize + "]", sender, recipient));
-                system().deadLetters().tell(content, sender);
-                return;
-            }
+        if (!(message instanceof SystemMessage) && stream.waiting() >= queueSize) {
+            system().eventStream().publish(new Dropped(
+                    message, "Due to overflow of send queue, size [" + queueSize + "]", sender, recipient));
+            system().deadLetters().tell(content, sender);
+            return;
         }
-        outbound.add(() -> transmit(message, content, sender, recipient));
-        if (outbound.size() == 1) {
-            wire.later(this::flush);
-        }
+        outbound.add(stream, () -> transmit(outgoing, route));
     }
 
-    private void flush() {
-        while (!outbound.isEmpty()) {
-            outbound.remove().run();
-        }
-        queued.clear();
+    /** Returns a message without its actor selection wrapper. */
+    private static Object contentOf(Object message) {
+        return message instanceof ActorSelectionMessage selection ? selection.msg() : message;
     }
 
-    /**
-     * Serializes and sends a message.
-     *
-     * @param content the message without its actor selection wrapper
-     */
-    private void transmit(Object message, Object content, ActorRef sender, RemoteActorRef recipient) {
+    /** Serializes and sends a message. */
+    private void transmit(Outgoing outgoing, Route route) {
+        Object message = outgoing.message;
+        Object content = contentOf(message);
+        ActorRef sender = outgoing.sender;
+        RemoteActorRef recipient = outgoing.recipient;
         SystemAddress address = Conversions.shared(recipient.path().address());
         Long peer = message instanceof SystemMessage ? peers.get(address) : null;
         if (peer != null) {
@@ -220,9 +236,10 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
             String from = sender == null ? null : pathWithAddress(sender);
             StoredObject bytes = Payloads.written(serialized.getSerializerId(),
                     serialized.getMessageManifest().toStringUtf8(), serialized.getMessage().toByteArray());
-            wire.send(recipient.path(), content, routeOf(message, receiver), there -> {
+            wire.send(recipient.path(), content, route, there -> {
                 unacknowledged.computeIfPresent(peer, (any, count) -> count - 1);
-                there.receive(this, new WireMessage(bytes, receiver, from, content instanceof HeartbeatMessage));
+                there.receive(this, new WireMessage(bytes, receiver, from, route == Route.HEARTBEAT));
+                order.check(outgoing.number, receiver, route);
             });
             if (!(message instanceof SystemMessage)) {
                 // The dead letter actor replies to an Identify, so resolving the selection fails.
@@ -244,11 +261,11 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
      * Returns the route of a message. The system messages for a remotely deployed actor stay in order, because they
      * must not overtake its creation.
      */
-    private Route routeOf(Object message, String receiver) {
+    private Route routeOf(Object message, ActorPath recipient) {
         if (!(message instanceof SystemMessage)) {
-            return Route.ORDINARY;
+            return contentOf(message) instanceof HeartbeatMessage ? Route.HEARTBEAT : Route.ORDINARY;
         }
-        boolean isForRemoteChild = receiver.contains("/remote/");
+        boolean isForRemoteChild = recipient.toStringWithoutAddress().contains("/remote/");
         boolean inOrder = !settings.isArtery() || isForRemoteChild || awaitsEarlierMessages(message);
         return inOrder ? Route.RELIABLE : Route.CONTROL;
     }
@@ -370,7 +387,7 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
 
     @Override
     public Future<Done> shutdown() {
-        flush();
+        outbound.flush();
         closed = true;
         // Cluster members learn of the shutdown through gossip.
         if (settings.isArtery() && !settings.isClustered()) {
@@ -380,8 +397,8 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     }
 
     private void announceEnd(RemoteSystem other) {
-        wire.send(rootOf(other), "ActorSystemTerminating", Route.RELIABLE,
-                there -> there.ended(this));
+        outbound.transmitOrAdd(outbound.streamOf(other.address(), Route.RELIABLE),
+                () -> wire.send(rootOf(other), "ActorSystemTerminating", Route.RELIABLE, there -> there.ended(this)));
     }
 
     /** Quarantines a system that has announced its shutdown, once its last messages have had time to arrive. */
