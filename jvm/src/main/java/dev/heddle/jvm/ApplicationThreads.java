@@ -3,7 +3,6 @@ package dev.heddle.jvm;
 import dev.heddle.harness.invariant.UnreadableException;
 import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.delivery.NamedTask;
-import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.SimulatedThread.State;
 import java.util.ArrayList;
@@ -122,9 +121,7 @@ public final class ApplicationThreads {
 
     /** Reports an exception for which the application has no handler. */
     void died(SimulatedThread thread, Throwable thrown) {
-        boolean ofEngine =
-                thrown instanceof HookError || thrown instanceof ProcessEnded || thrown instanceof OutOfMemoryError;
-        if (listener == null || ofEngine || !process.isAlive()) {
+        if (listener == null || UncaughtErrors.endsSimulation(thrown) || !process.isAlive()) {
             thread.uncaught(thrown);
             return;
         }

@@ -165,20 +165,20 @@ public final class SimulatedThread {
     }
 
     /** Returns true for an application thread, and false for a worker. */
-    boolean isApplicationThread() {
+    public boolean isApplicationThread() {
         return real.isApplicationThread();
     }
 
     // ---- failures and races ----
 
     /** Reports an exception that terminated the thread's code. */
-    void uncaught(Throwable thrown) {
+    public void uncaught(Throwable thrown) {
         Port port = process.jvm.port;
         Endpoint culprit = owner != null ? owner : port.running();
         if (thrown instanceof HookError error) {
             throw error;
         }
-        if (thrown instanceof OutOfMemoryError) {
+        if (UncaughtErrors.isMemoryExhausted(thrown)) {
             // The available memory differs between runs, so this cannot be replayed.
             port.uncontrolled(new UncontrolledBehavior(
                     Clause.of("%s ran out of memory (%s)", Clause.subject(culprit == null ? name : culprit.name()),

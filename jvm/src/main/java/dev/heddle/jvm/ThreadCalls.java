@@ -119,11 +119,15 @@ public final class ThreadCalls {
             if (handler == null) {
                 printUncaught(dying.process, thread, thrown);
                 dying.process.threads.died(dying, thrown);
-            } else if (dying.process.threads.isMain(dying) || thrown instanceof VirtualMachineError) {
+            } else if (dying.process.threads.isMain(dying) || UncaughtErrors.endsSimulation(thrown)) {
                 // A handler must not hide these failures from the engine.
                 printUncaught(dying.process, thread, thrown);
                 dying.uncaught(thrown);
             } else {
+                if (thrown instanceof StackOverflowError) {
+                    // No handler can mean to recover from an endless recursion, so it remains a failure.
+                    dying.uncaught(thrown);
+                }
                 handler.uncaughtException(thread, thrown);
             }
         } catch (HookError error) {

@@ -102,6 +102,48 @@ class ApplicationsTest {
                 run(MODULES, "Networked", Map.of("case", "late", "remoting", "real"), "4s cut n2 -> n1; 8s heal all"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"writing, reference", "writing, selection", "reading, reference", "reading, selection"})
+    @Tag("long")
+    void aSlowSerializerHoldsUpOnlyTheMessagesBehindIt(String slow, String via) throws ScheduleException {
+        assertEquals("n2 1@13 2@13 3@13; n3 1@10 2@10 3@10",
+                run(MODULES, "SlowSerializers", Map.of("slow", slow, "via", via), null));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                                                  | JvmExitReason; restarted
+            jvm-shutdown-hooks = off                            | restarted
+            coordinated-shutdown.run-by-jvm-shutdown-hook = off | restarted
+            """)
+    void onlyAShutdownHookRunsTheCoordinatedShutdown(String settings, String expected) throws ScheduleException {
+        assertEquals(expected, run(ACTORS_ONLY, "Endings", Map.of("cause", "exit", "settings", settings), null));
+        assertEquals(expected, run(ACTORS_ONLY, "Endings", Map.of("settings", settings), "2.1s shutdown n1"));
+    }
+
+    @Test
+    void aProcessExitsEvenIfItsShutdownLeavesTheActorSystemRunning() throws ScheduleException {
+        String settings = "coordinated-shutdown { terminate-actor-system = off, run-by-actor-system-terminate = off }";
+        assertEquals("JvmExitReason; restarted",
+                run(ACTORS_ONLY, "Endings", Map.of("cause", "exit", "settings", settings), null));
+    }
+
+    /** An actor in a fork-join pool cannot stop after a fatal error, so only an exit ends its process. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            actor,  on,  JvmExitReason; restarted,              NoSuchFieldError
+            actor,  off, ActorSystemTerminateReason,            NoSuchFieldError
+            memory, off, ActorSystemTerminateReason,            OutOfMemoryError
+            task,   off, ActorSystemTerminateReason; restarted, NoSuchFieldError
+            pinned, on,  JvmExitReason; restarted,              NoSuchFieldError
+            pinned, off, ActorSystemTerminateReason; restarted, NoSuchFieldError
+            """)
+    void aFatalErrorShutsTheActorSystemDown(String cause, String exits, String printed, String error)
+            throws ScheduleException {
+        assertEquals(printed + "; threw java.lang." + error, run(ACTORS_ONLY, "Endings",
+                Map.of("cause", cause, "settings", "jvm-exit-on-fatal-error = " + exits), null));
+    }
+
     @Test
     void filesSurviveACrashAndLeaveTheProjectAlone() throws ScheduleException {
         assertEquals("first start; first start; found pid of n2; listed false, deleted false; "

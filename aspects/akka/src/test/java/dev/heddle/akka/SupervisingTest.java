@@ -1,6 +1,7 @@
 package dev.heddle.akka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -89,7 +90,22 @@ class SupervisingTest {
     @Test
     void outOfMemoryIsUncontrolledBehavior() {
         try (Rig rig = run("task", Script.start().command("memory"))) {
-            assertEquals("n1 ran out of memory (Java heap space)", rig.uncontrolled());
+            assertEquals("n1 ran out of memory (Requested array size exceeds VM limit)", rig.uncontrolled());
+        }
+    }
+
+    @Test
+    void anOutOfMemoryErrorOfTheApplicationIsATargetFailure() {
+        try (Rig rig = run("task", Script.start().command("own memory"))) {
+            assertNull(rig.uncontrolled());
+            assertEquals(List.of("n1: java.lang.OutOfMemoryError: Java heap space"), rig.failures());
+        }
+    }
+
+    @Test
+    void fatalErrorEndsItsNodeAndNoOther() {
+        try (Rig rig = run("top", Script.start().command("fatal").command("count").command("n2", "count"))) {
+            assertEquals(List.of("count 0"), rig.responses());
         }
     }
 }

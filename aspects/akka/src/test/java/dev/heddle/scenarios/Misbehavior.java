@@ -24,7 +24,7 @@ enum Misbehavior {
     MEMORY {
         @Override
         void run() {
-            throw new OutOfMemoryError("Java heap space");
+            System.out.println(new long[Integer.MAX_VALUE].length);
         }
     },
     LINKAGE {

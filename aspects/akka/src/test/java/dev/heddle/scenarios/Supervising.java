@@ -31,6 +31,8 @@ public final class Supervising extends Cases {
                 reply(me, "count " + me.count++);
             } else if (m.equals("assert")) {
                 throw new AssertionError("impossible");
+            } else if (m.equals("fatal")) {
+                throw new LinkageError("past supervision");
             }
         });
         addProps("constructor", node -> Props.create(Failing.class));
@@ -56,6 +58,8 @@ public final class Supervising extends Cases {
             } else if (m.equals("deep")) {
                 deeper(me, 0);
             } else if (m.equals("memory")) {
+                me.kept = new long[Integer.MAX_VALUE];
+            } else if (m.equals("own memory")) {
                 throw new OutOfMemoryError("Java heap space");
             }
         });

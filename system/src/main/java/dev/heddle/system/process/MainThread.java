@@ -214,7 +214,7 @@ final class MainThread {
     /**
      * Called when the application calls {@link System#exit}. If a fault has affected the process, exiting with an error
      * status is a valid way to recover. Otherwise it is a failed start or a violation, except for a
-     * {@linkplain #crashesOnce single crash}.
+     * {@linkplain #crashesOnce single crash}. An exit that follows an uncaught exception is not reported again.
      */
     void onExit(int status, boolean orderly) {
         FailedExit exit = new FailedExit(status, orderly);
@@ -224,7 +224,7 @@ final class MainThread {
             host.health.failed(exit.getMessage());
         }
         host.health.ended();
-        if (status == 0) {
+        if (status == 0 || host.hasJustFailed()) {
             return;
         }
         if (host.isExcused() && !isFirstStart()) {

@@ -1,6 +1,7 @@
 package dev.heddle.system.process;
 
 import dev.heddle.api.ScenarioSpec;
+import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.schedule.event.TimerKind;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.Excuses;
@@ -121,6 +122,12 @@ public final class ProcessHost implements NodeProcess {
         return world.port().excuses().coverTroubleOn(process.node());
     }
 
+    /** Returns true if an uncaught exception of this process has been reported in the current step. */
+    boolean hasJustFailed() {
+        Failure failure = world.cluster().failure();
+        return failure != null && failure.node() == process.node().index();
+    }
+
     /** Called when a fault has made the main method throw. As in a real JVM, the other threads go on. */
     void mainFailed() {
         if (hasLivenessProbe() || isIdle()) {
@@ -207,7 +214,7 @@ public final class ProcessHost implements NodeProcess {
             // The last hook calls this method again.
             return;
         }
-        boolean isKilledBySignal = signaled && !plugin.isActive();
+        boolean isKilledBySignal = signaled && (!plugin.isActive() || plugin.isRunning());
         if (hadHooks || isKilledBySignal) {
             // No code may run after the shutdown hooks or the signal, so exit now and delay the next main method
             // instead.

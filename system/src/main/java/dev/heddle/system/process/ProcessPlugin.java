@@ -11,6 +11,11 @@ public interface ProcessPlugin {
         return false;
     }
 
+    /** Returns true if the application has started the library, and some of it has not terminated. */
+    default boolean isRunning() {
+        return false;
+    }
+
     /** Called when the start-up code has returned, with its result or null. */
     default void started(Object result) {}
 
@@ -43,7 +48,7 @@ public interface ProcessPlugin {
         return false;
     }
 
-    /** Starts an orderly shutdown. Returns false if there is nothing to shut down. */
+    /** Starts the work of the library's shutdown hooks. Returns false if it has none. */
     default boolean shutDown() {
         return false;
     }

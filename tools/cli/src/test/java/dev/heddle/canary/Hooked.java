@@ -106,7 +106,7 @@ final class Hooked {
                 if (in.startsWith("stack") && message.equals("note")) {
                     getSender().tell(deeper(0), getSelf());
                 } else if (in.equals("memory")) {
-                    throw new OutOfMemoryError("Java heap space");
+                    getSender().tell(new long[Integer.MAX_VALUE], getSelf());
                 }
             }).build();
         }

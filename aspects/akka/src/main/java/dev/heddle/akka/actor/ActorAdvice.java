@@ -107,11 +107,23 @@ public final class ActorAdvice {
         boolean onInternalDispatcher = dispatcher.id().equals(Dispatchers$.MODULE$.InternalDispatcherId());
         boolean fromAkkaActor = caller.actor() != null && !caller.actor().isApplication();
         boolean internal = onInternalDispatcher || fromAkkaActor;
-        Runnable code = host.runsTests() ? task : () -> runUnwrapped(task);
+        Runnable code = () -> runTask(dispatcher, task);
         if (executor instanceof Pool pool) {
             pool.execute(owner, code, internal);
         } else {
             executor.execute(code);
+        }
+    }
+
+    private static void runTask(MessageDispatcher dispatcher, TaskInvocation task) {
+        try {
+            if (host(dispatcher).runsTests()) {
+                task.run();
+            } else {
+                runUnwrapped(task);
+            }
+        } catch (Error error) {
+            FatalErrors.handle(dispatcher, error, () -> {});
         }
     }
 

@@ -13,6 +13,7 @@ import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.jvm.SimulatedJvm;
@@ -88,6 +89,11 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
 
     /** Called before Akka enqueues a message. Returns true if the message goes to the network instead, or is lost. */
     protected boolean tryDivert(ScheduledMailbox receiver, Envelope envelope) {
+        return false;
+    }
+
+    /** Called after a fatal error on a node. Returns false if the actor system's own handler must get the error. */
+    protected boolean tryContainFatalError(Node node) {
         return false;
     }
 

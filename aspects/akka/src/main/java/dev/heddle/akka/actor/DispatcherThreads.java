@@ -79,6 +79,11 @@ public final class DispatcherThreads {
         return pool.getQueue().remainingCapacity() == Integer.MAX_VALUE;
     }
 
+    /** Returns true if a simulated pool stands for a fork-join pool. */
+    boolean isForkJoin() {
+        return choice() instanceof SimulatedPool simulated && simulated.kind.compensates();
+    }
+
     /** Returns the thread name prefix. */
     private String name() {
         return fullNames

@@ -40,6 +40,8 @@ public final class ScheduledMailbox extends Job {
     /** The process in whose pool or executor the mailbox waits, or null. */
     private SimulatedProcess waitsIn;
     private boolean deferred;
+    /** True once a fatal error has ended the mailbox for good. */
+    private boolean failed;
     /** The number of messages that the actor has handled since it acquired its thread. */
     private int handled;
     /** True while a mailbox that has not used up its dispatcher's throughput is being rescheduled. */
@@ -118,6 +120,9 @@ public final class ScheduledMailbox extends Job {
 
     /** Called when Akka wants the mailbox to run. */
     void schedule(Mailbox scheduled, DispatcherThreads on) {
+        if (failed) {
+            return;
+        }
         mailbox = scheduled;
         threads = on;
         handToThreads();
@@ -270,10 +275,31 @@ public final class ScheduledMailbox extends Job {
         }
     }
 
-    /** Does what Akka's {@code Mailbox.run} does, but lets other actors and threads run after each message. */
     @Override
     protected void run() {
         Mailbox running = mailbox;
+        try {
+            takeTurn(running);
+        } catch (Error error) {
+            FatalErrors.handle(running.dispatcher(), error, this::failAsForkJoinTask);
+        }
+    }
+
+    /**
+     * Ends the mailbox if it runs in a fork-join pool. There it is a task, which never runs again once it has thrown.
+     * Its actor then cannot even stop, so its actor system never finishes terminating.
+     */
+    private void failAsForkJoinTask() {
+        if (threads.isForkJoin()) {
+            failed = true;
+            withdraw();
+            discardTask();
+            mailbox = null;
+        }
+    }
+
+    /** Does what Akka's {@code Mailbox.run} does, but lets other actors and threads run after each message. */
+    private void takeTurn(Mailbox running) {
         mailbox = null;
         waitsIn = null;
         task = null;

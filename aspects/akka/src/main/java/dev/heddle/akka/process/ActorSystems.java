@@ -1,16 +1,19 @@
 package dev.heddle.akka.process;
 
 import akka.actor.ActorSystemImpl;
+import akka.actor.CoordinatedShutdown;
 import com.typesafe.config.Config;
 import dev.heddle.akka.cluster.ConfigResults;
 import dev.heddle.akka.cluster.MemberList;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.system.cluster.NodeAddresses;
 import dev.heddle.system.cluster.SystemAddress;
+import dev.heddle.system.process.ProcessHost;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import scala.concurrent.ExecutionContext;
 
 /** The actor systems that the application has created in one process. */
 final class ActorSystems {
@@ -20,6 +23,10 @@ final class ActorSystems {
     private final List<ActorSystemImpl> started = new ArrayList<>();
     /** The configurations by system name, in creation order. */
     private final Map<String, NodeConfigs.Configuration> configurations = new LinkedHashMap<>();
+    /** The systems whose shutdown hooks have started. */
+    private final List<ActorSystemImpl> shuttingDown = new ArrayList<>();
+    /** The systems whose shutdown hooks have finished without terminating them. */
+    private final List<ActorSystemImpl> leftRunning = new ArrayList<>();
     private ActorSystemImpl clustered;
 
     ActorSystems(NodeConfigs nodeConfigs, NodeAddresses addresses) {
@@ -52,6 +59,32 @@ final class ActorSystems {
     /** Returns the systems that have not terminated, oldest first. */
     List<ActorSystemImpl> running() {
         return started.stream().filter(system -> !system.whenTerminated().isCompleted()).toList();
+    }
+
+    /** Runs the coordinated shutdown of each system that has a shutdown hook. Returns false if none has one. */
+    boolean startShutdownHooks(ProcessHost host) {
+        List<ActorSystemImpl> hooked =
+                running().stream().filter(system -> configurations.get(system.name()).hasShutdownHook).toList();
+        shuttingDown.addAll(hooked);
+        hooked.forEach(system -> host.process().run(nodeConfigs.node.endpoint(), () -> runShutdownHook(system, host)));
+        return !hooked.isEmpty();
+    }
+
+    private void runShutdownHook(ActorSystemImpl system, ProcessHost host) {
+        CoordinatedShutdown.get(system).run(CoordinatedShutdown.jvmExitReason()).onComplete(result -> {
+            // A phase may have failed, or terminate-actor-system may be off. The JVM exits nevertheless.
+            if (!system.whenTerminated().isCompleted()) {
+                leftRunning.add(system);
+                host.restartIfEnded();
+            }
+            return null;
+        }, ExecutionContext.fromExecutor(Runnable::run));
+    }
+
+    /** Returns true if shutdown hooks have started, and all of them have finished. */
+    boolean haveShutdownHooksEnded() {
+        return !shuttingDown.isEmpty() && shuttingDown.stream()
+                .allMatch(system -> system.whenTerminated().isCompleted() || leftRunning.contains(system));
     }
 
     /** Returns the latest system that uses Akka Cluster, or null. */

@@ -19,6 +19,8 @@ final class NodeConfigs {
      */
     private static final int MAX_CONFIGS = 8;
     private static final String EXIT_JVM = "coordinated-shutdown.exit-jvm";
+    private static final String JVM_HOOKS = "jvm-shutdown-hooks";
+    private static final String SHUTDOWN_HOOK = "coordinated-shutdown.run-by-jvm-shutdown-hook";
 
     final Node node;
     /** The settings that override the application's. */
@@ -36,6 +38,8 @@ final class NodeConfigs {
         final RemotingSettings remoting;
         /** True if the application lets Akka exit the JVM. Heddle then ends the process in its place. */
         final boolean exitsJvm;
+        /** True if the application lets a JVM shutdown hook run the coordinated shutdown. Heddle then runs it. */
+        final boolean hasShutdownHook;
         private SystemAddress address;
         private Config complete;
         /** The cached results of Akka's configuration checks, or null until an actor system has started. */
@@ -46,9 +50,12 @@ final class NodeConfigs {
             Config merged =
                     overrides.withFallback(applicationConfig).withFallback(ConfigFactory.defaultReference(loader))
                             .resolve();
-            exitsJvm = merged.getConfig("akka").getBoolean(EXIT_JVM);
-            Config noExit = ConfigFactory.parseString(EXIT_JVM + " = off").atKey("akka");
-            overridden = PluginSettings.completed(noExit.withFallback(merged));
+            Config own = merged.getConfig("akka");
+            exitsJvm = own.getBoolean(EXIT_JVM);
+            hasShutdownHook = own.getBoolean(JVM_HOOKS) && own.getBoolean(SHUTDOWN_HOOK);
+            Config takenOver = ConfigFactory.parseString(
+                    EXIT_JVM + " = off, " + JVM_HOOKS + " = off, " + SHUTDOWN_HOOK + " = off").atKey("akka");
+            overridden = PluginSettings.completed(takenOver.withFallback(merged));
             remoting = new RemotingSettings(overridden);
         }
 

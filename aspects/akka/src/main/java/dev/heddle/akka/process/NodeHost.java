@@ -212,12 +212,15 @@ final class NodeHost extends RemotingHost
     }
 
     /**
-     * Returns true if all systems have terminated and the process is idle, or if the clustered system has terminated
-     * and something ends the JVM then.
+     * Returns true if the shutdown hooks have ended, if all systems have terminated and the process is idle, or if the
+     * clustered system has terminated and something ends the JVM then.
      */
     @Override
     public boolean hasEnded(boolean idle) {
         List<ActorSystemImpl> running = systems.running();
+        if (systems.haveShutdownHooksEnded()) {
+            return true;
+        }
         if (running.isEmpty() && isActive() && idle) {
             return true;
         }
@@ -229,10 +232,12 @@ final class NodeHost extends RemotingHost
 
     @Override
     public boolean shutDown() {
-        List<ActorSystemImpl> running = systems.running();
-        running.forEach(system -> process.run(node().endpoint(),
-                () -> CoordinatedShutdown.get(system).run(CoordinatedShutdown.jvmExitReason())));
-        return !running.isEmpty();
+        return systems.startShutdownHooks(host);
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !systems.running().isEmpty();
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.List;
 /** The configuration of a scenario's actor systems. */
 public final class ScenarioSettings {
 
-    /** The settings that disable an actor system's loggers and shutdown hooks, and keep it from exiting the JVM. */
+    /** The settings that disable an actor system's loggers. */
     private static final String QUIET = """
             akka {
               # Heddle records the lines of this logger and starts no other.
@@ -19,9 +19,6 @@ public final class ScenarioSettings {
               log-config-on-start = off
               log-dead-letters = off
               log-dead-letters-during-shutdown = off
-              jvm-shutdown-hooks = off
-              jvm-exit-on-fatal-error = off
-              coordinated-shutdown.run-by-jvm-shutdown-hook = off
             }
             """;
 
@@ -29,6 +26,9 @@ public final class ScenarioSettings {
     private static final String ONE_SYSTEM = """
             akka {
               actor.provider = local
+              jvm-shutdown-hooks = off
+              jvm-exit-on-fatal-error = off
+              coordinated-shutdown.run-by-jvm-shutdown-hook = off
               coordinated-shutdown.run-by-actor-system-terminate = off
             }
             """;

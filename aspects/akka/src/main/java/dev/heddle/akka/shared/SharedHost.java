@@ -260,6 +260,11 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
         slot.top = null;
     }
 
+    boolean isOnCrashedNode(ActorCell cell) {
+        Endpoint endpoint = mailbox(cell).actor().endpoint();
+        return endpoint != null && !endpoint.node().up();
+    }
+
     private void whileStopping(Runnable work) {
         stopping = true;
         try {
@@ -292,6 +297,13 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
             stopActors(slot);
         }
         return slot != null;
+    }
+
+    /** Stops only the actors of the node, because the other nodes still need the actor system. */
+    @Override
+    protected boolean tryContainFatalError(Node node) {
+        stopActors(slot(node));
+        return true;
     }
 
     /** Records that the execution leaves state in the system, such as an extension. */
