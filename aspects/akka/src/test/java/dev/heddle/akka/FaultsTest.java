@@ -33,6 +33,26 @@ class FaultsTest {
         }
     }
 
+    @Test
+    void nodeRecoversFromACrashBeforeAChildHasStarted() {
+        Script script = Script.start().hold().command("spawn").follow("deliver c1 -> n1 spawn #1").crash("n1")
+                .settle().recover("n1").command("disk");
+        try (Rig rig = run("helper", script)) {
+            assertEquals(List.of(), rig.failures());
+            assertEquals(List.of("[]"), rig.responses());
+        }
+    }
+
+    @Test
+    void nodeRecoversFromACrashBeforeItsActorHasRestarted() {
+        Script script = Script.start().hold().command("throw").follow("deliver c1 -> n1 throw #1").crash("n1")
+                .settle().recover("n1").command("disk");
+        try (Rig rig = run("restarting", script)) {
+            assertEquals(List.of("n1: java.lang.IllegalStateException: throw"), rig.failures());
+            assertEquals(List.of("[]"), rig.responses());
+        }
+    }
+
     /** Neither the handler's catch block nor the actor's cleanup code has any effect after the crash. */
     @ParameterizedTest
     @ValueSource(strings = {"rethrown", "swallowed", "wrapped"})

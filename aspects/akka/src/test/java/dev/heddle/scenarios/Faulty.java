@@ -38,6 +38,20 @@ public final class Faulty extends Cases {
                 reply(me, "written");
             }
         });
+        add("helper", node -> (me, m) -> {
+            if (m.equals("spawn")) {
+                me.getContext().actorOf(child((helper, start) -> node.disk().write("started")), "helper");
+            } else if (m.equals("disk")) {
+                reply(me, node.disk().records().toString());
+            }
+        });
+        add("restarting", node -> (me, m) -> {
+            if (m.equals("restarted")) {
+                node.disk().write("restarted");
+            } else if (m.equals("disk")) {
+                reply(me, node.disk().records().toString());
+            }
+        });
         add("clock", node -> (me, m) -> {
             if (m.equals("wall")) {
                 reply(me, System.currentTimeMillis());

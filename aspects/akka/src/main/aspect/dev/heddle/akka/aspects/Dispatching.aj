@@ -57,6 +57,16 @@ public aspect Dispatching {
         }
     }
 
+    @Advises(value = "akka.actor.ActorCell", method = "systemInvoke")
+    void around(final ActorCell cell, final SystemMessage message) :
+            execution(void ActorCell.systemInvoke(SystemMessage)) && this(cell) && args(message) {
+        SharedAdvice.handleSystemMessage(cell, message, new Runnable() {
+            public void run() {
+                proceed(cell, message);
+            }
+        });
+    }
+
     /** Records the first messages to a top-level actor, which wait in a temporary cell until its guardian starts it. */
     @Advises(value = "akka.actor.UnstartedCell", method = "sendMessage")
     before(UnstartedCell receiver, Envelope envelope) :

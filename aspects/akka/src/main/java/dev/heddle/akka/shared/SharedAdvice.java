@@ -5,6 +5,7 @@ import akka.actor.ActorContext;
 import akka.actor.ActorPath;
 import akka.actor.ActorRef;
 import akka.dispatch.Envelope;
+import akka.dispatch.sysmsg.Create;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.dispatch.sysmsg.Terminate;
 import akka.pattern.PromiseActorRef;
@@ -13,6 +14,7 @@ import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.actor.AkkaMessage;
 import dev.heddle.akka.actor.NoClusterException;
 import dev.heddle.akka.actor.Receiver;
+import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.jvm.SimulatedThread;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +53,29 @@ public final class SharedAdvice {
             beforeSystemTermination();
         }
         return host() != null && host().tryRedirect(receiver, message);
+    }
+
+    /**
+     * Lets an actor handle a system message. The actors of a crashed node must all stop, so that the node's next
+     * incarnation can have their names. Those that have not started never do.
+     */
+    public static void handleSystemMessage(ActorCell cell, SystemMessage message, Runnable handler) {
+        SharedHost host = host();
+        if (host == null) {
+            handler.run();
+            return;
+        }
+        if (message instanceof Create && host.isOnCrashedNode(cell)) {
+            return;
+        }
+        try {
+            handler.run();
+        } catch (ProcessEnded ended) {
+            // Akka takes all system messages from the mailbox at once, so it would lose the rest, such as Terminate.
+            if (!host.isOnCrashedNode(cell)) {
+                throw ended;
+            }
+        }
     }
 
     /** Returns the uid of a node's top-level actor that is being created, or 0 for other actors. */
