@@ -15,6 +15,7 @@ import akka.dispatch.sysmsg.Watch;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.delivery.Deviations;
 import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.AccessInstructions;
@@ -123,7 +124,11 @@ public final class ActorAdvice {
                 runUnwrapped(task);
             }
         } catch (Error error) {
-            FatalErrors.handle(dispatcher, error, () -> {});
+            Node node = FatalErrors.report(error);
+            boolean contained = host(dispatcher).tryContainFatalError(node);
+            if (!contained) {
+                FatalErrors.passToHandler(error, dispatcher);
+            }
         }
     }
 

@@ -92,8 +92,8 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
         return false;
     }
 
-    /** Called after a fatal error on a node. Returns false if the actor system's own handler must get the error. */
-    protected boolean tryContainFatalError(Node node) {
+    @Override
+    public boolean tryContainFatalError(Node node) {
         return false;
     }
 

@@ -16,11 +16,12 @@ final class FatalErrors {
     private FatalErrors() {}
 
     /**
-     * Handles an error that has escaped from a mailbox or a task. Rethrows it if its thread has to die of it.
+     * Reports an error that has escaped from a mailbox or a task, or rethrows it if it is not a fatal error of a node.
+     * Akka's handler only cleans up, so the error is a failure in any case.
      *
-     * @param beforeHandler runs if the error is about to reach the handler
+     * @return the node that has failed
      */
-    static void handle(MessageDispatcher dispatcher, Error error, Runnable beforeHandler) {
+    static Node report(Error error) {
         if (NonFatal.apply(error) || UncaughtErrors.endsSimulation(error)) {
             throw error;
         }
@@ -29,15 +30,14 @@ final class FatalErrors {
         if (node == null || !thread.process().isAlive()) {
             throw error;
         }
-        // Akka's handler only cleans up, so the error remains a failure of the node.
         thread.uncaught(error);
-        boolean contained = ((ControlledDispatcher) dispatcher).host().tryContainFatalError(node);
-        if (contained) {
-            return;
-        }
-        beforeHandler.run();
+        return node;
+    }
+
+    /** Passes an error to the handler of a dispatcher's threads. Rethrows it if its thread has to die of it. */
+    static void passToHandler(Error error, MessageDispatcher dispatcher) {
         ThreadFactory factory = dispatcher.configurator().prerequisites().threadFactory();
-        if (!thread.isApplicationThread() && factory instanceof MonitorableThreadFactory ofSystem) {
+        if (!SimulatedThread.current().isApplicationThread() && factory instanceof MonitorableThreadFactory ofSystem) {
             // The threads of a simulated pool do not come from the factory, and so lack its handler.
             ofSystem.exceptionHandler().uncaughtException(Thread.currentThread(), error);
             return;

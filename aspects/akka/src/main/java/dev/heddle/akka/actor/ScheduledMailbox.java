@@ -58,6 +58,9 @@ public final class ScheduledMailbox extends Job {
 
         /** Returns a node's most recently started process. */
         SimulatedProcess process(Node node);
+
+        /** Called after a fatal error on a node. Returns false if the actor system's own handler must get the error. */
+        boolean tryContainFatalError(Node node);
     }
 
     private static final class Entry {
@@ -281,7 +284,12 @@ public final class ScheduledMailbox extends Job {
         try {
             takeTurn(running);
         } catch (Error error) {
-            FatalErrors.handle(running.dispatcher(), error, this::failAsForkJoinTask);
+            Node node = FatalErrors.report(error);
+            boolean contained = nodes.tryContainFatalError(node);
+            if (!contained) {
+                failAsForkJoinTask();
+                FatalErrors.passToHandler(error, running.dispatcher());
+            }
         }
     }
 

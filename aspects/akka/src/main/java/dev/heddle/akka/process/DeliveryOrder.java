@@ -1,6 +1,5 @@
 package dev.heddle.akka.process;
 
-import dev.heddle.akka.process.SimulatedTransport.Route;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -4,7 +4,6 @@ import akka.actor.ActorPath;
 import akka.actor.ExtendedActorSystem;
 import akka.remote.RemoteActorRefProvider;
 import dev.heddle.akka.internal.Conversions;
-import dev.heddle.akka.process.SimulatedTransport.Route;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Remark;

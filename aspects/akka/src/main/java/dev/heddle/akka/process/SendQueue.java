@@ -38,7 +38,7 @@ final class SendQueue {
         this.later = later;
     }
 
-    OutboundStream streamOf(SystemAddress to, SimulatedTransport.Route route) {
+    OutboundStream streamOf(SystemAddress to, Route route) {
         return (route.isControl() ? control : ordinary).computeIfAbsent(to, address -> new OutboundStream());
     }
 

@@ -106,27 +106,6 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
         void reordered(String description);
     }
 
-    /** The delivery modes for a message. */
-    enum Route {
-        /** Delivered in order with other messages, but lost if the connection breaks. */
-        ORDINARY,
-        /** Delivered in order with other messages, and lost only if the receiver crashes. */
-        RELIABLE,
-        /** Delivered reliably over a separate connection, so it can overtake ordinary messages. */
-        CONTROL,
-        /** Lost if the connection breaks, but not held up while an ordinary message is serialized or deserialized. */
-        HEARTBEAT;
-
-        /** Returns true if Artery would use its control stream. */
-        boolean isControl() {
-            return this == CONTROL || this == HEARTBEAT;
-        }
-
-        boolean isLossless() {
-            return this == RELIABLE || this == CONTROL;
-        }
-    }
-
     /**
      * A message that has not been serialized yet.
      *

@@ -301,7 +301,7 @@ final class SharedHost extends ActorHost implements DatabaseAdvice.Host {
 
     /** Stops only the actors of the node, because the other nodes still need the actor system. */
     @Override
-    protected boolean tryContainFatalError(Node node) {
+    public boolean tryContainFatalError(Node node) {
         stopActors(slot(node));
         return true;
     }

@@ -2,7 +2,6 @@ package dev.heddle.akka.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.akka.process.SimulatedTransport.Route;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
