@@ -15,6 +15,7 @@ import akka.dispatch.sysmsg.Watch;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.delivery.Deviations;
 import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.AccessInstructions;
@@ -107,11 +108,27 @@ public final class ActorAdvice {
         boolean onInternalDispatcher = dispatcher.id().equals(Dispatchers$.MODULE$.InternalDispatcherId());
         boolean fromAkkaActor = caller.actor() != null && !caller.actor().isApplication();
         boolean internal = onInternalDispatcher || fromAkkaActor;
-        Runnable code = host.runsTests() ? task : () -> runUnwrapped(task);
+        Runnable code = () -> runTask(dispatcher, task);
         if (executor instanceof Pool pool) {
             pool.execute(owner, code, internal);
         } else {
             executor.execute(code);
+        }
+    }
+
+    private static void runTask(MessageDispatcher dispatcher, TaskInvocation task) {
+        try {
+            if (host(dispatcher).runsTests()) {
+                task.run();
+            } else {
+                runUnwrapped(task);
+            }
+        } catch (Error error) {
+            Node node = FatalErrors.report(error);
+            boolean contained = host(dispatcher).tryContainFatalError(node);
+            if (!contained) {
+                FatalErrors.passToHandler(error, dispatcher);
+            }
         }
     }
 
