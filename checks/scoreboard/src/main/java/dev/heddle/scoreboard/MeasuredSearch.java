@@ -130,7 +130,8 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
     private static Optional<Map<?, ?>> firstWarning(BugRow row, Map<?, ?> work) {
         List<?> warnings = work.get("warnings") instanceof List<?> listed ? listed : List.of();
         return warnings.stream().<Map<?, ?>>map(warning -> (Map<?, ?>) warning)
-                .filter(warning -> !(warning.get("knownDefect") instanceof String id) || row.isShownBy(KNOWN_DEFECT + id))
+                .filter(warning -> !(warning.get("knownDefect") instanceof String id)
+                        || row.isShownBy(KNOWN_DEFECT + id))
                 .findFirst();
     }
 

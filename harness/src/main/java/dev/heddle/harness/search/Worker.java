@@ -334,7 +334,8 @@ final class Worker {
         // The execution is no evidence.
         coordinator.world().port().takeRemarks();
         // As with a finding, its signature is counted only for the list of accepted failures.
-        Map<String, Long> accepted = supervisor.accepts(failing.signature()) ? Map.of(failing.signature(), 1L) : Map.of();
+        Map<String, Long> accepted =
+                supervisor.accepts(failing.signature()) ? Map.of(failing.signature(), 1L) : Map.of();
         return new Tally(0, 0, 0, 0, SearchStatistics.ofLost(defect.get(), accepted), 0);
     }
 

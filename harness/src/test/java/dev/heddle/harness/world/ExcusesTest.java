@@ -129,7 +129,7 @@ class ExcusesTest {
 
     @ParameterizedTest
     @CsvSource({"STABLE, 10, true", "STABLE, 30, false", "CHANGING, 200, true", "UNKNOWN, 110, true",
-            "UNKNOWN, 130, false"})
+        "UNKNOWN, 130, false"})
     void anExcuseEndsWhenTheClusterHasDealtWithTheFault(Stability stability, int seconds, boolean excused) {
         crashMember();
         bench.recover("n3");

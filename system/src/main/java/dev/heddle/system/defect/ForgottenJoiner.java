@@ -17,15 +17,15 @@ final class ForgottenJoiner implements Recognizer {
     @Override
     public boolean hasOccurred(ClusterHistory history) {
         return history.members().filter(MemberHistory::isActive)
-                .filter(member -> member.membership().standing() == Membership.Standing.JOINING)
+                .filter(member -> member.state().standing() == MemberState.Standing.JOINING)
                 .anyMatch(joiner -> isForgotten(joiner, history));
     }
 
     private static boolean isForgotten(MemberHistory joiner, ClusterHistory history) {
         // A node that forms a cluster is briefly its only member, and is Joining.
-        boolean wasAdmitted = joiner.membership().known().size() > 1;
-        return wasAdmitted && history.members().filter(MemberHistory::isActive).map(MemberHistory::membership)
-                .filter(other -> other.standing() == Membership.Standing.UP)
+        boolean wasAdmitted = joiner.state().known().size() > 1;
+        return wasAdmitted && history.members().filter(MemberHistory::isActive).map(MemberHistory::state)
+                .filter(other -> other.standing() == MemberState.Standing.UP)
                 .noneMatch(other -> other.known().contains(joiner.identity().uid()));
     }
 }

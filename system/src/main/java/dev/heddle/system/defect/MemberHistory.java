@@ -32,7 +32,7 @@ public final class MemberHistory {
 
     /** The current state of a member whose process runs. */
     public interface Probe {
-        Membership membership();
+        MemberState state();
 
         List<Stall> stalls();
     }
@@ -78,8 +78,8 @@ public final class MemberHistory {
     }
 
     /** Returns the knowledge of a member that is active. */
-    Membership membership() {
-        return probe.membership();
+    MemberState state() {
+        return probe.state();
     }
 
     List<Stall> stalls() {

@@ -24,7 +24,7 @@ final class MinorityDownsItself implements Recognizer {
     @Override
     public boolean hasOccurred(ClusterHistory history) {
         boolean hasCluster = history.members().filter(MemberHistory::isActive)
-                .anyMatch(member -> member.membership().standing() == Membership.Standing.UP);
+                .anyMatch(member -> member.state().standing() == MemberState.Standing.UP);
         // It is the application's mistake if its JVM does not exit after the downing.
         boolean lingers = history.members().anyMatch(member -> member.lingersSince(history.nowNanos() - EXIT_NANOS));
         return !hasCluster && !lingers

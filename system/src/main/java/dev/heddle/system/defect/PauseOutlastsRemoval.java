@@ -24,7 +24,8 @@ final class PauseOutlastsRemoval implements Recognizer {
     private static boolean wasStalledAround(ResolverDecision decision, MemberHistory member) {
         long fromNanos = decision.nanos() - member.timeouts().stableAfter().toNanos();
         long untilNanos = decision.nanos() + member.timeouts().removalMargin().toNanos();
-        long stalledNanos = member.stalls().stream().mapToLong(stall -> stall.nanosBetween(fromNanos, untilNanos)).sum();
+        long stalledNanos =
+                member.stalls().stream().mapToLong(stall -> stall.nanosBetween(fromNanos, untilNanos)).sum();
         return stalledNanos >= member.timeouts().removalMargin().toNanos() / 2;
     }
 }

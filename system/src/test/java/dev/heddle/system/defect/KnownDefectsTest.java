@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.delivery.Stall;
-import dev.heddle.system.defect.Membership.Standing;
+import dev.heddle.system.defect.MemberState.Standing;
 import dev.heddle.system.defect.ResolverDecision.Report;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ class KnownDefectsTest {
     private final class FakeMember implements MemberHistory.Probe {
         final List<Stall> stalls = new ArrayList<>();
         final MemberHistory life;
-        Membership membership = new Membership(Standing.UP, Set.of(1L, 2L, 3L));
+        MemberState state = new MemberState(Standing.UP, Set.of(1L, 2L, 3L));
 
         FakeMember(long uid, Duration stableAfter) {
             life = new MemberHistory(new MemberHistory.Identity("n" + uid, "shop", uid),
@@ -37,8 +37,8 @@ class KnownDefectsTest {
         }
 
         @Override
-        public Membership membership() {
-            return membership;
+        public MemberState state() {
+            return state;
         }
 
         @Override
@@ -135,8 +135,8 @@ class KnownDefectsTest {
     @Test
     void aJoinerThatNoRunningMemberKnows() {
         start(3, 20);
-        member(2).membership = new Membership(Standing.UP, Set.of(1L, 2L));
-        member(3).membership = new Membership(Standing.JOINING, Set.of(1L, 2L, 3L));
+        member(2).state = new MemberState(Standing.UP, Set.of(1L, 2L));
+        member(3).state = new MemberState(Standing.JOINING, Set.of(1L, 2L, 3L));
         assertEquals(NONE, defect());
         member(1).life.exited(nowNanos);
         assertEquals("stays-joining", defect());

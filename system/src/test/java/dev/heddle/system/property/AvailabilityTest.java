@@ -67,7 +67,8 @@ class AvailabilityTest {
             String reply = replies[retry.node()];
             if (reply.matches("[0-9]+")) {
                 int status = Integer.parseInt(reply);
-                cluster.receive(retry, cluster.scenario.clientCommands().reply(new HttpReply(status, ""), status >= 500));
+                cluster.receive(retry,
+                        cluster.scenario.clientCommands().reply(new HttpReply(status, ""), status >= 500));
             } else if (reply.endsWith("Exception")) {
                 cluster.replyWithError(retry, reply);
             } else if (!reply.equals("-")) {

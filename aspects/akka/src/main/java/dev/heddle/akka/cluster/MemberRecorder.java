@@ -12,7 +12,7 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Stall;
 import dev.heddle.system.defect.ClusterHistory;
 import dev.heddle.system.defect.MemberHistory;
-import dev.heddle.system.defect.Membership;
+import dev.heddle.system.defect.MemberState;
 import dev.heddle.system.defect.SingletonStart;
 import java.time.Duration;
 import java.util.HashSet;
@@ -63,8 +63,8 @@ public final class MemberRecorder implements MemberHistory.Probe {
 
     /** Records that the member asks to join the cluster at an address. */
     public void joins(Address address) {
-        boolean isSeed = !cluster.system().settings().config().getConfig("akka").getList("cluster.seed-nodes").isEmpty();
-        if (isSeed && address.equals(cluster.selfAddress())) {
+        boolean usesSeedNodes = !cluster.settings().SeedNodes().isEmpty();
+        if (usesSeedNodes && address.equals(cluster.selfAddress())) {
             history.seedFormedCluster(member);
         }
     }
@@ -97,24 +97,24 @@ public final class MemberRecorder implements MemberHistory.Probe {
     }
 
     @Override
-    public Membership membership() {
+    public MemberState state() {
         Set<Long> known = new HashSet<>();
-        Membership.Standing standing = Membership.Standing.OUTSIDE;
+        MemberState.Standing standing = MemberState.Standing.OUTSIDE;
         for (Member other : cluster.state().getMembers()) {
             known.add(other.uniqueAddress().longUid());
             if (other.uniqueAddress().longUid() == uid()) {
                 standing = standingOf(other.status());
             }
         }
-        return new Membership(standing, known);
+        return new MemberState(standing, known);
     }
 
-    private static Membership.Standing standingOf(MemberStatus status) {
+    private static MemberState.Standing standingOf(MemberStatus status) {
         if (status == MemberStatus.joining()) {
-            return Membership.Standing.JOINING;
+            return MemberState.Standing.JOINING;
         }
         boolean isUp = status == MemberStatus.up() || status == MemberStatus.weaklyUp();
-        return isUp ? Membership.Standing.UP : Membership.Standing.LEAVING;
+        return isUp ? MemberState.Standing.UP : MemberState.Standing.LEAVING;
     }
 
     @Override

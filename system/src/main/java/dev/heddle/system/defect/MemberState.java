@@ -7,7 +7,7 @@ import java.util.Set;
  *
  * @param known the uids of the members that it knows, including its own once it has been admitted
  */
-public record Membership(Standing standing, Set<Long> known) {
+public record MemberState(Standing standing, Set<Long> known) {
     /** A member's own status, as far as it matters here. */
     public enum Standing {
         /** No cluster has admitted the member yet. */
