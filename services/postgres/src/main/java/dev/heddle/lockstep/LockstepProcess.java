@@ -5,7 +5,6 @@ import dev.heddle.lockstep.ControlChannel.OrderKind;
 import dev.heddle.lockstep.ControlChannel.ProcessReport;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,9 +12,6 @@ import java.util.Optional;
 public final class LockstepProcess {
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** The operations that the library blocks, in the same order as in {@code lockstep.c}. */
-    private static final List<String> REFUSALS =
-            List.of("starts a program", "connects to another server", "writes a file outside the data directory");
     private static final int TCP_KEEPIDLE = 4;
     private static final int TCP_KEEPINTVL = 5;
     private static final int TCP_KEEPCNT = 6;
@@ -35,7 +31,7 @@ public final class LockstepProcess {
     private long alarmMicros = NEVER;
     private boolean committing;
     private boolean ended;
-    private String refusal;
+    private BlockedOperation refusal;
 
     LockstepProcess(ProcessTree tree, int pid, ControlChannel control) {
         this.tree = tree;
@@ -71,8 +67,8 @@ public final class LockstepProcess {
         return Math.min(timeoutMicros, alarmMicros);
     }
 
-    /** Returns the operation that was blocked in the last turn, such as "starts a program". */
-    public Optional<String> refusal() {
+    /** Returns the operation that was blocked in the last turn. */
+    public Optional<BlockedOperation> refusal() {
         return Optional.ofNullable(refusal);
     }
 
@@ -116,7 +112,10 @@ public final class LockstepProcess {
             case FORKED -> tree.forked(this, report);
             case SIGNALED -> tree.signaled((int) report.first());
             case TCP_OPTION -> options.put((int) report.first(), (int) report.second());
-            case REFUSED -> refusal = REFUSALS.get((int) report.first());
+            case REFUSED -> {
+                refusal = BlockedOperation.values()[(int) report.first()];
+                tree.refused(refusal);
+            }
             case COMMITTING -> committing = true;
             case COMMITTED -> tree.committed();
             case ENDED -> ended = true;

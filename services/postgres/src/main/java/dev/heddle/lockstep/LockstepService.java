@@ -154,7 +154,7 @@ public final class LockstepService {
         }
 
         private void afterTurn() {
-            process.refusal().ifPresent(attempt -> refuse(work() + ", which " + attempt,
+            process.refusal().ifPresent(attempt -> refuse(work() + ", which " + attempt.phrase(),
                     "send the data through the client's connection; see docs/reference/safety.md"));
             if (relay != null) {
                 relay.forwardReply();

@@ -16,7 +16,7 @@ import java.util.UUID;
  * once.
  *
  * @param owner the class whose package contains the resources: the source, and builds such as {@code lockstep-amd64.so}
- * @param source the name of the server-specific C source, which is appended to {@code lockstep.c}
+ * @param source the name of the server-specific C source, which is appended to the common sources
  */
 public record PreloadedLibrary(Class<?> owner, String source) {
     /** Writes the library into a directory, and returns its file. */
@@ -27,6 +27,7 @@ public record PreloadedLibrary(Class<?> owner, String source) {
             return library;
         }
         Path whole = Files.write(directory.resolve("lockstep.c"), resource(PreloadedLibrary.class, "lockstep.c"));
+        Files.write(whole, resource(PreloadedLibrary.class, "confinement.c"), StandardOpenOption.APPEND);
         Files.write(whole, resource(owner, source), StandardOpenOption.APPEND);
         Path cached = CacheDirectory.library("lockstep-" + UUID.nameUUIDFromBytes(Files.readAllBytes(whole)));
         if (cached != null && Files.exists(cached) && loadingError(library, Files.readAllBytes(cached)).isEmpty()) {

@@ -42,6 +42,7 @@ public final class ProcessTree implements AutoCloseable {
     private LockstepProcess snapshot;
     /** The client for which the root will fork next, or null. */
     private ClientSocket accepting;
+    private Optional<BlockedOperation> refusal = Optional.empty();
     private long commits;
     private long turns;
 
@@ -95,6 +96,13 @@ public final class ProcessTree implements AutoCloseable {
     /** Returns the number of turns so far, excluding snapshot turns. */
     public long turns() {
         return turns;
+    }
+
+    /** Returns the first operation that was blocked in any process since the last call. */
+    public Optional<BlockedOperation> takeRefusal() {
+        Optional<BlockedOperation> first = refusal;
+        refusal = Optional.empty();
+        return first;
     }
 
     /** Returns the last lines that the server has printed. */
@@ -186,6 +194,10 @@ public final class ProcessTree implements AutoCloseable {
         child.client = accepting;
         accepting = null;
         processes.put(child.pid(), child);
+    }
+
+    void refused(BlockedOperation operation) {
+        refusal = refusal.or(() -> Optional.of(operation));
     }
 
     void signaled(int pid) {

@@ -56,6 +56,18 @@ public final class ServerDirectory implements AutoCloseable {
         return space.command(words).directory(path.toFile());
     }
 
+    /**
+     * Returns a command for a client of this directory's server. The client cannot start a program, connect to anything
+     * else, or open any file other than those of installed software.
+     *
+     * @see BlockedOperation#ofExitCode
+     */
+    public ProcessBuilder clientCommand(List<String> words) {
+        ProcessBuilder command = command(words);
+        command.environment().put("LOCKSTEP_CLIENT", "true");
+        return command;
+    }
+
     /** Restores the data directory from an image. Writes only the files that differ, which are usually few. */
     public void restore(DataImage image) throws IOException {
         try (DirectoryHandle data = openData()) {

@@ -2,20 +2,26 @@ package dev.heddle.postgres;
 
 import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.harness.world.error.HookError;
+import dev.heddle.lockstep.BlockedOperation;
 import dev.heddle.lockstep.LockstepProcess;
 import dev.heddle.lockstep.ProcessTree;
 import dev.heddle.lockstep.RunawayException;
 import dev.heddle.lockstep.ServerDirectory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** A runner that creates a database and its owner, and runs the user's scripts, with the real {@code psql}. */
+/**
+ * A runner that creates a database and its owner, and runs the user's scripts, with the real {@code psql}. A script may
+ * be a stranger's, so {@code psql} is confined like the server.
+ */
 final class InitScripts {
     /** The owner's password is stored with MD5, because SCRAM would cost thousands of hashes for each connection. */
     private static final String ROLE = """
@@ -46,7 +52,12 @@ final class InitScripts {
         background = server.processes();
     }
 
-    /** @throws HookError if a script fails */
+    /**
+     * Runs the scripts, and then stops the server.
+     *
+     * @throws HookError if a script fails
+     * @throws BlockedScriptException if a script tries to reach outside of the server
+     */
     void runAndShutDown(DatabaseSetup setup) throws IOException, InterruptedException {
         String user = setup.owner().user().isEmpty() ? Postmaster.ADMIN : setup.owner().user();
         // As in Docker's entrypoint directory, a script may create the database or its owner itself.
@@ -86,17 +97,18 @@ final class InitScripts {
             throws IOException, InterruptedException {
         Path input = Files.writeString(Files.createTempFile(directory.path().getParent(), "script", ".sql"), script);
         Path errors = Files.createTempFile(directory.path().getParent(), "script", ".log");
-        ProcessBuilder command =
-                new ProcessBuilder(programs.command("psql", "--no-psqlrc", "--set=ON_ERROR_STOP=1", "--file=-"))
-                        .redirectInput(input.toFile()).redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .redirectError(errors.toFile());
-        command.environment().keySet().removeIf(variable -> variable.startsWith("PG"));
+        List<String> words =
+                programs.command("psql", "--no-psqlrc", "--no-password", "--set=ON_ERROR_STOP=1", "--file=-");
+        ProcessBuilder command = directory.clientCommand(words).redirectInput(input.toFile())
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(errors.toFile());
         command.environment()
                 .putAll(Map.of("PGHOST", directory.path().toString(), "PGPORT", Postmaster.FIXED.get("port"),
                         "PGUSER", user, "PGDATABASE", database, "PGCLIENTENCODING", "UTF8", "PGOPTIONS",
                         "-c client_min_messages=error",
                         "LC_ALL", "C"));
         long endMicros = nowMicros + TimeUnit.MINUTES.toMicros(MAX_SLEEP_MINUTES);
+        // Whatever the server has tried during its start is not the work of this script.
+        server.takeRefusal();
         Process psql = command.start();
         try {
             for (boolean ended = false; !ended; serve()) {
@@ -106,9 +118,16 @@ final class InitScripts {
                             "is still sleeping after " + MAX_SLEEP_MINUTES + " minutes; remove the sleep");
                 }
             }
+            String printed = new String(Files.readAllBytes(errors), StandardCharsets.UTF_8).strip()
+                    .replace("psql:<stdin>:", "line ").replaceAll("\\s+", " ");
+            // A script may catch the server's error, and succeed.
+            Optional<BlockedOperation> blocked =
+                    server.takeRefusal().or(() -> BlockedOperation.ofExitCode(psql.exitValue()));
+            if (blocked.isPresent()) {
+                throw new BlockedScriptException(name, blocked.get(), printed);
+            }
             if (psql.exitValue() != 0) {
-                throw HookError.wrong(name, "failed: "
-                        + Files.readString(errors).strip().replace("psql:<stdin>:", "line ").replaceAll("\\s+", " "));
+                throw HookError.wrong(name, "failed: " + printed);
             }
         } catch (RunawayException e) {
             throw HookError.wrong(name, "did not finish: " + e.getMessage() + "; raise -D" + Watchdog.PROPERTY);

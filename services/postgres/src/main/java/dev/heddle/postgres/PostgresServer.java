@@ -7,6 +7,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jdbc.StaleReads;
+import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.net.Connection;
 import dev.heddle.jvm.service.ServiceProcess;
@@ -75,8 +76,7 @@ public final class PostgresServer implements OutcomeSource {
         SimulatedJvm jvm = host.process().jvm();
         if (directory == null) {
             long beginNanos = jvm.background().machine().wallNanos() - (host.port().nowNanos() - World.EPOCH_NANOS);
-            directory = RealWorld
-                    .call(() -> DataDirectories.shared().open(setup, TimeUnit.NANOSECONDS.toMicros(beginNanos)));
+            directory = initialData(TimeUnit.NANOSECONDS.toMicros(beginNanos));
             jvm.background().releaseAtEnd(this::discardData);
         }
         long seed = host.port().random().nextLong();
@@ -93,6 +93,15 @@ public final class PostgresServer implements OutcomeSource {
         host.port().remark(new Remark(Remark.Topic.SOUGHT,
                 "PostgreSQL replicas, database power loss, and row-level races between "
                         + "two statements (not simulated)"));
+    }
+
+    private ServerDirectory initialData(long beginMicros) {
+        try {
+            return RealWorld.call(() -> DataDirectories.shared().open(setup, beginMicros));
+        } catch (BlockedScriptException blocked) {
+            throw Carrier.refusal(blocked.getMessage(), "remove that statement, or put its data into the script with"
+                    + " COPY FROM stdin; see docs/reference/safety.md");
+        }
     }
 
     /** Ends all sessions as {@code pg_ctl stop} does, and suspends the calling thread until the server has exited. */

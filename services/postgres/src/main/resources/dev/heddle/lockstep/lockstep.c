@@ -37,7 +37,7 @@
 
 enum order { RUN, ACCEPT, REAP, SNAPSHOT, DISCARD, INTERRUPT };
 enum report { BLOCKED, FORKED, SIGNALED, TCP_OPTION, REFUSED, COMMITTING, COMMITTED };
-enum refusal { PROGRAM, CONNECTION, OUTSIDE_FILE };
+enum role { UNCONFINED, SERVER, CLIENT };
 enum { ROOT_PID = 100, PIDS = 1 << 15, MAX_MAPPINGS = 16, MILLION = 1000000 };
 
 struct message { int64_t kind, first, second; };
@@ -59,6 +59,8 @@ static bool in_snapshot;
 
 // Called in each forked process. The source that knows the server is appended to this one, and defines it.
 static void child_started(void);
+// Defined in confinement.c.
+static void confine(enum role wanted);
 
 static int fail(int error) {
     errno = error;
@@ -170,6 +172,7 @@ static bool yield_until(int64_t deadline) {
 __attribute__((constructor)) static void begin(void) {
     const char *path = getenv("LOCKSTEP_SOCKET"), *user = getenv("LOCKSTEP_USER");
     if (user && !geteuid() && (setgroups(0, NULL) || setgid(atoi(user)) || setuid(atoi(user)))) _exit(1);
+    if (getenv("LOCKSTEP_CLIENT")) confine(CLIENT);
     if (!path) return;
     setsid(); // The terminal's signals are meant for Heddle.
     strncpy(heddle.sun_path, path, sizeof heddle.sun_path - 1);
@@ -177,6 +180,7 @@ __attribute__((constructor)) static void begin(void) {
     tree = mmap(NULL, sizeof *tree, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     tree->random = strtoll(getenv("LOCKSTEP_SEED"), NULL, 10);
     tree->real_pids[tree->last_pid = ROOT_PID] = REAL(getpid)();
+    confine(SERVER);
     await_turn();
 }
 
@@ -318,6 +322,7 @@ time_t time(time_t *result) {
 }
 
 int setitimer(__itimer_which_t which, const struct itimerval *timer, struct itimerval *old) {
+    if (getenv("LOCKSTEP_CLIENT")) return fail(ENOSYS); // It would wait forever, as its clock stands still.
     int64_t delay = timer->it_value.tv_sec * MILLION + timer->it_value.tv_usec;
     alarm_at = delay ? tree->now + delay : NEVER;
     return 0;
@@ -388,57 +393,4 @@ int getsockopt(int socket, int level, int name, void *value, socklen_t *length) 
     if (socket != client_socket || level != IPPROTO_TCP) return REAL(getsockopt)(socket, level, name, value, length);
     *(int *) value = name == TCP_KEEPIDLE ? 7200 : name == TCP_KEEPINTVL ? 75 : name == TCP_KEEPCNT ? 9 : 0;
     return 0;
-}
-
-// ---- the outside ----
-
-static bool refuses(enum refusal attempt) {
-    if (control < 0) return false;
-    report(REFUSED, attempt, 0);
-    return fail(EPERM);
-}
-
-// A server names its own files relative to its directory.
-static bool refuses_to_create(const char *path) {
-    if (in_snapshot) return fail(EROFS);
-    return own_pid != ROOT_PID && (path[0] == '/' || strstr(path, "..")) && refuses(OUTSIDE_FILE);
-}
-
-FILE *popen(const char *command, const char *mode) {
-    return refuses(PROGRAM) ? NULL : REAL(popen)(command, mode);
-}
-
-int system(const char *command) {
-    return refuses(PROGRAM) ? -1 : REAL(system)(command);
-}
-
-int connect(int socket, const struct sockaddr *address, socklen_t length) {
-    return refuses(CONNECTION) ? -1 : REAL(connect)(socket, address, length);
-}
-
-int getaddrinfo(const char *host, const char *service, const struct addrinfo *hints, struct addrinfo **result) {
-    bool numeric = hints && hints->ai_flags & AI_NUMERICHOST;
-    return !numeric && refuses(CONNECTION) ? EAI_FAIL : REAL(getaddrinfo)(host, service, hints, result);
-}
-
-// This call is the first step in creating a tablespace.
-int chmod(const char *path, mode_t mode) {
-    return refuses_to_create(path) ? -1 : REAL(chmod)(path, mode);
-}
-
-FILE *fopen(const char *path, const char *mode) {
-    return mode[0] != 'r' && refuses_to_create(path) ? NULL : REAL(fopen)(path, mode);
-}
-
-int open(const char *path, int flags, ...) {
-    if (!in_snapshot && !strcmp(path, "/dev/urandom")) return random_file();
-    va_list rest;
-    va_start(rest, flags);
-    int mode = flags & O_CREAT ? va_arg(rest, int) : 0;
-    va_end(rest);
-    return flags & O_CREAT && refuses_to_create(path) ? -1 : REAL(open)(path, flags, mode);
-}
-
-int unlink(const char *path) {
-    return in_snapshot ? fail(EROFS) : REAL(unlink)(path);
 }

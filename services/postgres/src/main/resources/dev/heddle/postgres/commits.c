@@ -1,4 +1,9 @@
-// The part of the preloaded library that knows PostgreSQL. It is compiled after lockstep.c, in one unit.
+// The part of the preloaded library that knows PostgreSQL. It is compiled after confinement.c, in one unit.
+
+// The libraries of procedural languages have names such as plperl.so. Only PL/pgSQL cannot call the operating system.
+static bool is_interpreter(const char *name) {
+    return !strncmp(name, "pl", strlen("pl")) && strncmp(name, "plpgsql", strlen("plpgsql"));
+}
 
 // From PostgreSQL's access/xact.h. The symbols are weak, because initdb loads this library too.
 enum { XACT_EVENT_COMMIT = 0, XACT_EVENT_PRE_COMMIT = 5 };

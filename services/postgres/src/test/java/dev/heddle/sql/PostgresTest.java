@@ -226,6 +226,12 @@ class PostgresTest {
     }
 
     @Test
+    void sqlCannotReadARealFile() {
+        fails("which reads a file",
+                () -> running(Postgres.at(URL), one -> run(one, "SELECT pg_read_file('/etc/passwd')")));
+    }
+
+    @Test
     void theRandomDeviceIsVirtual() {
         passes(() -> running(Postgres.at(URL), connection -> {
             run(connection, "SELECT lo_import('/dev/urandom', 7)");

@@ -65,7 +65,10 @@ public final class Postgres implements Service<Map<String, List<List<Object>>>> 
         return this;
     }
 
-    /** Adds statements that {@code psql} runs as the owner before the first execution. A failure ends the search. */
+    /**
+     * Adds statements that {@code psql} runs as the owner before the first execution. A failure ends the search, and so
+     * does an attempt to start a program or to open a file.
+     */
     public Postgres sql(String statements) {
         setup = setup.withScript(statements);
         return this;
