@@ -9,4 +9,14 @@
     <version>1</version>
   </parent>
   <artifactId>named</artifactId>
+
+  <!-- For a module with a build extension, Maven loads Heddle's plugin a second time. -->
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <extensions>true</extensions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,5 +1,6 @@
 package dev.heddle.maven;
 
+import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.result.RunResult;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -7,36 +8,53 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.maven.execution.BuildFailure;
 import org.apache.maven.execution.BuildSummary;
 import org.apache.maven.execution.MavenExecutionResult;
-import org.apache.maven.execution.MavenSession;
 import org.apache.maven.lifecycle.LifecycleExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.project.MavenProject;
 import org.eclipse.aether.SessionData;
 
-/** The results of the {@code test} goal across a build's modules, and the remaining time. Thread-safe. */
+/**
+ * The results of the {@code test} goal across a build's modules, and the remaining time. Thread-safe.
+ *
+ * <p>Maven loads the plugin again for each module that has other build extensions or plugin dependencies. The modules
+ * therefore share only objects whose classes belong to the JDK or to Maven, and each result is kept as JSON.
+ */
 final class BuildResults {
-    private final Set<String> ended = new HashSet<>();
-    private final List<RunResult> runs = new ArrayList<>();
-    private final Map<MavenProject, MojoFailureException> deferred = new LinkedHashMap<>();
-    private long spentNanos;
-    private boolean tried;
+    /** The modules that have finished. It is also the lock for all shared objects. */
+    private final Set<String> ended;
+    private final List<String> runs;
+    private final Map<MavenProject, MojoFailureException> deferred;
+    private final AtomicLong spentNanos;
+    private final AtomicBoolean tried;
 
-    /** Returns the single instance for a goal in a build. */
-    static BuildResults of(MavenSession session, String goal) {
-        SessionData data = session.getRepositorySession().getData();
-        String key = BuildResults.class.getName() + goal;
-        // This sets the value only if there is none, so that modules which run in parallel share one instance.
-        data.set(key, null, new BuildResults());
-        return (BuildResults) data.get(key);
+    /** Creates a view of the results of a goal. All views with the same data and goal show the same results. */
+    BuildResults(SessionData data, String goal) {
+        String prefix = BuildResults.class.getName() + ":" + goal + ":";
+        ended = shared(data, prefix + "ended", new HashSet<>());
+        runs = shared(data, prefix + "runs", new ArrayList<>());
+        deferred = shared(data, prefix + "deferred", new LinkedHashMap<>());
+        spentNanos = shared(data, prefix + "spentNanos", new AtomicLong());
+        tried = shared(data, prefix + "tried", new AtomicBoolean());
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <T> T shared(SessionData data, String key, T initial) {
+        // This sets the value only if there is none, so that modules which run in parallel share one object.
+        data.set(key, null, initial);
+        return (T) data.get(key);
     }
 
     /** Records a Heddle run. */
-    synchronized void add(RunResult result, long nanos) {
-        runs.add(result);
-        spentNanos += nanos;
+    void add(RunResult result, long nanos) {
+        synchronized (ended) {
+            runs.add(JsonMapper.DEFAULT.write(result));
+            spentNanos.addAndGet(nanos);
+        }
     }
 
     /**
@@ -44,10 +62,12 @@ final class BuildResults {
      *
      * @param sizes the size of the tests in each module where the goal runs, by module id
      */
-    synchronized long nanosFor(String module, long budgetNanos, Map<String, Long> sizes) {
-        long rest = sizes.keySet().stream().filter(other -> !ended.contains(other)).mapToLong(sizes::get).sum();
-        double share = rest == 0 ? 1 : (double) sizes.getOrDefault(module, 0L) / rest;
-        return (long) (Math.max(0, budgetNanos - spentNanos) * share);
+    long nanosFor(String module, long budgetNanos, Map<String, Long> sizes) {
+        synchronized (ended) {
+            long rest = sizes.keySet().stream().filter(other -> !ended.contains(other)).mapToLong(sizes::get).sum();
+            double share = rest == 0 ? 1 : (double) sizes.getOrDefault(module, 0L) / rest;
+            return (long) (Math.max(0, budgetNanos - spentNanos.get()) * share);
+        }
     }
 
     /**
@@ -55,24 +75,34 @@ final class BuildResults {
      *
      * @param expected the number of modules in which the goal runs
      */
-    synchronized boolean recordEnd(String module, boolean skipped, long expected) {
-        tried |= !skipped;
-        boolean isNew = ended.add(module);
-        return isNew && ended.size() == expected;
+    boolean recordEnd(String module, boolean skipped, long expected) {
+        synchronized (ended) {
+            if (!skipped) {
+                tried.set(true);
+            }
+            boolean isNew = ended.add(module);
+            return isNew && ended.size() == expected;
+        }
     }
 
     /** Returns true if the goal looked for tests but found none in any module. */
-    synchronized boolean isUnchecked() {
-        return tried && runs.isEmpty();
+    boolean isUnchecked() {
+        synchronized (ended) {
+            return tried.get() && runs.isEmpty();
+        }
     }
 
-    synchronized List<RunResult> all() {
-        return List.copyOf(runs);
+    List<RunResult> all() {
+        synchronized (ended) {
+            return runs.stream().map(json -> JsonMapper.DEFAULT.read(json, RunResult.class)).toList();
+        }
     }
 
     /** Records the failure of a module, after which the other modules still run. */
-    synchronized void defer(MavenProject module, MojoFailureException failure) {
-        deferred.putIfAbsent(module, failure);
+    void defer(MavenProject module, MojoFailureException failure) {
+        synchronized (ended) {
+            deferred.putIfAbsent(module, failure);
+        }
     }
 
     /**
@@ -80,9 +110,13 @@ final class BuildResults {
      *
      * @throws MojoFailureException if the module that is still running is among them
      */
-    synchronized void failDeferred(MavenExecutionResult build, MavenProject running) throws MojoFailureException {
-        MojoFailureException own = deferred.remove(running);
-        deferred.forEach((module, failure) -> {
+    void failDeferred(MavenExecutionResult build, MavenProject running) throws MojoFailureException {
+        Map<MavenProject, MojoFailureException> failures;
+        synchronized (ended) {
+            failures = new LinkedHashMap<>(deferred);
+        }
+        MojoFailureException own = failures.remove(running);
+        failures.forEach((module, failure) -> {
             BuildSummary before = build.getBuildSummary(module);
             build.addBuildSummary(new BuildFailure(module, before == null ? 0 : before.getTime(), failure));
             build.addException(new LifecycleExecutionException(

@@ -307,7 +307,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     }
 
     private BuildResults results() {
-        return BuildResults.of(session(), goalName());
+        return new BuildResults(session().getRepositorySession().getData(), goalName());
     }
 
     @Override
