@@ -47,6 +47,14 @@ class TestcontainersTest extends ContainerCheck {
     }
 
     @Test
+    void aComposeFileCannotReachTheHost() throws Exception {
+        String output = heddle(13, "test LeavesProject --executions 1",
+                VERSION_2 + File.pathSeparator + "../../services/kafka/target/heddle-kafka.jar");
+        assertSays(output.replaceAll("\\s+", " "), "4 unsupported", "hosts, whose real path is outside",
+                "passwd, whose real path is outside", "which starts a program", "config providers");
+    }
+
+    @Test
     void aContainerEndsWithItsProcess() throws Exception {
         heddle(0, "fuzz " + CrashingShop.class.getName() + "#scenario --executions 3", VERSION_2);
     }

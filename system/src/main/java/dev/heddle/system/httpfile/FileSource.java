@@ -1,5 +1,6 @@
 package dev.heddle.system.httpfile;
 
+import dev.heddle.harness.support.file.ProjectDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
@@ -13,12 +14,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The surroundings of a request file: the files that it includes, and those that define its environment. */
 sealed interface FileSource {
-    /** Returns the content of a file, given its path relative to the request file, or nothing if there is none. */
+    /**
+     * Returns the content of a file, given its path relative to the request file. Returns nothing if there is no such
+     * file, or if it {@linkplain #isOutside is outside}.
+     */
     Optional<byte[]> bytes(String path) throws IOException;
+
+    /** Returns true if a file's real path is not in the request file's project. */
+    default boolean isOutside(String path) {
+        return false;
+    }
 
     /** Returns the relative paths of the directories that may have environment files, from the outermost inward. */
     default List<String> directories() {
@@ -34,7 +42,7 @@ sealed interface FileSource {
         }
         try {
             Path file = url == null ? Path.of(name) : Path.of(url.toURI());
-            return new OnDisk(file.toAbsolutePath().normalize().resolveSibling(""));
+            return OnDisk.around(file);
         } catch (URISyntaxException | InvalidPathException e) {
             throw new IllegalArgumentException(name + ": invalid file name; rename the file or its directory", e);
         }
@@ -52,6 +60,10 @@ sealed interface FileSource {
     /** Returns the text of a file that a line refers to. */
     default String included(String path, FileLine line) {
         try {
+            if (isOutside(path)) {
+                throw line.error("the real path of '" + path + "' is outside the project",
+                        "copy the file into the project");
+            }
             byte[] bytes = bytes(path).orElseThrow(() -> line.error("cannot find the file '" + path + "'",
                     "specify a path relative to the request file"));
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
@@ -63,29 +75,30 @@ sealed interface FileSource {
     }
 
     /** A directory of the real file system. */
-    record OnDisk(Path directory) implements FileSource {
-        private static final List<String> BUILD_FILES =
-                List.of("pom.xml", "build.gradle", "build.gradle.kts", "build.sbt");
+    record OnDisk(Path directory, ProjectDirectory project) implements FileSource {
+        static OnDisk around(Path file) {
+            Path directory = file.toAbsolutePath().normalize().resolveSibling("");
+            return new OnDisk(directory, ProjectDirectory.around(directory));
+        }
 
         @Override
         public Optional<byte[]> bytes(String path) throws IOException {
             Path file = directory.resolve(path);
-            return Files.isRegularFile(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+            return project.hasFile(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+        }
+
+        @Override
+        public boolean isOutside(String path) {
+            return !project.contains(directory.resolve(path));
         }
 
         @Override
         public List<String> directories() {
-            Path root = nearestWith(List.of(".git")).or(() -> nearestWith(BUILD_FILES)).orElse(directory);
             List<String> paths = new ArrayList<>();
-            for (int up = directory.getNameCount() - root.getNameCount(); up >= 0; up--) {
+            for (int up = directory.getNameCount() - project.root().getNameCount(); up >= 0; up--) {
                 paths.add("../".repeat(up));
             }
             return paths;
-        }
-
-        private Optional<Path> nearestWith(List<String> names) {
-            return Stream.iterate(directory, parent -> parent != null, Path::getParent)
-                    .filter(parent -> names.stream().anyMatch(name -> Files.exists(parent.resolve(name)))).findFirst();
         }
     }
 
@@ -94,6 +107,11 @@ sealed interface FileSource {
         @Override
         public Optional<byte[]> bytes(String path) throws IOException {
             String resource = Path.of(directory + path).normalize().toString().replace('\\', '/');
+            URL url = loader.getResource(resource);
+            if (url != null && url.getProtocol().equals("file")) {
+                // Another entry of the classpath is a directory, which may contain links.
+                return FileSource.around(resource, loader).bytes(Path.of(resource).getFileName().toString());
+            }
             try (InputStream content = loader.getResourceAsStream(resource)) {
                 return content == null ? Optional.empty() : Optional.of(content.readAllBytes());
             }

@@ -27,7 +27,12 @@ public record HttpFile(String name, List<FileRequest> requests, List<String> sec
     public static HttpFile load(String name, ClassLoader loader, Optional<String> environment) {
         return SimulatedJvm.outside(() -> {
             FileSource source = FileSource.around(name, loader);
-            String text = source.text(name.replaceFirst("^classpath:", "").replaceFirst(".*[/\\\\]", ""))
+            String fileName = name.replaceFirst("^classpath:", "").replaceFirst(".*[/\\\\]", "");
+            if (source.isOutside(fileName)) {
+                throw new IllegalArgumentException(
+                        name + ": a link leads out of the project; copy the request file into the project");
+            }
+            String text = source.text(fileName)
                     .orElseThrow(() -> new IllegalArgumentException(name + ": cannot find the request file; specify a"
                             + " classpath resource, or a file relative to the working directory"));
             return read(name, text, source, environment);
@@ -41,6 +46,16 @@ public record HttpFile(String name, List<FileRequest> requests, List<String> sec
      */
     public static HttpFile parse(String name, String text) {
         return read(name, text, new FileSource.Nowhere(), Optional.empty());
+    }
+
+    /** Returns true if a line among a request's headers would be read as a header, and as nothing else. */
+    public static boolean isPlainHeader(String line) {
+        return HttpFileParser.isPlainHeader(line);
+    }
+
+    /** Returns true if a line in a body would be sent, rather than be read as a comment, an include or the like. */
+    public static boolean isPlainBodyLine(String line) {
+        return HttpFileParser.isPlainBodyLine(line);
     }
 
     private static HttpFile read(String name, String text, FileSource source, Optional<String> environment) {

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A parser for the lines of a request file. It reads included bodies and scripts, but looks up no variable. */
 final class HttpFileParser {
@@ -61,6 +62,18 @@ final class HttpFileParser {
             throw new FileLine(name, 1, "").error("the file has no requests", "add a line such as 'GET /orders'");
         }
         return new ParsedFile(parser.requests, parser.assignments);
+    }
+
+    static boolean isPlainHeader(String line) {
+        return HEADER.matcher(line).matches() && matchesNone(line, COMMENT, URL_CONTINUATION);
+    }
+
+    static boolean isPlainBodyLine(String line) {
+        return matchesNone(line, COMMENT, DEFINITION, INCLUDE, HANDLER, SAVED_RESPONSE, NEXT_REQUEST);
+    }
+
+    private static boolean matchesNone(String line, Pattern... patterns) {
+        return Stream.of(patterns).noneMatch(pattern -> pattern.matcher(line).matches());
     }
 
     /** Reads the lines up to the next separator. */

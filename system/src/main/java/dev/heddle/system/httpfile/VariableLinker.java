@@ -35,6 +35,9 @@ final class VariableLinker {
     private static final Pattern OUTSIDE_VARIABLE =
             Pattern.compile("\\$(?<source>processEnv|dotenv|shared|env)(?:\\s+|\\.)(?<indirect>%?)(?<name>\\S+)");
     private static final Pattern URL_STRUCTURE = Pattern.compile("[/?&=]");
+    /** The limits for one request. Variables that each use the previous one twice could otherwise fill the memory. */
+    private static final int MAX_REFERENCES = 100_000;
+    private static final long MAX_CHARACTERS = 50_000_000;
 
     /**
      * The place at which terms are linked.
@@ -53,6 +56,8 @@ final class VariableLinker {
     private final EnvironmentFiles environment;
     private final FileSecrets secrets;
     private final List<String> expandingOutside = new ArrayList<>();
+    private int references;
+    private long characters;
 
     VariableLinker(ParsedFile file, EnvironmentFiles environment, FileSecrets secrets) {
         this.file = file;
@@ -62,6 +67,8 @@ final class VariableLinker {
 
     /** Returns the linked template of the request with the given index. */
     RequestTemplate link(int request) {
+        references = 0;
+        characters = 0;
         RequestTemplate written = file.requests().get(request).template();
         LinkScope scope = new LinkScope(request, Lifetime.REQUEST, 0, List.of());
         List<Term> url = link(written.url(), scope.part(0));
@@ -78,6 +85,9 @@ final class VariableLinker {
     }
 
     private List<Term> link(Term term, LinkScope scope) {
+        if (term instanceof Verbatim literal) {
+            characters += literal.text().length();
+        }
         if (term instanceof Reference reference) {
             return lookUp(reference, scope).orElseThrow(() -> undefined(reference, scope));
         }
@@ -100,6 +110,10 @@ final class VariableLinker {
     }
 
     private Optional<List<Term>> lookUp(Reference reference, LinkScope scope) {
+        references++;
+        if (references > MAX_REFERENCES || characters > MAX_CHARACTERS) {
+            throw reference.line().error("the variables of a request expand to too much text", "nest fewer variables");
+        }
         String name = reference.name();
         if (name.startsWith("%")) {
             return lookUp(new Reference(name.substring(1), reference.line()), scope)

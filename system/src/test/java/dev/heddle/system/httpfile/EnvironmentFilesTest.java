@@ -47,6 +47,32 @@ class EnvironmentFilesTest {
     }
 
     @Test
+    void readsOnlyFilesWhoseRealPathIsInTheProject() throws IOException {
+        Path secret = write("../secret", "a=1");
+        Path http = write("body", "inside").resolveSibling("http");
+        load("POST /a\n\n< ../body", Optional.empty());
+        for (String link : List.of("link", "link.js", ".env", "link.http")) {
+            Files.createSymbolicLink(http.resolve(link), secret);
+        }
+        for (String include : List.of("< " + secret, "< ../../secret", "<@ link", "> link.js", "< /absent")) {
+            assertRejected("POST /a\n\n" + include, Optional.empty(), "is outside the project");
+        }
+        assertRejected("GET /{{$dotenv a}}", Optional.empty(), "no .env file defines");
+        String message = assertThrows(IllegalArgumentException.class,
+                () -> HttpFile.load(http + "/link.http", getClass().getClassLoader(), Optional.empty())).getMessage();
+        assertTrue(message.contains("a link leads out of the project"), message);
+    }
+
+    @Test
+    void rejectsVariablesThatExplode() {
+        StringBuilder text = new StringBuilder("@v0 = a\n");
+        for (int i = 1; i < 40; i++) {
+            text.append("@v%d = {{v%d}}{{v%d}}\n".formatted(i, i - 1, i - 1));
+        }
+        assertRejected(text + "GET /{{v39}}", Optional.empty(), "too much text");
+    }
+
+    @Test
     void mergesTheFilesUpToTheProjectRoot() throws IOException {
         write("../http-client.env.json", "{\"dev\": {\"outside\": 1}}");
         write("http-client.env.json", """

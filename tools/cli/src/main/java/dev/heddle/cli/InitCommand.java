@@ -14,6 +14,7 @@ import dev.heddle.cli.init.ScenarioFile;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.ProjectDirectory;
 import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
@@ -203,7 +204,12 @@ final class InitCommand extends Subcommand {
         }
     }
 
-    private static void create(Path file, String text) {
+    private void create(Path file, String text) {
+        // The user may name a module outside of the working directory.
+        Path root = compiled == null ? Path.of("") : compiled;
+        if (!new ProjectDirectory(root).contains(file)) {
+            throw new UsageException("cannot write to " + file + ": a link leads out of the project; remove that link");
+        }
         try {
             Files.createDirectories(file.getParent());
             WholeFile.write(file, text);

@@ -132,9 +132,11 @@ public final class ComposeProject {
     private Map<String, ComposeService> definedServices() {
         List<File> files = read(delegate, "composeFiles");
         Path directory = files.get(0).toPath().toAbsolutePath().getParent();
-        ComposeVariables variables = new ComposeVariables(directory, environment());
+        HostFiles host = HostFiles.around(files.get(0).toPath());
+        ComposeVariables variables = new ComposeVariables(host.require(directory.resolve(".env")), environment());
         Map<String, ComposeService> all = new LinkedHashMap<>();
         for (File file : files) {
+            HostFiles.around(file.toPath()).require(file.toPath());
             ComposeValue root = ComposeValue.read(file, variables);
             root.allowOnly("version|name|services|networks|volumes");
             ComposeValue volumes = root.get("volumes");
@@ -143,7 +145,7 @@ public final class ComposeProject {
                 if (all.containsKey(name)) {
                     throw ComposeValue.unsupported("several files that define the service " + name);
                 }
-                all.put(name, new ComposeService(root.get("services").get(name), directory));
+                all.put(name, new ComposeService(root.get("services").get(name), directory, host));
             }
         }
         if (all.isEmpty()) {

@@ -18,8 +18,9 @@ import org.testcontainers.utility.DockerImageName;
  * A service in a Compose file, and its translation into a {@code GenericContainer}.
  *
  * @param directory the base of relative paths
+ * @param host the files that the service may name
  */
-record ComposeService(ComposeValue definition, Path directory) {
+record ComposeService(ComposeValue definition, Path directory, HostFiles host) {
     private static final String TRANSLATED_KEYS = "image|environment|env_file|command|ports|volumes|depends_on";
     /** The keys for networks, health checks and resources, which are ignored for a single container too. */
     private static final String IGNORED_KEYS = "networks|hostname|expose|healthcheck|restart|labels|logging|platform"
@@ -69,7 +70,7 @@ record ComposeService(ComposeValue definition, Path directory) {
         ComposeValue files = definition.get("env_file");
         if (files.isPresent()) {
             List<String> names = files.isList() ? files.texts() : List.of(files.text());
-            names.forEach(name -> environment.putAll(ComposeVariables.read(directory.resolve(name))));
+            names.forEach(name -> environment.putAll(ComposeVariables.read(hostFile(name))));
         }
         for (String assignment : assignments()) {
             String[] parts = assignment.split("=", 2);
@@ -107,10 +108,14 @@ record ComposeService(ComposeValue definition, Path directory) {
         }
     }
 
+    private Path hostFile(String name) {
+        return host.require(directory.resolve(name).normalize());
+    }
+
     private void mount(ComposeValue volume, GenericContainer<?> container) {
         Matcher bind = BIND_MOUNT.matcher(volume.text());
         if (bind.matches()) {
-            Path source = directory.resolve(bind.group("source")).normalize();
+            Path source = hostFile(bind.group("source"));
             container.withFileSystemBind(source.toString(), bind.group("target"), BindMode.valueOf("READ_ONLY"));
         } else if (!volume.text().matches(VOLUME)) {
             throw volume.unsupported();

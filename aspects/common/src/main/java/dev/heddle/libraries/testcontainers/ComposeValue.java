@@ -4,6 +4,7 @@ import dev.heddle.jvm.Carrier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,6 +78,10 @@ record ComposeValue(String path, Object content, ComposeVariables variables) {
     }
 
     List<String> keys() {
+        // With aliases, a key that is a collection could have a text of any length.
+        if (map().keySet().stream().anyMatch(key -> key instanceof Collection || key instanceof Map)) {
+            throw unsupportedForm();
+        }
         return map().keySet().stream().map(String::valueOf).toList();
     }
 

@@ -23,9 +23,11 @@ final class ComposeVariables {
 
     private final Map<String, String> values = new HashMap<>();
 
-    /** @param environment the environment of the Compose program, which overrides the directory's {@code .env} file */
-    ComposeVariables(Path directory, Map<String, String> environment) {
-        Path defaults = directory.resolve(".env");
+    /**
+     * @param defaults the {@code .env} file, which need not exist
+     * @param environment the environment of the Compose program, which overrides that file
+     */
+    ComposeVariables(Path defaults, Map<String, String> environment) {
         if (Files.isRegularFile(defaults)) {
             values.putAll(read(defaults));
         }

@@ -79,6 +79,12 @@ final class ContainerSpecs {
     }
 
     private static void add(File source, String path, Map<String, byte[]> files) throws IOException {
+        HostFiles host = HostFiles.around(source.toPath());
+        host.require(source.toPath());
+        add(source, path, host, files);
+    }
+
+    private static void add(File source, String path, HostFiles host, Map<String, byte[]> files) throws IOException {
         String directory = path.endsWith("/") ? path : path + "/";
         File[] children = source.listFiles();
         if (source.isFile()) {
@@ -88,7 +94,8 @@ final class ContainerSpecs {
             files.put(directory, new byte[0]);
         } else {
             for (File child : children) {
-                add(child, directory + child.getName(), files);
+                host.requireEntry(child.toPath());
+                add(child, directory + child.getName(), host, files);
             }
         }
     }

@@ -65,6 +65,8 @@ final class KafkaImage implements ContainerImage {
         String listeners = settings.get("listeners") + " " + settings.get("listener.security.protocol.map");
         if (listeners.matches(".*(SASL|SSL).*")) {
             throw container.unsupported("SASL or TLS", "use a PLAINTEXT listener");
+        } else if (settings.containsKey("config.providers")) {
+            throw container.unsupported("config providers", "set the values directly, as a provider reads the host");
         } else if (settings.getOrDefault("controller.quorum.voters", "").contains(",")
                 || !settings.getOrDefault("process.roles", "controller").contains("controller")
                 || !settings.getOrDefault("zookeeper.connect", "localhost:").startsWith("localhost:")) {

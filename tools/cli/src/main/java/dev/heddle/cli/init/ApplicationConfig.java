@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -43,7 +44,8 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
             }
         }
         try (URLClassLoader loader = module.resources()) {
-            ConfigParseOptions options = ConfigParseOptions.defaults().setClassLoader(loader);
+            ConfigParseOptions options = ConfigParseOptions.defaults().setClassLoader(loader)
+                    .setIncluder(new ProjectIncluder(module.boundary()));
             Config all = parse(module, options).withFallback(ConfigFactory.parseResources("reference.conf", options));
             withoutDefault(all).forEach(name -> config.require(name, guesses));
             resolve(all, config.variables::get, name -> config.require(name, guesses))
@@ -75,7 +77,9 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
     private static Config parseFile(BuiltModule module, ConfigParseOptions options) {
         Map<String, String> properties = module.systemProperties();
         if (properties.containsKey("config.file")) {
-            return ConfigFactory.parseFile(module.project().resolve(properties.get("config.file")).toFile(), options);
+            Path file = module.project().resolve(properties.get("config.file"));
+            return module.boundary().contains(file) ? ConfigFactory.parseFile(file.toFile(), options)
+                    : ConfigFactory.empty();
         }
         // Spring's application.properties has placeholders that only Spring can resolve.
         String standard = module.uses("spring-boot") ? "application.conf" : "application";

@@ -1,9 +1,8 @@
 package dev.heddle.cli.init;
 
+import dev.heddle.harness.support.file.ProjectDirectory;
 import java.io.IOException;
-import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -90,11 +89,14 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
 
     /** Returns a loader for the module's resources, which the caller must close. */
     URLClassLoader resources() throws IOException {
-        List<URL> entries = new ArrayList<>();
-        for (Path entry : classPath) {
-            entries.add(entry.toUri().toURL());
-        }
-        return new URLClassLoader(entries.toArray(URL[]::new), null);
+        return new ResourceLoader(boundary(), classPath);
+    }
+
+    /** Returns the directory outside of which no file is read. The user may name a module elsewhere. */
+    ProjectDirectory boundary() {
+        ProjectDirectory whole = new ProjectDirectory(project);
+        Path own = project.resolve(directory);
+        return whole.contains(own) ? whole : new ProjectDirectory(own);
     }
 
     /** Returns the files whose names match, other than tests and build output: the module's, or else the project's. */
@@ -112,12 +114,12 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
         return own.isEmpty() ? filesBelow(project, names, ignored) : own;
     }
 
-    private static List<Path> filesBelow(Path parent, String names, Pattern ignored) throws IOException {
+    private List<Path> filesBelow(Path parent, String names, Pattern ignored) throws IOException {
         List<Path> found = new ArrayList<>();
         try (Stream<Path> children = Files.list(parent)) {
             for (Path child : children.filter(Files::isReadable).sorted().toList()) {
                 String name = child.getFileName().toString();
-                if (Files.isRegularFile(child) && name.matches(names)) {
+                if (name.matches(names) && boundary().hasFile(child)) {
                     found.add(child);
                 } else if (isSearched(child, ignored)) {
                     found.addAll(filesBelow(child, names, ignored));
@@ -145,8 +147,8 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
         return text.toString();
     }
 
-    /** Returns a file's text, even if parts are not UTF-8, or an empty string if there is no such file. */
-    static String read(Path file) throws IOException {
-        return Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+    /** Returns a file's text, or an empty string if the project has no such file. */
+    String read(Path file) throws IOException {
+        return boundary().read(file);
     }
 }

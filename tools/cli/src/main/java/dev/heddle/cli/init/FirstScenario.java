@@ -4,6 +4,7 @@ import dev.heddle.cli.init.RequestSearch.FoundRequests;
 import dev.heddle.cli.init.RequestSearch.NewFile;
 import dev.heddle.cli.init.RequestSearch.UsableFile;
 import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -105,7 +106,7 @@ public final class FirstScenario {
 
     /** Returns the scenario as it is on disk, or an empty string if it is not yet written. */
     private String savedText() throws IOException {
-        return BuiltModule.read(service.module.project().resolve(file().path()));
+        return service.module.read(service.module.project().resolve(file().path()));
     }
 
     public StartupHints startupHints() throws IOException {
@@ -274,6 +275,7 @@ public final class FirstScenario {
     }
 
     private static String literal(String text) {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+        String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\r", "\\r");
+        return '"' + InertText.of(escaped) + '"';
     }
 }

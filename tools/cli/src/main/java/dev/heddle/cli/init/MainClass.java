@@ -1,9 +1,9 @@
 package dev.heddle.cli.init;
 
+import dev.heddle.harness.support.file.ProjectDirectory;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.Launch;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -98,14 +98,14 @@ public record MainClass(Path module, String packageName, String simpleName) {
     /** Returns the main classes in a module and its submodules, sorted by path. */
     static List<MainClass> find(Path project, Path module) throws IOException {
         List<MainClass> found = new ArrayList<>();
-        if (hasPlayRoutes(project.resolve(module))) {
+        ProjectDirectory boundary = new ProjectDirectory(project);
+        if (hasPlayRoutes(project.resolve(module), boundary)) {
             found.add(named(module, PLAY));
         }
         Path sources = project.resolve(module).resolve("src/main");
         try (Stream<Path> files = Files.isDirectory(sources) ? Files.walk(sources) : Stream.empty()) {
             for (Path file : files.filter(MainClass::isSource).sorted().toList()) {
-                // Unlike readString, this accepts a comment in another encoding.
-                found.addAll(parse(module, new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+                found.addAll(parse(module, boundary.read(file)));
             }
         }
         try (Stream<Path> children = Files.list(project.resolve(module))) {
@@ -117,14 +117,14 @@ public record MainClass(Path module, String packageName, String simpleName) {
     }
 
     /** Returns true if a module has Play's default router, or names another one. */
-    private static boolean hasPlayRoutes(Path module) throws IOException {
+    private static boolean hasPlayRoutes(Path module, ProjectDirectory boundary) throws IOException {
         for (Path directory : List.of(module.resolve("conf"), module.resolve("src/main/resources"))) {
-            if (Files.isRegularFile(directory.resolve("routes"))) {
+            if (boundary.hasFile(directory.resolve("routes"))) {
                 return true;
             }
             try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
                 for (Path file : files.filter(path -> path.toString().endsWith(".conf")).toList()) {
-                    if (PLAY_ROUTER.matcher(BuiltModule.read(file)).find()) {
+                    if (PLAY_ROUTER.matcher(boundary.read(file)).find()) {
                         return true;
                     }
                 }

@@ -1,9 +1,11 @@
 package dev.heddle.cli.init;
 
+import dev.heddle.harness.support.file.ProjectDirectory;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.BuildTool;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,13 +61,13 @@ public record ProjectBuild(Path project, BuildTool tool) {
      */
     public BuiltModule build(Path module, Consumer<String> log) throws IOException {
         List<String> printed = run(command(module), log);
-        List<String> options = new ArrayList<>(words(BuiltModule.read(project.resolve(".jvmopts"))));
+        ProjectDirectory files = new ProjectDirectory(project);
+        List<String> options = new ArrayList<>(words(files.read(project.resolve(".jvmopts"))));
         String classPath;
         if (tool == BuildTool.MAVEN) {
             Path target = project.resolve(module).resolve("target");
             classPath = target.resolve("classes") + File.pathSeparator + Files.readString(target.resolve("class-path"));
-            String poms = BuiltModule.read(project.resolve("pom.xml"))
-                    + BuiltModule.read(target.resolveSibling("pom.xml"));
+            String poms = files.read(project.resolve("pom.xml")) + files.read(target.resolveSibling("pom.xml"));
             OPTIONS_IN_POM.matcher(poms).results().forEach(found -> options.addAll(words(found.group())));
         } else {
             classPath = printed.stream().filter(line -> line.startsWith("/")).reduce("", (earlier, last) -> last);
@@ -102,7 +104,7 @@ public record ProjectBuild(Path project, BuildTool tool) {
                 .redirectErrorStream(true).redirectOutput(file.toFile()).start();
         process.getOutputStream().close();
         int exit = process.onExit().join().exitValue();
-        List<String> lines = BuiltModule.read(file).lines().toList();
+        List<String> lines = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList();
         if (exit != 0) {
             lines.stream().skip(Math.max(0, lines.size() - SHOWN_LINES)).forEach(log);
             throw new UsageException("the build failed; fix the errors above, or set JAVA_HOME if it needs a JDK other"

@@ -6,15 +6,18 @@ import dev.heddle.cli.init.convert.PostmanCollection;
 import dev.heddle.cli.init.convert.RequestFiles;
 import dev.heddle.cli.init.convert.RouteList;
 import dev.heddle.cli.init.document.DataTree;
+import dev.heddle.cli.init.document.OversizedDocumentException;
 import dev.heddle.cli.init.draft.IdLinks;
 import dev.heddle.cli.init.draft.OwnServer;
 import dev.heddle.cli.init.draft.OwnServer.Localized;
 import dev.heddle.cli.init.draft.RequestDraft;
 import dev.heddle.cli.init.draft.RequestOrder.Source;
+import dev.heddle.runner.UsageException;
 import dev.heddle.system.httpfile.HttpFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,18 +60,27 @@ public final class RequestSearch {
 
     /** Returns the requests from the first of these: request files, Postman, OpenAPI, and the routes. */
     FoundRequests find() throws IOException {
+        try {
+            return firstSource();
+        } catch (StackOverflowError e) {
+            throw new UsageException("a request file, Postman collection or OpenAPI document in the project is nested"
+                    + " too deeply; remove it", e);
+        }
+    }
+
+    private FoundRequests firstSource() throws IOException {
         List<Path> files = module.filesWithTests(".*\\.(http|rest)");
         RequestDraft joined = RequestFiles.join(originals(files));
         if (files.size() == 1 && isUsable(files.get(0), joined)) {
             return new UsableFile(module.project().relativize(files.get(0)));
         }
         Source source = files.size() == 1 ? Source.SINGLE_FILE : Source.COLLECTION;
-        Optional<RequestDraft> draft = best(List.of(joined)).map(found -> linked(found, source));
+        Optional<RequestDraft> draft = best(List.of(joined)).map(found -> finished(linked(found, source)));
         if (draft.isEmpty()) {
-            draft = best(collections()).map(found -> linked(found, Source.COLLECTION));
+            draft = best(collections()).map(found -> finished(asData(linked(found, Source.COLLECTION))));
         }
         if (draft.isEmpty()) {
-            draft = best(documents()).map(this::finished);
+            draft = best(documents()).map(found -> finished(asData(found)));
         }
         return new NewFile(draft.orElseGet(() -> routes(documentPaths)));
     }
@@ -93,9 +105,9 @@ public final class RequestSearch {
                 RequestDraft draft = OpenApiRequests.convert("the OpenAPI document that the service serves",
                         OpenApiDocument.parse(body));
                 if (!draft.active().isEmpty()) {
-                    return finished(server.localize(draft));
+                    return finished(asData(server.localize(draft)));
                 }
-            } catch (IllegalArgumentException invalid) {
+            } catch (IllegalArgumentException | StackOverflowError invalid) {
                 // Another path may have a valid document, and the routes remain.
             }
         }
@@ -111,9 +123,13 @@ public final class RequestSearch {
         return RouteList.of(server.routes(), documents).completed(server.baseUrl());
     }
 
-    private RequestDraft linked(Localized localized, Source source) {
-        RequestDraft linked = IdLinks.link(localized.draft(), source);
-        return finished(new Localized(linked, localized.baseUrl(), localized.routed()));
+    private static Localized linked(Localized localized, Source source) {
+        return localized.with(IdLinks.link(localized.draft(), source));
+    }
+
+    /** Must follow every step that joins or cuts strings, because two harmless parts may form a variable. */
+    private static Localized asData(Localized localized) {
+        return localized.with(localized.draft().withOnlyHarmlessVariables());
     }
 
     private RequestDraft finished(Localized localized) {
@@ -155,9 +171,17 @@ public final class RequestSearch {
         List<RequestFiles.Original> originals = new ArrayList<>();
         for (Path file : files) {
             originals.add(new RequestFiles.Original(name(file), read(file), environment(file),
-                    neighbor -> Optional.of(file.resolveSibling(neighbor)).filter(this::isInProject).map(this::read)));
+                    neighbor -> neighbor(file, neighbor)));
         }
         return originals;
+    }
+
+    private Optional<String> neighbor(Path file, String name) {
+        try {
+            return Optional.of(file.resolveSibling(name)).filter(module.boundary()::hasFile).map(this::read);
+        } catch (InvalidPathException invalid) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the values of IntelliJ's local environment. The private file is never read, as its values are secret. */
@@ -219,17 +243,14 @@ public final class RequestSearch {
             }
             String origin = "the OpenAPI document " + name(file);
             try {
-                drafts.add(OpenApiRequests.convert(origin, OpenApiDocument.read(file, module.project())));
+                drafts.add(OpenApiRequests.convert(origin, OpenApiDocument.read(file, module.boundary())));
+            } catch (OversizedDocumentException e) {
+                throw new UsageException("cannot read " + origin + ": " + e.getMessage(), e);
             } catch (IllegalArgumentException e) {
                 skipped.add(origin + ", but cannot read it: " + e.getMessage());
             }
         }
         return drafts;
-    }
-
-    private boolean isInProject(Path file) {
-        return Files.isRegularFile(file)
-                && file.toAbsolutePath().normalize().startsWith(module.project().toAbsolutePath());
     }
 
     private String name(Path file) {
@@ -239,7 +260,7 @@ public final class RequestSearch {
     private String read(Path file) {
         try {
             boolean isTooLarge = Files.isRegularFile(file) && Files.size(file) > MAX_BYTES;
-            return isTooLarge ? "" : BuiltModule.read(file).replaceFirst("^\uFEFF", "").replace("\r\n", "\n");
+            return isTooLarge ? "" : module.read(file).replaceFirst("^\uFEFF", "").replace("\r\n", "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -35,12 +35,12 @@ record ServiceInterface(BuiltModule module, ApplicationConfig config) {
     OwnServer server() throws IOException {
         List<String> sources = new ArrayList<>();
         for (Path file : module.files(ServiceSurvey.SOURCE)) {
-            sources.add(BuiltModule.read(file));
+            sources.add(module.read(file));
         }
         String prefix = prefix(CONTEXT_PATH) + prefix(SERVLET_PATH) + javalinPrefix(sources);
         Map<String, String> routers = new HashMap<>();
         for (Path file : module.files("(.*\\.)?routes")) {
-            routers.putIfAbsent(file.getFileName().toString(), BuiltModule.read(file));
+            routers.putIfAbsent(file.getFileName().toString(), module.read(file));
         }
         String router = config.first("play\\.http\\.router").orElse("router.Routes");
         List<HttpRoute> routes =

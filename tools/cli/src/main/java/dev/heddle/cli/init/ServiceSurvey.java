@@ -137,7 +137,7 @@ final class ServiceSurvey {
             String path = module.project().relativize(file).toString();
             boolean isForOtherDatabase = OTHER_DATABASE.matcher(path).find();
             boolean isRunByService = sources.contains(file.getFileName().toString());
-            if (!isForOtherDatabase && !isRunByService && CREATES_TABLE.matcher(BuiltModule.read(file)).find()) {
+            if (!isForOtherDatabase && !isRunByService && CREATES_TABLE.matcher(module.read(file)).find()) {
                 scripts.add(path);
             }
         }

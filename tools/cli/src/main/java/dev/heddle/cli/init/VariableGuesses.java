@@ -41,7 +41,7 @@ final class VariableGuesses {
     VariableGuesses(BuiltModule module) throws IOException {
         for (BuiltModule part : List.of(module, module.root())) {
             for (Path file : part.files(".*\\.ya?ml|\\.env\\.(example|sample|template)")) {
-                Stream.of(BuiltModule.read(file).split("(?m)^---")).filter(SECRET_MANIFEST.asPredicate().negate())
+                Stream.of(module.read(file).split("(?m)^---")).filter(SECRET_MANIFEST.asPredicate().negate())
                         .forEach(document -> deployments.append(document).append('\n'));
             }
         }

@@ -3,11 +3,11 @@ package dev.heddle.cli.init.convert;
 import dev.heddle.cli.init.document.DataTree;
 import dev.heddle.cli.init.draft.Nouns;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Builds a value that satisfies a schema. Optional members are included, because generated documents rarely say what
@@ -41,6 +41,7 @@ record BodySample(OpenApiDocument document, Variables variables, int variant) {
     Object value(String name, DataTree declared, DataTree givenExample, List<DataTree> parents) {
         DataTree schema = document.schema(declared);
         DataTree example = givenExample.or(ScalarSamples.suggested(schema));
+        document.budget().spend(name + example.text());
         if (schema.has("items") || example.isList()) {
             return list(name, schema, example, parents);
         }
@@ -52,9 +53,12 @@ record BodySample(OpenApiDocument document, Variables variables, int variant) {
             return typed(variable.get(), schema, example);
         }
         if (example.exists() && isUsable(example.content().orElseThrow(), name, schema)) {
-            return example.content().orElseThrow();
+            Object given = example.content().orElseThrow();
+            return given instanceof String text ? new BodyText.DocumentText(text) : given;
         }
-        return ScalarSamples.of(name, schema, variant);
+        Object sample = ScalarSamples.of(name, schema, variant);
+        document.budget().spend(sample.toString());
+        return sample;
     }
 
     private boolean isUsable(Object example, String name, DataTree schema) {
@@ -81,8 +85,8 @@ record BodySample(OpenApiDocument document, Variables variables, int variant) {
             return List.of();
         }
         int least = schema.get("minItems").content().map(count -> ((Number) count).intValue()).orElse(1);
-        Object item = member(name, schema.get("items"), example.firstItem(), parents);
-        return Collections.nCopies(Math.max(1, least), item);
+        return Stream.generate(() -> member(name, schema.get("items"), example.firstItem(), parents))
+                .limit(Math.max(1, least)).toList();
     }
 
     private Object object(DataTree schema, DataTree example, List<DataTree> parents) {

@@ -1,5 +1,6 @@
 package dev.heddle.cli.init.convert;
 
+import dev.heddle.cli.init.draft.Placeholders;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -16,15 +17,28 @@ final class BodyText {
         }
     }
 
+    /** A string from a document, in which nothing may be read as a variable. */
+    record DocumentText(String text) {
+        /** Returns the text for a place that has no escapes, such as a header. */
+        @Override
+        public String toString() {
+            return Placeholders.withoutAny(text);
+        }
+    }
+
     private BodyText() {}
 
     static String of(Object value) {
         if (value instanceof Unquoted unquoted) {
             return unquoted.text;
         }
+        if (value instanceof DocumentText data) {
+            return quoted(data.text).replaceAll("(?<=\\{)\\{", "\\\\u007b");
+        }
         if (value instanceof Map<?, ?> members) {
             return enclosed("{", members.entrySet().stream()
-                    .map(member -> of(member.getKey()) + ": " + of(member.getValue())).toList(), "}");
+                    .map(member -> of(new DocumentText(member.getKey().toString())) + ": " + of(member.getValue()))
+                    .toList(), "}");
         }
         if (value instanceof List<?> items) {
             return enclosed("[", items.stream().map(BodyText::of).toList(), "]");

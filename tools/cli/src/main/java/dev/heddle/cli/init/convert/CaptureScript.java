@@ -29,7 +29,8 @@ record CaptureScript(List<ReplyCapture> captures, List<String> untranslated) {
     private static final Pattern HEADER = Pattern.compile("(?:pm\\.response\\.headers\\.get|postman\\.getResponseHeader"
             + "|response\\.headers\\.valueOf)\\([\"']([\\w-]+)[\"']\\)");
     private static final Pattern LOCAL = Pattern.compile("[\\w$]+");
-    private static final Pattern MEMBERS = Pattern.compile("(\\.[a-zA-Z_]\\w*|\\[\\d+]|\\[\"[^\"]+\"])*");
+    private static final Pattern MEMBERS =
+            Pattern.compile("(\\.[a-zA-Z_]\\w*|\\[\\d+]|\\[\"" + ReplyCapture.PLAIN_KEY + "\"])*");
 
     static CaptureScript of(String script) {
         CaptureScript result = new CaptureScript(new ArrayList<>(), new ArrayList<>());
@@ -61,7 +62,9 @@ record CaptureScript(List<ReplyCapture> captures, List<String> untranslated) {
     private static void destructure(String members, String object, Map<String, String> locals) {
         for (String member : members.split(",")) {
             String[] names = member.strip().split("\\s*:\\s*");
-            locals.put(names[names.length - 1], object + "." + names[0]);
+            if (names.length > 0) {
+                withMembers(object, "." + names[0]).ifPresent(value -> locals.put(names[names.length - 1], value));
+            }
         }
     }
 

@@ -3,9 +3,9 @@ package dev.heddle.cli.init.convert;
 import dev.heddle.cli.init.document.DataTree;
 import dev.heddle.cli.init.document.DocumentReader;
 import dev.heddle.cli.init.draft.UrlPath;
+import dev.heddle.harness.support.file.ProjectDirectory;
 import dev.heddle.report.json.JsonMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,10 +16,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** An OpenAPI 3 document. Its references to itself are followed on demand, as schemas may be recursive. */
-public record OpenApiDocument(DataTree root) {
+public final class OpenApiDocument {
     private static final List<String> METHODS = List.of("post", "get", "put", "patch", "delete");
     private static final int MAX_REFERENCES = 10;
     private static final int OUTLINE_DEPTH = 3;
+
+    private final DataTree root;
+    private final ExpansionBudget budget = new ExpansionBudget();
 
     /** @param parameters the parameters of the operation and of its path, with their references followed */
     record ApiOperation(String method, String template, DataTree details, List<DataTree> parameters) {
@@ -42,9 +45,14 @@ public record OpenApiDocument(DataTree root) {
         }
     }
 
+    /** @param inlined a document without references to others, which the parser must never see */
+    private OpenApiDocument(Object inlined) throws IOException {
+        root = DocumentReader.openApi(JsonMapper.DEFAULT.write(inlined));
+    }
+
     /** @throws IllegalArgumentException if the text is not a Swagger 2 or OpenAPI 3 document */
     public static OpenApiDocument parse(String text) throws IOException {
-        return new OpenApiDocument(DocumentReader.openApi(text));
+        return new OpenApiDocument(ReferencedFiles.none().inlined(DocumentReader.jsonOrYaml(text)));
     }
 
     /**
@@ -52,9 +60,17 @@ public record OpenApiDocument(DataTree root) {
      *
      * @throws IllegalArgumentException if the file is not a Swagger 2 or OpenAPI 3 document
      */
-    public static OpenApiDocument read(Path file, Path project) throws IOException {
-        ReferencedFiles files = new ReferencedFiles(file.toRealPath(), project.toRealPath());
-        return parse(JsonMapper.DEFAULT.write(files.inlined(DocumentReader.jsonOrYaml(Files.readString(file)))));
+    public static OpenApiDocument read(Path file, ProjectDirectory project) throws IOException {
+        ReferencedFiles files = new ReferencedFiles(file.toRealPath(), project::hasFile);
+        return new OpenApiDocument(files.inlined(DocumentReader.jsonOrYaml(project.read(file))));
+    }
+
+    DataTree root() {
+        return root;
+    }
+
+    ExpansionBudget budget() {
+        return budget;
     }
 
     List<ApiOperation> operations() {
@@ -118,6 +134,7 @@ public record OpenApiDocument(DataTree root) {
     }
 
     private DataTree schema(DataTree declared, int depth) {
+        budget.spend("");
         DataTree schema = follow(declared);
         List<DataTree> parts = new ArrayList<>(schema.get("allOf").items());
         schema.get("oneOf").or(schema.get("anyOf")).items().stream()
@@ -130,7 +147,7 @@ public record OpenApiDocument(DataTree root) {
     }
 
     /** Merges a schema with its parts. Its own keywords take precedence. */
-    private static DataTree merge(List<DataTree> parts, DataTree schema) {
+    private DataTree merge(List<DataTree> parts, DataTree schema) {
         Map<String, Object> merged = new LinkedHashMap<>();
         Map<String, Object> properties = new LinkedHashMap<>();
         List<String> required = new ArrayList<>();
@@ -145,6 +162,7 @@ public record OpenApiDocument(DataTree root) {
             part.get("properties").members().forEach((name, value) -> properties.put(name, value.content().orElse("")));
             part.get("required").items().forEach(name -> required.add(name.text()));
         }
+        required.forEach(budget::spend);
         merged.keySet().removeAll(List.of("allOf", "oneOf", "anyOf"));
         if (!properties.isEmpty()) {
             merged.put("properties", properties);

@@ -12,22 +12,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/** Copies the parts of other files into the document that refers to them. It reads only files of the project. */
+/** Copies the parts of other files into the document that refers to them. Any other reference becomes empty. */
 final class ReferencedFiles {
     /** Limits the growth of a document whose files refer to each other in many ways. */
     private static final int MAX_COPIES = 5_000;
 
     private final Path main;
-    private final Path project;
+    private final Predicate<Path> isReadable;
+    private final ExpansionBudget budget = new ExpansionBudget();
     private final Map<Path, DataTree> parsed = new HashMap<>();
     /** The references that are being copied. */
     private final Set<String> open = new HashSet<>();
     private int copies;
 
-    ReferencedFiles(Path main, Path project) {
+    ReferencedFiles(Path main, Predicate<Path> isReadable) {
         this.main = main;
-        this.project = project;
+        this.isReadable = isReadable;
+    }
+
+    /** Returns the files around a document that is not in any file. */
+    static ReferencedFiles none() {
+        return new ReferencedFiles(Path.of("/document"), file -> false);
     }
 
     Object inlined(DataTree document) throws IOException {
@@ -35,6 +42,7 @@ final class ReferencedFiles {
     }
 
     private Object inlined(DataTree value, Path file) throws IOException {
+        budget.spend(value.text());
         if (value.get("$ref").isScalar()) {
             return referenced(value.get("$ref").text(), file);
         }
@@ -48,6 +56,7 @@ final class ReferencedFiles {
         if (value.isObject()) {
             Map<String, Object> members = new LinkedHashMap<>();
             for (Map.Entry<String, DataTree> member : value.members().entrySet()) {
+                budget.spend(member.getKey());
                 members.put(member.getKey(), inlined(member.getValue(), file));
             }
             return members;
@@ -62,7 +71,7 @@ final class ReferencedFiles {
         if (file.equals(main)) {
             return Map.of("$ref", pointer);
         }
-        if (!Files.isRegularFile(file) || !file.toRealPath().startsWith(project)) {
+        if (!isReadable.test(file)) {
             return Map.of();
         }
         if (copies == MAX_COPIES || open.contains(file + pointer)) {

@@ -17,6 +17,8 @@ final class ScalarSamples {
     private static final Pattern ATOM =
             Pattern.compile("(\\[(?:\\\\.|[^]])+]|\\\\.|[^\\\\\\[()|^$])(?:\\{(\\d{1,3})(?:,\\d*)?}|([?*])|\\+)?");
     private static final String CANDIDATES = "a1A-_.+ @:/0bB23456789cdefghijklmnopqrstuvwxyzCDEFGHIJKLMNOPQRSTUVWXYZ";
+    private static final int MAX_LENGTH = 10_000;
+    private static final int MAX_SCALE = 400;
 
     private ScalarSamples() {}
 
@@ -74,7 +76,8 @@ final class ScalarSamples {
     }
 
     private static Optional<BigDecimal> decimal(DataTree value) {
-        return value.content().filter(Number.class::isInstance).map(number -> new BigDecimal(number.toString()));
+        return value.content().filter(Number.class::isInstance).map(number -> new BigDecimal(number.toString()))
+                .filter(number -> Math.abs(number.scale()) < MAX_SCALE);
     }
 
     private static String string(String name, DataTree schema, int variant) {
@@ -98,9 +101,9 @@ final class ScalarSamples {
         int most = decimal(schema.get("maxLength")).map(BigDecimal::intValue).orElse(Integer.MAX_VALUE);
         String sample = sample(text);
         if (sample.length() > most) {
-            return sample.substring(0, most);
+            return sample.substring(0, Math.max(0, most));
         }
-        return "x".repeat(Math.max(0, least - sample.length())) + text;
+        return "x".repeat(Math.max(0, Math.min(least, MAX_LENGTH) - sample.length())) + text;
     }
 
     private static String sample(String text) {

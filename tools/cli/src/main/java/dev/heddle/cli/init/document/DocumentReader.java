@@ -25,10 +25,14 @@ public final class DocumentReader {
     /**
      * Returns the documents of a YAML file.
      *
-     * @throws IllegalArgumentException if the text is malformed
+     * @throws IllegalArgumentException if the text is malformed, or is {@linkplain OversizedDocumentException too large}
      */
     public static List<DataTree> yaml(String text) throws IOException {
-        return DataTree.ofJson(converter("YamlToJson").apply(text)).get("documents").items();
+        DataTree converted = DataTree.ofJson(converter("YamlToJson").apply(text));
+        if (converted.has("oversized")) {
+            throw new OversizedDocumentException();
+        }
+        return converted.get("documents").items();
     }
 
     /**

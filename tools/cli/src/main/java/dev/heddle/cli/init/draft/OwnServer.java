@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ public record OwnServer(Optional<String> port, Optional<String> defaultPort, Str
             Pattern.compile("(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0):(\\d+)");
     private static final int MAX_REMOVED_SEGMENTS = 2;
     private static final int MAX_NESTED_VARIABLES = 5;
+    private static final int MAX_EXPANDED_LENGTH = 2_000;
 
     /** A change of all paths: the first segments are removed, and a prefix is added. */
     private record Shift(int removed, String prefix) {
@@ -51,7 +53,11 @@ public record OwnServer(Optional<String> port, Optional<String> defaultPort, Str
      * @param baseUrl the text that comes before each target
      * @param routed the number of requests for which this server has a route
      */
-    public record Localized(RequestDraft draft, String baseUrl, long routed) {}
+    public record Localized(RequestDraft draft, String baseUrl, long routed) {
+        public Localized with(RequestDraft other) {
+            return new Localized(other, baseUrl, routed);
+        }
+    }
 
     /** Returns the text that comes before a path, or an empty string if the port is unknown. */
     public String baseUrl() {
@@ -140,12 +146,17 @@ public record OwnServer(Optional<String> port, Optional<String> defaultPort, Str
     /** Parses a request's URL, in which the variables before the path are replaced if they have values. */
     private static Matcher url(DraftRequest request, RequestDraft draft) {
         String url = request.message().target();
-        for (int i = 0; i < MAX_NESTED_VARIABLES; i++) {
+        for (int i = 0; i < MAX_NESTED_VARIABLES && url.length() < MAX_EXPANDED_LENGTH; i++) {
             int end = parsed(url).end("host");
             url = Placeholders.ANY.matcher(url.substring(0, end)).replaceAll(variable -> Matcher.quoteReplacement(
-                    draft.variables().getOrDefault(variable.group(1), variable.group()))) + url.substring(end);
+                    valueOf(variable, draft))) + url.substring(end);
         }
         return parsed(url);
+    }
+
+    private static String valueOf(MatchResult variable, RequestDraft draft) {
+        String value = draft.variables().getOrDefault(variable.group(1), variable.group());
+        return value.length() < MAX_EXPANDED_LENGTH ? value : variable.group();
     }
 
     private static Matcher parsed(String url) {

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
  */
 public record ReplyCapture(String variable, String expression, Optional<Guess> guess) {
     public static final String BODY = "response.body";
+    /** A pattern for the names of members that can be quoted in a script without any escape. */
+    public static final String PLAIN_KEY = "[\\p{L}\\p{N}_$@:./ -]+";
 
     private static final int MAX_DEPTH = 3;
 
@@ -57,7 +59,9 @@ public record ReplyCapture(String variable, String expression, Optional<Guess> g
             List<List<String>> children = new ArrayList<>();
             for (List<String> path : paths) {
                 for (String key : at(tree, path).members().keySet()) {
-                    children.add(Stream.concat(path.stream(), Stream.of(key)).toList());
+                    if (key.matches(PLAIN_KEY)) {
+                        children.add(Stream.concat(path.stream(), Stream.of(key)).toList());
+                    }
                 }
             }
             return children;
@@ -70,7 +74,8 @@ public record ReplyCapture(String variable, String expression, Optional<Guess> g
 
     /** Returns a capture of the best member in a sample of the reply, or else of a member with a usual name. */
     public static ReplyCapture guessed(String variable, Guess guess, DataTree sample, String usual) {
-        return new ReplyCapture(variable, ofMember(guess.findIn(sample).orElse(List.of(usual))), Optional.of(guess));
+        List<String> fallback = List.of(usual.matches(PLAIN_KEY) ? usual : "id");
+        return new ReplyCapture(variable, ofMember(guess.findIn(sample).orElse(fallback)), Optional.of(guess));
     }
 
     private static String ofMember(List<String> path) {
@@ -95,7 +100,8 @@ public record ReplyCapture(String variable, String expression, Optional<Guess> g
     /** Returns a capture from the first thing in a reply that is a list or a page, if the thing has the value. */
     Optional<ReplyCapture> inList(String body) {
         DataTree reply = DataTree.ofBody(body);
-        List<String> path = reply.members().keySet().stream().filter(key -> reply.get(key).isList()).limit(1).toList();
+        List<String> path = reply.members().keySet().stream().filter(key -> key.matches(PLAIN_KEY))
+                .filter(key -> reply.get(key).isList()).limit(1).toList();
         DataTree first = Guess.at(reply, path).firstItem();
         return guess.flatMap(wanted -> wanted.findIn(first)).filter(member -> member.size() == 1)
                 .map(member -> new ReplyCapture(variable,

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A request file that is not yet written.
@@ -74,13 +75,22 @@ public record RequestDraft(String origin, Map<String, String> variables, List<Dr
         return target.startsWith("/") ? request.with(request.message().withTarget(prefix + target)) : request;
     }
 
+    /** Returns this draft without the variables that could read the environment or another file. */
+    public RequestDraft withOnlyHarmlessVariables() {
+        Map<String, String> values = new LinkedHashMap<>(variables);
+        values.replaceAll((name, value) -> Placeholders.withOnlyHarmless(value));
+        return new RequestDraft(origin, values, requests.stream()
+                .map(request -> request.with(request.message().withEachPart(Placeholders::withOnlyHarmless))).toList());
+    }
+
     /** Returns this draft with each request that Heddle cannot read commented out. */
     public RequestDraft withoutUnsupported() {
         List<DraftRequest> accepted = new ArrayList<>();
         for (DraftRequest request : requests) {
             accepted.add(request);
             if (request.isActive()) {
-                Optional<String> error = with(accepted).withOnlyNeededVariables().error();
+                Optional<String> error =
+                        with(accepted).withOnlyNeededVariables().error().or(request.message()::ambiguity);
                 if (error.isPresent()) {
                     accepted.set(accepted.size() - 1, request.commentedOut(error.get()));
                 }
@@ -137,6 +147,6 @@ public record RequestDraft(String origin, Map<String, String> variables, List<Dr
             lines.add("");
             lines.addAll(request.lines());
         }
-        return String.join("\n", lines) + "\n";
+        return lines.stream().map(DraftMessage::oneLine).collect(Collectors.joining("\n", "", "\n"));
     }
 }
