@@ -1,5 +1,6 @@
 package dev.heddle.report.text;
 
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.report.explanation.Explanation;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,7 +78,8 @@ public final class TextLayout {
     /** Wraps a result's lines for a build's log, except for the last paragraph, which has the commands and paths. */
     public static List<String> wrapResult(List<String> lines) {
         int end = lines.lastIndexOf("") + 1;
-        return Stream.concat(ofBuild().wrap(lines.subList(0, end)).stream(), lines.stream().skip(end)).toList();
+        Stream<String> lastParagraph = lines.stream().skip(end).map(InertText::of);
+        return Stream.concat(ofBuild().wrap(lines.subList(0, end)).stream(), lastParagraph).toList();
     }
 
     /** Returns the first valid width among {@code COLUMNS}, the terminal's, and the default. */
@@ -112,9 +114,12 @@ public final class TextLayout {
         }
     }
 
-    /** Returns the lines to print for some logical lines. */
+    /** Returns the lines to print for some logical lines. Apart from their hyperlinks, they are {@link InertText}. */
     public List<String> wrap(List<String> lines) {
-        return lines.stream().flatMap(text -> Stream.of(text.split("\r?\n", -1))).flatMap(this::wrap).toList();
+        Stream<String> wrapped = lines.stream().flatMap(text -> Stream.of(InertText.of(text).split("\n", -1)))
+                .flatMap(this::wrap);
+        // Wrapping may move a CI server's command to the start of a line. Only a terminal has hyperlinks.
+        return hyperlinks ? wrapped.toList() : wrapped.map(InertText::of).toList();
     }
 
     private Stream<String> wrap(String text) {

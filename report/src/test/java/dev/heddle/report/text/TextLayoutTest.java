@@ -18,6 +18,12 @@ class TextLayoutTest {
             "");
 
     @Test
+    void wrappingStartsNoLineWithACommand() {
+        assertEquals(List.of("n1 replies with a text that is long", "    :\\u003aerror::\\u001b"),
+                new TextLayout(40, false).wrap(List.of("n1 replies with a text that is long ::error::\u001b")));
+    }
+
+    @Test
     void aLocationStaysWithItsQualifier() {
         assertEquals(List.of("1. n1 starts               near A.java:3"),
                 new TextLayout(40, false).wrap(List.of("1. n1 starts  near A.java:3")));

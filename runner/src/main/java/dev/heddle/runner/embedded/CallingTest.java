@@ -1,6 +1,7 @@
 package dev.heddle.runner.embedded;
 
 import dev.heddle.api.fuzz.Fuzzer;
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.BuildTool;
 import dev.heddle.runner.result.CaseResult;
@@ -55,7 +56,7 @@ public record CallingTest(String testClass, String method, StackTraceElement[] s
 
     /** Returns the error for a mistake in the scenario or the settings. Its stack trace shows only the user's code. */
     UsageException mistake(Problem.Mistake mistake) {
-        UsageException error = new UsageException(mistake.headline());
+        UsageException error = new UsageException(InertText.of(mistake.headline()));
         error.setStackTrace(Stream.concat(mistake.frames().stream(), Stream.of(stack).map(Problem.Frame::of)).distinct()
                 .map(Problem.Frame::element).toArray(StackTraceElement[]::new));
         return error;

@@ -1,6 +1,7 @@
 package dev.heddle.runner.embedded;
 
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.BuildTool;
@@ -184,7 +185,7 @@ public final class EmbeddedSuite {
     }
 
     private static AssertionError error(List<String> lines) {
-        AssertionError error = new AssertionError(String.join(System.lineSeparator(), lines));
+        AssertionError error = new AssertionError(InertText.of(String.join(System.lineSeparator(), lines)));
         error.setStackTrace(new StackTraceElement[0]);
         return error;
     }

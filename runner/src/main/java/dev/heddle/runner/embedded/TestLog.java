@@ -1,5 +1,6 @@
 package dev.heddle.runner.embedded;
 
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.StatusLog;
@@ -31,7 +32,7 @@ public final class TestLog extends StatusLog implements RunListener {
 
     /** Prints a note. */
     static void print(String message) {
-        System.err.println("heddle: " + message);
+        System.err.println(InertText.of("heddle: " + message));
     }
 
     @Override

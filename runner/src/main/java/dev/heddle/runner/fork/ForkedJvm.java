@@ -1,5 +1,6 @@
 package dev.heddle.runner.fork;
 
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.jvm.agent.AgentJar;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Interrupts;
@@ -181,7 +182,7 @@ public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
         process.getOutputStream().close();
         // Reading cannot be interrupted, and sbt cancels a task by interrupting its thread.
         CompletableFuture<Void> logged = CompletableFuture.runAsync(
-                () -> process.inputReader(StandardCharsets.UTF_8).lines().forEach(log),
+                () -> process.inputReader(StandardCharsets.UTF_8).lines().map(InertText::of).forEach(log),
                 reader -> new Thread(reader, "heddle-log").start());
         Runnable awaitLastWords = () -> {
             // Unlike Process.destroy, this leaves the output open.

@@ -1,5 +1,6 @@
 package dev.heddle.runner.result;
 
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.text.TextLayout;
 import java.nio.file.Path;
@@ -17,9 +18,9 @@ public record TestCase(String name, Optional<Path> schedule, double seconds, Cas
     /** Returns the name and the result in one line. */
     public String headline() {
         if (result.message().startsWith(name + ": ")) {
-            return result.message();
+            return InertText.of(result.message());
         }
-        return name + ": " + (result.message().isEmpty() ? "passed" : result.message());
+        return InertText.of(name + ": " + (result.message().isEmpty() ? "passed" : result.message()));
     }
 
     /** Returns the lines that follow the headline, indented and wrapped for a log. */

@@ -1,5 +1,6 @@
 package dev.heddle.runner.verdict;
 
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.report.text.TextLayout;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -252,7 +253,7 @@ public record TestVerdict(
 
     /** Returns the verdict in one line. */
     public String headline() {
-        return outcome.id() + ": " + name() + (message().isEmpty() ? "" : " " + message());
+        return InertText.of(outcome.id() + ": " + name() + (message().isEmpty() ? "" : " " + message()));
     }
 
     /** Returns the details, followed by the command that replays the failure. */

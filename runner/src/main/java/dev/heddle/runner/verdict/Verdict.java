@@ -1,6 +1,7 @@
 package dev.heddle.runner.verdict;
 
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.obligation.Assessment;
 import dev.heddle.runner.obligation.ObligationType;
@@ -25,6 +26,11 @@ public record Verdict(int exit, String reason) {
     public static final Verdict INTERRUPTED = new Verdict(ExitCode.INTERRUPTED, "the run was interrupted");
     public static final Verdict NO_TEST_CHECKED = inconclusive("no test was checked: none were found, or all were"
             + " skipped or unsupported; select or enable a test that Heddle can run");
+
+    public Verdict {
+        // Build tools log the reason as it is, and it may quote any input.
+        reason = InertText.of(reason);
+    }
 
     /** Evaluates a search that found no failure. */
     public static Verdict ofSearch(SearchEvidence search) {

@@ -67,7 +67,7 @@ final class CommandTree implements Runnable {
         }
         ErrorReporter errors = new ErrorReporter(output);
         return root.setOut(new PrintWriter(environment.out(), true))
-                .setErr(new PrintWriter(environment.err(), true))
+                .setErr(new PrintWriter(output.err(), true))
                 .setParameterExceptionHandler((wrong, all) -> {
                     // The message may name the other commands that have this option.
                     addAll(root);

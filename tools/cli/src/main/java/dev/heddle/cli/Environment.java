@@ -5,6 +5,7 @@ import dev.heddle.cli.targets.Catalog;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.search.watchdog.WallClock;
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.RunControl;
@@ -59,7 +60,8 @@ record Environment(
 
     /** Returns this environment with status logging to standard error, starting after a delay. */
     Environment loggingStatus(Duration delay) {
-        StatusDisplay logged = new StatusLog(line -> err.println(Launch.PROGRESS + line), delay, StatusLog.INTERVAL);
+        StatusDisplay logged =
+                new StatusLog(line -> err.println(InertText.of(Launch.PROGRESS + line)), delay, StatusLog.INTERVAL);
         return new Environment(in, out, err, catalog, freshJvm, interrupts, logged, seed);
     }
 
@@ -72,7 +74,7 @@ record Environment(
     ResolvedTarget open(String name, Header header, ClassPathOption classPath) {
         status.begins("loading " + header.target());
         List<Path> paths = classPath.paths();
-        classPath.warnings().forEach(warning -> err.println("heddle: " + warning));
+        classPath.warnings().forEach(warning -> err.println(InertText.of("heddle: " + warning)));
         List<String> list = new ArrayList<>(List.of("list", header.target()));
         list.addAll(classPath.arguments());
         String help = "; " + Launch.commandLine(list) + " shows them";

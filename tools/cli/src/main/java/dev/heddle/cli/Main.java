@@ -1,6 +1,7 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.targets.Catalog;
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.loading.BundledJars;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.report.text.TextLayout;
@@ -14,7 +15,6 @@ import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.process.ParentProcess;
 import dev.heddle.runner.settings.SearchSettings;
 import java.io.BufferedReader;
-import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -52,7 +52,8 @@ public final class Main {
             environment = withStatus(environment, words.contains("--json"));
         }
         // Actors may print, but standard output is reserved for the result, which may be one JSON object.
-        PrintStream actors = unclosable(environment.err());
+        // They can neither close nor lock Heddle's own stream.
+        PrintStream actors = InertText.printingTo(environment.err());
         System.setOut(actors);
         System.setErr(actors);
         return environment;
@@ -89,21 +90,6 @@ public final class Main {
         } catch (IOException missing) {
             return "";
         }
-    }
-
-    /** Wraps a stream so that callers can neither close nor lock it. */
-    private static PrintStream unclosable(PrintStream stream) {
-        return new PrintStream(new FilterOutputStream(stream) {
-            @Override
-            public void write(byte[] bytes, int offset, int length) {
-                stream.write(bytes, offset, length);
-            }
-
-            @Override
-            public void close() {
-                stream.flush();
-            }
-        }, true);
     }
 
     /** Runs one command line, and exits the process. */

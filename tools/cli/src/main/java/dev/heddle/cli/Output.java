@@ -1,6 +1,7 @@
 package dev.heddle.cli;
 
 import dev.heddle.cli.report.JsonParts;
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.report.json.Json;
 import dev.heddle.report.text.TextLayout;
 import dev.heddle.runner.settings.OptionGroup;
@@ -13,11 +14,14 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Writes results and messages: with {@code --json} exactly one object to standard output and
- * nothing else; otherwise human-readable text.
+ * nothing else; otherwise human-readable text. All of it is {@link InertText}.
  */
 final class Output {
     private final PrintStream out;
     private final PrintStream err;
+    /** The streams without the filter, for the layout's lines. The layout filters text before it adds hyperlinks. */
+    private final PrintStream unfilteredOut;
+    private final PrintStream unfilteredErr;
     private final List<String> arguments;
     private final TextLayout layout;
     private boolean resultPrinted;
@@ -29,8 +33,10 @@ final class Output {
 
     /** Reads the output options from the raw arguments, so that the options apply even if parsing fails. */
     Output(PrintStream out, PrintStream err, List<String> arguments, TextLayout layout) {
-        this.out = out;
-        this.err = err;
+        unfilteredOut = out;
+        unfilteredErr = err;
+        this.out = InertText.printingTo(out);
+        this.err = InertText.printingTo(err);
         this.arguments = arguments;
         this.layout = layout;
     }
@@ -71,7 +77,9 @@ final class Output {
 
     /** Wraps and prints a line of the result, unless the result is JSON. */
     void line(String line) {
-        layout.wrap(List.of(line)).forEach(this::verbatim);
+        if (!json()) {
+            layout.wrap(List.of(line)).forEach(unfilteredOut::println);
+        }
     }
 
     /** Prints a line of the result without wrapping it, unless the result is JSON. */
@@ -135,7 +143,7 @@ final class Output {
         if (json() || message.contains("\n")) {
             remark(message);
         } else {
-            note(String.join(System.lineSeparator(), layout.wrap(List.of("heddle: " + message))));
+            unfilteredErr.println(String.join(System.lineSeparator(), layout.wrap(List.of("heddle: " + message))));
         }
     }
 

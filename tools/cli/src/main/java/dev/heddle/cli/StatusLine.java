@@ -1,5 +1,6 @@
 package dev.heddle.cli;
 
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.runner.StatusDisplay;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -84,7 +85,7 @@ final class StatusLine extends StatusDisplay {
     private void replace(List<String> lines) {
         // Moves the cursor to the start of the first drawn line, and clears the screen from there.
         String erase = "\r" + "\u001b[A".repeat(Math.max(0, drawnLines - 1)) + "\u001b[J";
-        terminal.print(erase + String.join(System.lineSeparator(), lines));
+        terminal.print(erase + InertText.of(String.join(System.lineSeparator(), lines)));
         terminal.flush();
         drawnLines = lines.size();
     }

@@ -3,6 +3,7 @@ package dev.heddle.cli;
 import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.harness.support.file.WholeFile;
+import dev.heddle.harness.support.text.InertText;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ final class TextFile {
         try {
             Path file = Path.of(name);
             if (file.equals(Path.of(STANDARD_OUTPUT))) {
-                environment.out().print(text);
+                environment.out().print(InertText.of(text));
             } else {
                 // The user may name a pipe, or a link to a file.
                 if (Files.isRegularFile(file)) {

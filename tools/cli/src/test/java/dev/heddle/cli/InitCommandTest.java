@@ -364,6 +364,25 @@ class InitCommandTest {
     }
 
     @Test
+    @Tag("long")
+    void nothingIsWrittenThroughALink(@TempDir Path outside) throws IOException {
+        application("");
+        Files.createSymbolicLink(project.resolve("src/heddle"), outside);
+
+        assertHas(heddle(ExitCode.USAGE, "init", "--no-run"), "a link leads out of the project");
+        assertEquals(0, outside.toFile().list().length);
+    }
+
+    @Test
+    @Tag("long")
+    void foreignTextBringsNoCommandIntoTheOutput() throws IOException {
+        application("");
+        write("\u001b[2J ##[error].postman_collection.json", "{}");
+
+        assertHas(heddle(ExitCode.OK, "init", "--no-run"), "\\u001b[2J", "##\\u005berror]");
+    }
+
+    @Test
     void aFailedBuildShowsItsOutput() throws IOException {
         write("build.sbt", "lazy val web = (project in file(\"shop-web\"))");
         write("sbt", "#!/bin/sh\necho $*; exit 1").toFile().setExecutable(true);

@@ -5,6 +5,7 @@ import dev.heddle.debugger.DebuggerException;
 import dev.heddle.debugger.command.Interpreter;
 import dev.heddle.debugger.command.Screen;
 import dev.heddle.debugger.command.Style;
+import dev.heddle.harness.support.text.InertText;
 import java.io.IOException;
 import org.jline.reader.Candidate;
 import org.jline.reader.EndOfFileException;
@@ -89,7 +90,8 @@ public final class TerminalConsole implements Screen, AutoCloseable {
     }
 
     private String styled(AttributedStyle style, String text) {
-        return coloured ? new AttributedString(text, style).toAnsi(terminal) : text;
+        String inert = InertText.of(text);
+        return coloured ? new AttributedString(inert, style).toAnsi(terminal) : inert;
     }
 
     @Override
