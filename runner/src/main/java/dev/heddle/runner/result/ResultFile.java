@@ -28,6 +28,16 @@ public final class ResultFile {
         return new JsonMapper(directory).write(new Json().put(VERSION_KEY, VERSION).put("result", result)) + "\n";
     }
 
+    /** Returns a result as a string with unchanged paths, for another copy of Heddle's classes in the same JVM. */
+    public static String encode(RunResult result) {
+        return JsonMapper.DEFAULT.write(result);
+    }
+
+    /** Returns the result that {@link #encode} has written. */
+    public static RunResult decode(String encoded) {
+        return JsonMapper.DEFAULT.read(encoded, RunResult.class);
+    }
+
     /** Writes a result into a directory that earlier runs may have used, and returns the file. */
     public static Path write(RunResult result, Path directory) throws IOException {
         Shard shard = result.shard();

@@ -1,6 +1,6 @@
 package dev.heddle.maven;
 
-import dev.heddle.report.json.JsonMapper;
+import dev.heddle.runner.result.ResultFile;
 import dev.heddle.runner.result.RunResult;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -52,7 +52,7 @@ final class BuildResults {
     /** Records a Heddle run. */
     void add(RunResult result, long nanos) {
         synchronized (ended) {
-            runs.add(JsonMapper.DEFAULT.write(result));
+            runs.add(ResultFile.encode(result));
             spentNanos.addAndGet(nanos);
         }
     }
@@ -94,7 +94,7 @@ final class BuildResults {
 
     List<RunResult> all() {
         synchronized (ended) {
-            return runs.stream().map(json -> JsonMapper.DEFAULT.read(json, RunResult.class)).toList();
+            return runs.stream().map(ResultFile::decode).toList();
         }
     }
 
