@@ -67,7 +67,7 @@ class InitScriptsTest {
     void noFileIsWritten() {
         assertBlocked(BlockedOperation.WRITE, "\\o OUT/a", "SELECT 1 \\w OUT/secret", "\\copy (SELECT 1) TO OUT/a",
                 "\\cd OUT\n\\o a", "SELECT lo_create(7);\n\\lo_export 7 OUT/a", "COPY (SELECT 1) TO 'OUT/a'",
-                "SELECT lo_export(lo_create(7), '../../../../../../..OUT/a')");
+                "SELECT lo_create(7); SELECT lo_export(7, '../../../../../../..OUT/a')");
     }
 
     @Test
@@ -93,7 +93,7 @@ class InitScriptsTest {
 
     @Test
     void noWrittenLibraryIsLoaded() {
-        assertBlocked(BlockedOperation.LIBRARY, "SELECT lo_export(lo_create(7), 'own.so'); LOAD './own.so'");
+        assertBlocked(BlockedOperation.LIBRARY, "SELECT lo_create(7); SELECT lo_export(7, 'own.so'); LOAD './own.so'");
     }
 
     @Test

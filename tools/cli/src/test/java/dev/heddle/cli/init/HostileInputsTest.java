@@ -130,13 +130,15 @@ class HostileInputsTest {
     @ValueSource(strings = {"{type: array, minItems: 2000000000, items: {type: boolean}}",
         "{required: [a, b, c, d, e, f], properties: {a: SELF, b: SELF, c: SELF, d: SELF, e: SELF, f: SELF}}",
         "{allOf: [SELF, SELF, SELF, SELF, SELF, SELF, SELF, SELF]}"})
-    void aSchemaThatExplodesIsBadInput(String schema) throws IOException {
+    void aDocumentWhoseSchemaExplodesIsSkipped(String schema) throws IOException {
         write("api.yaml", """
                 openapi: 3.0.3
                 paths: {/a: {post: {requestBody: {content: {application/json: {schema: SELF}}}}}}
                 components: {schemas: {A: %s}}""".formatted(schema)
                 .replace("SELF", "{$ref: '#/components/schemas/A'}"));
-        assertIsTooLarge(assertThrows(UsageException.class, this::draft));
+        RequestSearch search = new RequestSearch(survey());
+        search.find();
+        assertTrue(search.skipped().get(0).contains("too much data"), search.skipped().toString());
     }
 
     private static void assertIsTooLarge(UsageException error) {

@@ -47,12 +47,14 @@ public final class OpenApiDocument {
 
     /** @param inlined a document without references to others, which the parser must never see */
     private OpenApiDocument(Object inlined) throws IOException {
-        root = DocumentReader.openApi(JsonMapper.DEFAULT.write(inlined));
+        String text = JsonMapper.DEFAULT.write(inlined);
+        root = DocumentReader.openApi(text);
+        budget.allowFor(text);
     }
 
     /** @throws IllegalArgumentException if the text is not a Swagger 2 or OpenAPI 3 document */
     public static OpenApiDocument parse(String text) throws IOException {
-        return new OpenApiDocument(ReferencedFiles.none().inlined(DocumentReader.jsonOrYaml(text)));
+        return new OpenApiDocument(ReferencedFiles.none().inlined(text));
     }
 
     /**
@@ -62,7 +64,7 @@ public final class OpenApiDocument {
      */
     public static OpenApiDocument read(Path file, ProjectDirectory project) throws IOException {
         ReferencedFiles files = new ReferencedFiles(file.toRealPath(), project::hasFile);
-        return new OpenApiDocument(files.inlined(DocumentReader.jsonOrYaml(project.read(file))));
+        return new OpenApiDocument(files.inlined(project.read(file)));
     }
 
     DataTree root() {

@@ -37,8 +37,14 @@ final class ReferencedFiles {
         return new ReferencedFiles(Path.of("/document"), file -> false);
     }
 
-    Object inlined(DataTree document) throws IOException {
-        return inlined(document, main);
+    /** Returns the main document, given its text, with the parts of other files in place of the references. */
+    Object inlined(String document) throws IOException {
+        return inlined(parse(document), main);
+    }
+
+    private DataTree parse(String text) throws IOException {
+        budget.allowFor(text);
+        return DocumentReader.jsonOrYaml(text);
     }
 
     private Object inlined(DataTree value, Path file) throws IOException {
@@ -78,7 +84,7 @@ final class ReferencedFiles {
             return Map.of();
         }
         if (!parsed.containsKey(file)) {
-            parsed.put(file, DocumentReader.jsonOrYaml(Files.readString(file)));
+            parsed.put(file, parse(Files.readString(file)));
         }
         copies++;
         open.add(file + pointer);

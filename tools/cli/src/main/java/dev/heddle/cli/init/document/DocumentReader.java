@@ -25,7 +25,8 @@ public final class DocumentReader {
     /**
      * Returns the documents of a YAML file.
      *
-     * @throws IllegalArgumentException if the text is malformed, or is {@linkplain OversizedDocumentException too large}
+     * @throws IllegalArgumentException if the text is malformed
+     * @throws OversizedDocumentException if its aliases expand to too much data
      */
     public static List<DataTree> yaml(String text) throws IOException {
         DataTree converted = DataTree.ofJson(converter("YamlToJson").apply(text));

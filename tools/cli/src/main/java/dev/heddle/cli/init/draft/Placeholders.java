@@ -1,7 +1,6 @@
 package dev.heddle.cli.init.draft;
 
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The syntax of variables, which request files share with Postman. */
@@ -9,11 +8,11 @@ public final class Placeholders {
     /** Matches a variable. The group is the text between the braces. */
     public static final Pattern ANY = Pattern.compile("\\{\\{\\s*([^{}\\s][^{}]*?)\\s*}}");
 
-    /** Matches whatever the parser of request files takes for a variable. The group is the text between the braces. */
-    private static final Pattern REFERENCE = Pattern.compile("\\{\\{([^{}]+)}}");
-    /** Matches the variables that cannot reach outside of their file: names that it defines, and generated values. */
-    private static final Pattern HARMLESS = Pattern.compile(
-            "[\\w-]+|\\$(uuid|timestamp|isoTimestamp|randomInt|random\\.integer\\(\\d+, \\d+\\))");
+    /** A pattern for the variables that cannot reach outside of their file: its own names, and generated values. */
+    private static final String HARMLESS =
+            "[\\w-]+|\\$(uuid|timestamp|isoTimestamp|randomInt|random\\.integer\\(\\d+, \\d+\\))";
+    /** Matches the first of two braces, unless they start a harmless variable. */
+    private static final Pattern OTHER_START = Pattern.compile("\\{(?=\\{)(?!\\{(" + HARMLESS + ")}})");
 
     private Placeholders() {}
 
@@ -28,8 +27,7 @@ public final class Placeholders {
 
     /** Returns a string in which only harmless variables are still read as variables. */
     static String withOnlyHarmless(String text) {
-        return REFERENCE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(
-                HARMLESS.matcher(found.group(1)).matches() ? found.group() : withoutAny(found.group())));
+        return OTHER_START.matcher(text).replaceAll("{ ");
     }
 
     /** Returns the variables and the named requests that a string refers to, without the dynamic variables. */
