@@ -87,9 +87,12 @@ static void add_installed(const char *parent, const char *name) {
 static void find_installed(void) {
     static const char *const usual[] = {
         "/lib", "/lib64", "/usr/lib", "/usr/lib64", "/usr/share", "/usr/local/lib", "/usr/local/share", "/nix/store",
-        "/home/linuxbrew/.linuxbrew", "/var/cache/postgresql", "/etc/ld.so.cache", "/etc/localtime",
-        "/etc/ssl/openssl.cnf", "/proc/meminfo", "/dev/null", "/dev/urandom"};
+        "/var/cache/postgresql", "/etc/ld.so.cache", "/etc/localtime", "/etc/ssl/openssl.cnf", "/proc/meminfo",
+        "/dev/null", "/dev/urandom"};
     for (size_t i = 0; i < COUNT(usual); i++) add_installed(usual[i], "");
+    // Homebrew's etc and var have the user's own settings and databases.
+    static const char *const of_homebrew[] = {"/Cellar", "/lib", "/share"};
+    for (size_t i = 0; i < COUNT(of_homebrew); i++) add_installed("/home/linuxbrew/.linuxbrew", of_homebrew[i]);
 
     char *programs = realpath((const char *) getauxval(AT_EXECFN), NULL);
     if (!programs) _exit(1);
@@ -240,6 +243,12 @@ FILE *fopen(const char *path, const char *mode) {
     return blocked ? NULL : REAL(fopen)(path, mode);
 }
 
+FILE *freopen(const char *path, const char *mode, FILE *stream) {
+    bool only_reads = mode[0] == 'r' && !strchr(mode, '+');
+    bool blocked = path && (only_reads ? blocks_read(path, CALLER) : blocks_change(path));
+    return blocked ? NULL : REAL(freopen)(path, mode, stream);
+}
+
 int open(const char *path, int flags, ...) {
     if (!in_snapshot && !strcmp(path, "/dev/urandom")) return random_file();
     va_list rest;
@@ -292,3 +301,13 @@ int link(const char *from, const char *to) {
 int symlink(const char *target, const char *path) {
     return blocks(WRITE) ? -1 : REAL(symlink)(target, path);
 }
+
+// A program that was built for large files, or with _FORTIFY_SOURCE, calls the same functions by other names.
+#define ALIAS(name, function) __asm__(".globl " #name "\n.set " #name ", " #function)
+ALIAS(fopen64, fopen);
+ALIAS(freopen64, freopen);
+ALIAS(open64, open);
+ALIAS(__open_2, open);
+ALIAS(__open64_2, open);
+ALIAS(stat64, stat);
+ALIAS(truncate64, truncate);

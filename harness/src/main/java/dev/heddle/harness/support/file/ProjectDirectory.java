@@ -23,10 +23,10 @@ public record ProjectDirectory(Path root) {
      */
     public static ProjectDirectory around(Path directory) {
         Path start = directory.toAbsolutePath().normalize();
-        List<Path> ancestors = Stream.iterate(start, parent -> parent != null, Path::getParent).toList();
-        List<Path> candidates = ancestors.stream().filter(ProjectDirectory::isSpecific).toList();
+        List<Path> candidates = Stream.iterate(start, parent -> parent != null, Path::getParent)
+                .filter(ProjectDirectory::isSpecific).toList();
         Optional<Path> repository = candidates.stream().filter(each -> Files.exists(each.resolve(".git"))).findFirst();
-        Optional<Path> build = ancestors.stream().dropWhile(each -> !hasBuildFile(each))
+        Optional<Path> build = candidates.stream().dropWhile(each -> !hasBuildFile(each))
                 .takeWhile(ProjectDirectory::hasBuildFile).reduce((inner, outer) -> outer);
         Optional<Path> working = Optional.of(Path.of("").toAbsolutePath()).filter(candidates::contains);
         return new ProjectDirectory(repository.or(() -> build).or(() -> working).orElse(start));
@@ -43,7 +43,13 @@ public record ProjectDirectory(Path root) {
 
     /** Returns true if a file's real path is in this project. The file need not exist. */
     public boolean contains(Path file) {
-        return realPath(file.toAbsolutePath()).startsWith(realPath(root.toAbsolutePath()));
+        Path real = realPath(file.toAbsolutePath());
+        Path realRoot = realPath(root.toAbsolutePath());
+        if (isSpecific(root.toAbsolutePath())) {
+            return real.startsWith(realRoot);
+        }
+        // An input that lies loose in the home directory has no project, but only its visible neighbors.
+        return realRoot.equals(real.getParent()) && !real.getFileName().toString().startsWith(".");
     }
 
     /** Returns true if a path leads to a regular file in this project. */
