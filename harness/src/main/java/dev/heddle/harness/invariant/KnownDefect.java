@@ -19,7 +19,7 @@ public record KnownDefect(String id, String mechanism, String remedy, String rep
 
     /** Returns the lines that follow the headline of a violation with this cause. */
     public List<String> lines() {
-        return List.of("not a bug in your code, but the " + signature() + ": " + mechanism, "remedy: " + remedy,
+        return List.of("this follows the " + signature() + ": " + mechanism, "remedy: " + remedy,
                 "report: " + report);
     }
 }

@@ -79,6 +79,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         FAULT,
         /** The id of the {@link KnownDefect} at which an execution has ended. Such an execution has no other remark. */
         KNOWN_DEFECT,
+        /** The execution had fewer faults than usual, to avoid a known defect. The text is empty. */
+        CAUTIOUS,
         /** A blocked call, with its caller. */
         BLOCKED_CALL,
         /** The source line or the name of a handler that was blocked indefinitely. */

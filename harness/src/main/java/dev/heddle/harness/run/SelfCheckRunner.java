@@ -190,17 +190,21 @@ public final class SelfCheckRunner {
 
     /** Returns the findings of the last execution, which must have passed. This may run references. */
     public List<Finding> findings() {
-        Optional<Finding> ofOutcome = comparison().flatMap(Comparison::finding).filter(this::isEnabled);
+        Optional<Finding> ofOutcome =
+                comparison().flatMap(Comparison::finding).filter(this::isEnabled).map(this::attributed);
         Optional<Finding> ofLoad = loadVerdict().flatMap(LoadVerdict::violation)
                 .map(violation -> new Finding(violation, Weight.FAILURE, ""));
-        return Stream.of(ofOutcome.stream(), ofLoad.stream(), healthFindings().stream()).flatMap(some -> some)
-                .map(found -> new Finding(coordinator.attribute(found.violation()), found.weight(), found.difference()))
-                .toList();
+        return Stream.of(ofOutcome.stream(), ofLoad.stream(), healthFindings().stream()).flatMap(some -> some).toList();
+    }
+
+    private Finding attributed(Finding finding) {
+        return new Finding(coordinator.attribute(finding.violation()), finding.weight(), finding.difference());
     }
 
     /** Returns the verdict on the last execution's load, if it was watched. It may take another execution. */
     public Optional<LoadVerdict> loadVerdict() {
-        Optional<LoadVerdict> verdict = coordinator.loadWatch().map(watch -> LoadVerdict.of(watch, this::runOnlyLoad));
+        Optional<LoadVerdict> verdict = coordinator.loadWatch().map(watch -> LoadVerdict.of(watch, this::runOnlyLoad))
+                .map(found -> new LoadVerdict(found.violation().map(coordinator::attribute), found.remarks()));
         verdict.ifPresent(found -> found.remarks().forEach(coordinator.world().port()::remark));
         return verdict;
     }
@@ -217,7 +221,7 @@ public final class SelfCheckRunner {
         // Under load, errors count against the share of successful replies instead.
         if (isEnabled(SelfCheck.NO_SERVER_ERROR.id()) && coordinator.world().load().flow().isEmpty()) {
             ErrorReply.in(coordinator.world(), workload.catalog())
-                    .forEach(error -> judge(error).ifPresent(findings::add));
+                    .forEach(error -> judge(error).map(this::attributed).ifPresent(findings::add));
         }
         findings.addAll(recurrences());
         return findings.stream().filter(this::isEnabled).toList();
@@ -229,7 +233,7 @@ public final class SelfCheckRunner {
 
     /** Returns the findings for the exceptions that were still recurring when the last execution ended. */
     public List<Finding> recurrences() {
-        return coordinator.recurringExceptions().stream().map(this::judge).toList();
+        return coordinator.recurringExceptions().stream().map(this::judge).map(this::attributed).toList();
     }
 
     /** Returns true if the last execution has ended with an exception that has recurred only since its first fault. */

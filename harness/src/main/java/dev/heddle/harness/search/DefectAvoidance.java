@@ -12,48 +12,49 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The rules by which a search loses few executions to {@linkplain KnownDefect known defects}. Thread-safe.
+ * The rules by which a search spends few executions on {@linkplain KnownDefect known defects}. Thread-safe.
  *
- * <p>A lost execution is replaced. If many are lost, a share of the later ones is cautious from the start. Most defects
- * need two serious faults in quick succession, so a cautious execution has only one. It also leaves out the kinds of
- * fault with which cautious executions were lost.
+ * <p>An execution that ends at a known defect is discarded and replaced. If that happens often, a share of the later
+ * executions is cautious from the start. Most defects need two serious faults in quick succession, so a cautious
+ * execution has only one. It also leaves out the kinds of fault that have acted in discarded cautious executions. The
+ * other executions keep all faults.
  *
  * <p>The numbers are divided into periods, each as long as all earlier ones together. An execution depends only on the
  * earlier periods, and waits for them, so that the number of workers changes nothing.
  */
 final class DefectAvoidance {
-    /** The share of lost executions that is aimed at. It is half of the promised tenth, as it is only an estimate. */
-    private static final double LOST_SHARE = 0.05;
+    /** The intended share of discarded executions. It is half of the documented tenth, as it rests on an estimate. */
+    private static final double DISCARDED_SHARE = 0.05;
     private static final long FIRST_PERIOD = 4;
     /** Separates the random numbers of this class from those of the numbered executions. */
     private static final long SEED_SALT = -2;
 
     private final boolean learns;
-    /** The losses by the first number of their period. */
-    private final NavigableMap<Long, Losses> periods = new TreeMap<>();
+    /** The discards by the first number of their period. */
+    private final NavigableMap<Long, Discards> periods = new TreeMap<>();
 
     /**
      * The results of some executions.
      *
      * @param ordinary the number of executions that were not cautious
-     * @param lost the number of those that ended at a known defect
-     * @param faults the ids of the faults that acted in lost cautious executions
+     * @param discarded the number of those that ended at a known defect
+     * @param faults the ids of the faults that acted in discarded cautious executions
      */
-    private record Losses(long ordinary, long lost, Set<String> faults) {
-        static final Losses NONE = new Losses(0, 0, Set.of());
+    private record Discards(long ordinary, long discarded, Set<String> faults) {
+        static final Discards NONE = new Discards(0, 0, Set.of());
 
-        Losses plus(Losses other) {
+        Discards plus(Discards other) {
             Set<String> all = new HashSet<>(faults);
             all.addAll(other.faults);
-            return new Losses(ordinary + other.ordinary, lost + other.lost, all);
+            return new Discards(ordinary + other.ordinary, discarded + other.discarded, all);
         }
 
         double ordinaryShare() {
-            return lost == 0 ? 1 : Math.min(1, LOST_SHARE * ordinary / lost);
+            return discarded == 0 ? 1 : Math.min(1, DISCARDED_SHARE * ordinary / discarded);
         }
     }
 
-    /** @param learns false if an execution must depend only on its number, so that lost ones are merely replaced */
+    /** @param learns false if an execution must depend only on its number */
     DefectAvoidance(boolean learns) {
         this.learns = learns;
     }
@@ -63,9 +64,9 @@ final class DefectAvoidance {
         return learns && number >= FIRST_PERIOD ? Long.highestOneBit(number) : 0;
     }
 
-    /** Returns the executions for a number. Each one after the first runs only if the one before it was lost. */
+    /** Returns the executions for a number. A later one runs only if the one before it was discarded. */
     List<PlannedExecution> plan(long searchSeed, long number, FuzzSettings settings) {
-        Losses earlier = before(number);
+        Discards earlier = before(number);
         long seed = Mix64.mix(searchSeed, SEED_SALT);
         PlannedExecution cautious = new PlannedExecution(new NumberedExecution(seed, number, true),
                 settings.withFaults(kind -> !earlier.faults.contains(kind.id())), "one serious fault");
@@ -81,29 +82,29 @@ final class DefectAvoidance {
     /** Records an execution that has not ended at a known defect. */
     void counted(NumberedExecution execution) {
         if (!execution.cautious()) {
-            add(execution, new Losses(1, 0, Set.of()));
+            add(execution, new Discards(1, 0, Set.of()));
         }
     }
 
     /** Records an execution that has ended at a known defect, with the ids of the faults that acted in it. */
-    void lost(NumberedExecution execution, Set<String> faults) {
-        add(execution, execution.cautious() ? new Losses(0, 0, faults) : new Losses(1, 1, Set.of()));
+    void discarded(NumberedExecution execution, Set<String> faults) {
+        add(execution, execution.cautious() ? new Discards(0, 0, faults) : new Discards(1, 1, Set.of()));
     }
 
-    private void add(NumberedExecution execution, Losses losses) {
+    private void add(NumberedExecution execution, Discards discards) {
         if (learns) {
             synchronized (periods) {
-                periods.merge(dependsOnAllBelow(execution.number()), losses, Losses::plus);
+                periods.merge(dependsOnAllBelow(execution.number()), discards, Discards::plus);
             }
         }
     }
 
-    private Losses before(long number) {
+    private Discards before(long number) {
         if (!learns) {
-            return Losses.NONE;
+            return Discards.NONE;
         }
         synchronized (periods) {
-            return periods.headMap(dependsOnAllBelow(number)).values().stream().reduce(Losses.NONE, Losses::plus);
+            return periods.headMap(dependsOnAllBelow(number)).values().stream().reduce(Discards.NONE, Discards::plus);
         }
     }
 }

@@ -86,7 +86,7 @@ public final class Search {
         this.queue = queue;
         this.sampler = sampler;
         list = new SharedListPlan(ListSweep.appliesTo(options.settings()), options.dependsOnTime());
-        // Only processes have known defects, and only one process knows how all earlier executions have ended.
+        // Executions without a time limit are too short to wait for, and a joined search does not know them all.
         boolean learnsDefects = options.run().limits().timed() && queue.isLocal();
         plans = new SharedPlans(sweep, list, new SharedLoadPlan(LoadSweep.appliesTo(options.settings())),
                 new DefectAvoidance(learnsDefects));

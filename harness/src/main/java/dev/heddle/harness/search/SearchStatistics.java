@@ -69,9 +69,9 @@ public record SearchStatistics(
     }
 
     /** Returns the statistics for an execution that has ended at a known defect. It counts for nothing else. */
-    static SearchStatistics ofLost(KnownDefect defect, Map<String, Long> signatures) {
-        Remark lost = new Remark(Remark.Topic.KNOWN_DEFECT, defect.id());
-        return new SearchStatistics(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(Map.of(lost, 1L)),
+    static SearchStatistics ofDiscarded(KnownDefect defect, Map<String, Long> signatures) {
+        Remark discarded = new Remark(Remark.Topic.KNOWN_DEFECT, defect.id());
+        return new SearchStatistics(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(Map.of(discarded, 1L)),
                 new TreeMap<>(signatures), Matrix.EMPTY, SearchCoverage.NONE);
     }
 
@@ -128,13 +128,13 @@ public record SearchStatistics(
     }
 
     /** Returns the number of executions that ended at each known defect, by its id. No other count includes them. */
-    public SortedMap<String, Long> lostByDefect() {
+    public SortedMap<String, Long> discardedByDefect() {
         return countsByText(Remark.Topic.KNOWN_DEFECT);
     }
 
     /** Returns the number of executions that ended at any known defect. */
-    public long lost() {
-        return lostByDefect().values().stream().mapToLong(Long::longValue).sum();
+    public long discarded() {
+        return discardedByDefect().values().stream().mapToLong(Long::longValue).sum();
     }
 
     private SortedMap<String, Long> countsByText(Remark.Topic topic) {

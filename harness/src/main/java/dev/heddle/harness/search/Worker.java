@@ -101,7 +101,9 @@ final class Worker {
             LoadSweep load = new LoadSweep(context, plans.load(), new SweepListener());
             for (Optional<Job> next = jobs.take(); next.isPresent(); next = jobs.take()) {
                 current = next;
-                awaitInputs(next.get(), jobs);
+                if (target.mayHaveKnownDefects()) {
+                    awaitInputs(next.get(), jobs);
+                }
                 busy = true;
                 try {
                     run(next.get(), sweep, list, load);
@@ -202,12 +204,15 @@ final class Worker {
         }
     }
 
-    /** Reports the findings of the last execution, which has passed. */
-    private void reportFindings(Job job, String trial) {
+    /** Reports and returns the findings of the last execution, which has passed. */
+    private List<Finding> reportFindings(Job job, String trial) {
         try {
-            coordinator.selfChecks().findings().forEach(finding -> report(job, finding, trial));
+            List<Finding> findings = coordinator.selfChecks().findings();
+            findings.forEach(finding -> report(job, finding, trial));
+            return findings;
         } catch (HookError inReference) {
             supervisor.found(job, asFailure(job.number(), new Outcome.Faulty(inReference), trial, this::asListed));
+            return List.of();
         }
     }
 
@@ -294,28 +299,33 @@ final class Worker {
     private void execute(Job job) {
         DefectAvoidance avoidance = plans.avoidance();
         for (PlannedExecution planned : avoidance.plan(options.header().seed(), job.number(), settings)) {
-            Outcome outcome = run(planned);
-            conclude(job, planned, outcome);
-            if (outcome.defect().isEmpty()) {
+            Optional<KnownDefect> defect = conclude(job, planned, run(planned));
+            if (defect.isEmpty()) {
                 avoidance.counted(planned.execution());
                 return;
             }
-            avoidance.lost(planned.execution(), Faults.actedIn(coordinator.world()));
+            avoidance.discarded(planned.execution(), Faults.actedIn(coordinator.world()));
             if (!supervisor.needs(job)) {
                 return;
             }
         }
     }
 
-    private void conclude(Job job, PlannedExecution planned, Outcome outcome) {
+    /** Reports and counts the last execution. Returns the known defect for which it is discarded, if there is one. */
+    private Optional<KnownDefect> conclude(Job job, PlannedExecution planned, Outcome outcome) {
+        if (planned.execution().cautious()) {
+            coordinator.world().port().remark(new Remark(Remark.Topic.CAUTIOUS, ""));
+        }
         if (outcome instanceof Outcome.Passed) {
-            reportFindings(job, planned.purpose());
-            count(job, tallyOfLast(""));
-            return;
+            Optional<KnownDefect> defect = reportFindings(job, planned.purpose()).stream()
+                    .flatMap(finding -> finding.violation().defect().stream()).findFirst();
+            count(job, defect.map(this::discardLast).orElseGet(() -> tallyOfLast("")));
+            return defect;
         }
         FailingExecution failing = asFailure(job.number(), outcome, planned.purpose(), this::asListed);
         supervisor.found(job, failing);
         count(job, tallyOfLast(failing));
+        return failing.outcome().defect();
     }
 
     private void count(Job job, Tally execution) {
@@ -327,16 +337,15 @@ final class Worker {
     }
 
     private Tally tallyOfLast(FailingExecution failing) {
-        Optional<KnownDefect> defect = failing.outcome().defect();
-        if (defect.isEmpty()) {
-            return tallyOfLast(failing.signature());
-        }
-        // The execution is no evidence.
+        return failing.outcome().defect().map(this::discardLast).orElseGet(() -> tallyOfLast(failing.signature()));
+    }
+
+    /** Drops the evidence of the last execution, and returns a tally that counts only its known defect. */
+    private Tally discardLast(KnownDefect defect) {
         coordinator.world().port().takeRemarks();
-        // As with a finding, its signature is counted only for the list of accepted failures.
-        Map<String, Long> accepted =
-                supervisor.accepts(failing.signature()) ? Map.of(failing.signature(), 1L) : Map.of();
-        return new Tally(0, 0, 0, 0, SearchStatistics.ofLost(defect.get(), accepted), 0);
+        // As with a finding, the signature is counted only for the list of accepted failures.
+        Map<String, Long> accepted = supervisor.accepts(defect.signature()) ? Map.of(defect.signature(), 1L) : Map.of();
+        return new Tally(0, 0, 0, 0, SearchStatistics.ofDiscarded(defect, accepted), 0);
     }
 
     private Tally tallyOfLast(String signature) {

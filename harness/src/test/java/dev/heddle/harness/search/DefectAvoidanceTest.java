@@ -23,22 +23,22 @@ class DefectAvoidanceTest {
     private final DefectAvoidance avoidance = new DefectAvoidance(true);
 
     @Test
-    void changesNothingUntilAnExecutionIsLost() {
-        assertEquals(0, countLost(planned -> false));
+    void changesNothingUntilAnExecutionIsDiscarded() {
+        assertEquals(0, countDiscarded(planned -> false));
         assertEquals(new PlannedExecution(new NumberedExecution(1, EXECUTIONS), SETTINGS, ""), firstFor(EXECUTIONS));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 9})
     void losesAtMostATenthToADefectThatNeedsTwoFaults(int period) {
-        int lost = countLost(planned -> !planned.execution().cautious() && planned.execution().number() % period == 0);
-        assertTrue(lost > 0 && lost <= EXECUTIONS / 10, lost + " were lost");
+        int discarded = countDiscarded(planned -> !planned.execution().cautious() && planned.execution().number() % period == 0);
+        assertTrue(discarded > 0 && discarded <= EXECUTIONS / 10, discarded + " were discarded");
     }
 
     @Test
     void losesAtMostATenthToADefectThatOneFaultCauses() {
-        int lost = countLost(planned -> planned.settings().faults().contains(Crash.KIND));
-        assertTrue(lost <= EXECUTIONS / 10, lost + " were lost");
+        int discarded = countDiscarded(planned -> planned.settings().faults().contains(Crash.KIND));
+        assertTrue(discarded <= EXECUTIONS / 10, discarded + " were discarded");
         assertTrue(firstFor(EXECUTIONS).settings().faults().size() >= SETTINGS.faults().size() - 1);
     }
 
@@ -46,7 +46,7 @@ class DefectAvoidanceTest {
     void anExecutionDoesNotDependOnThoseOfItsOwnPeriod() {
         PlannedExecution before = firstFor(15);
         for (long number = 8; number < 15; number++) {
-            avoidance.lost(new NumberedExecution(1, number), Set.of());
+            avoidance.discarded(new NumberedExecution(1, number), Set.of());
         }
         assertEquals(before, firstFor(15));
     }
@@ -55,15 +55,15 @@ class DefectAvoidanceTest {
         return avoidance.plan(1, number, SETTINGS).get(0);
     }
 
-    private int countLost(Predicate<PlannedExecution> meetsDefect) {
-        int lost = 0;
+    private int countDiscarded(Predicate<PlannedExecution> meetsDefect) {
+        int discarded = 0;
         for (long number = 0; number < EXECUTIONS; number++) {
             List<PlannedExecution> attempts = avoidance.plan(1, number, SETTINGS);
             List<PlannedExecution> failed = attempts.stream().takeWhile(meetsDefect).toList();
-            failed.forEach(planned -> avoidance.lost(planned.execution(), Set.of(Crash.KIND.id())));
+            failed.forEach(planned -> avoidance.discarded(planned.execution(), Set.of(Crash.KIND.id())));
             avoidance.counted(attempts.get(failed.size()).execution());
-            lost += failed.size();
+            discarded += failed.size();
         }
-        return lost;
+        return discarded;
     }
 }

@@ -45,7 +45,7 @@ class KnownDefectSearchTest {
         assertEquals(EXECUTIONS, result.tally().executions());
         assertEquals(0, statistics.count(ExecutionEnd.FAILURE));
         assertEquals(Map.of(), statistics.signatures());
-        assertTrue(statistics.lost() > 0 && statistics.lost() <= EXECUTIONS / 10, statistics.lost() + " were lost");
+        assertTrue(statistics.discarded() > 0 && statistics.discarded() <= EXECUTIONS / 10, statistics.discarded() + " were discarded");
     }
 
     @Test
@@ -54,7 +54,7 @@ class KnownDefectSearchTest {
         SearchStatistics statistics = result.tally().statistics();
 
         assertEquals(List.of(), result.failures());
-        assertEquals(Map.of(ToyTarget.DEFECT.signature(), statistics.lost()), statistics.signatures());
+        assertEquals(Map.of(ToyTarget.DEFECT.signature(), statistics.discarded()), statistics.signatures());
     }
 
     @Test
@@ -64,7 +64,7 @@ class KnownDefectSearchTest {
 
         assertEquals(bytes(one), bytes(three));
         assertEquals(one.tally().deliveries(), three.tally().deliveries());
-        assertEquals(one.tally().statistics().lostByDefect(), three.tally().statistics().lostByDefect());
+        assertEquals(one.tally().statistics().discardedByDefect(), three.tally().statistics().discardedByDefect());
     }
 
     @Test

@@ -78,6 +78,11 @@ public record ToyTarget(
     }
 
     @Override
+    public boolean mayHaveKnownDefects() {
+        return true;
+    }
+
+    @Override
     public int clients() {
         return 2;
     }

@@ -32,7 +32,8 @@ record CallSwept(String subject, List<Matrix.CellStatus> trials, String estimate
         }
         if (trials.contains(Matrix.CellStatus.UNDECIDED)) {
             return Assessment.refuted(this, "each trial that made the call '" + subject + "' fail reached a limit"
-                    + " before it was decided; look for endless retries, or make executions longer with runsFor");
+                    + " or a known defect before it was decided;"
+                    + " look for endless retries, or make executions longer with runsFor");
         }
         return Assessment.refuted(this, "the call '" + subject + "' did not happen again when a trial was to make it"
                 + " fail; run 'heddle audit' to look for state that outlives an execution");

@@ -19,7 +19,7 @@ record SearchCompleted(Optional<String> lost) implements Obligation {
         if (lost.isPresent()) {
             return Assessment.refuted(this, lost.get());
         }
-        if (observed.executions() == 0 && observed.tally().statistics().lost() > 0) {
+        if (observed.executions() == 0 && observed.tally().statistics().discarded() > 0) {
             return Assessment.missing(this, Observed.NOTHING + "every execution ended at a known defect; apply the"
                     + " remedy that its warning names");
         }

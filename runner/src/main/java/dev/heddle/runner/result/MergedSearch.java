@@ -140,9 +140,7 @@ public final class MergedSearch {
         SearchSetup.Budget budget = search.setup().budget();
         long assigned = Math.floorDiv(budget.executions() - shard.number(), shard.of()) + 1;
         long needed = budget.timeNanos() == Long.MAX_VALUE ? assigned : Math.min(1, assigned);
-        // Even the replacements of an execution may all have ended at a known defect.
-        long ended = search.tally().executions() + search.tally().statistics().lost();
-        return !search.failures().isEmpty() || ended >= needed;
+        return !search.failures().isEmpty() || search.tally().executions() >= needed;
     }
 
     /** Leaves out line coverage, which JaCoCo can add up only with the classes. */

@@ -106,8 +106,9 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         String subjects = warnings.stream()
                 .map(warning -> warning.defect().isPresent() ? "known defects" : "behavior that may be intended")
                 .distinct().sorted().collect(Collectors.joining(" or "));
+        String them = warnings.size() == 1 ? "it" : "them";
         return Optional.of(Quantity.of(warnings.size(), "warning") + " about " + subjects
-                + "; set failOnWarnings to fail on it, or writeAccepted to accept it");
+                + "; set failOnWarnings to fail on " + them + ", or writeAccepted to accept " + them);
     }
 
     /** Returns the exit code of the run. */
@@ -144,9 +145,8 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         if (exit() != ExitCode.VIOLATION || setup.budget().keepGoing()) {
             lines.add(tally().statistics().line());
         }
-        long lost = tally().statistics().lost();
-        if (lost > 0) {
-            lines.add("not counted: " + Quantity.of(lost, "execution") + " that ended at a known defect");
+        if (failures.isEmpty() || setup.budget().keepGoing()) {
+            discarded().ifPresent(lines::add);
         }
         if (exit() == ExitCode.OK) {
             lines.addAll(proof());
@@ -171,6 +171,17 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         tally().statistics().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
                 + Quantity.of(count, "execution") + " (a limit was reached, or a handler did not return)"));
         return lines;
+    }
+
+    /** Returns the line that says what known defects have cost the search, if there were any. */
+    private Optional<String> discarded() {
+        long discarded = tally().statistics().discarded();
+        long cautious = tally().statistics().count(new Remark(Remark.Topic.CAUTIOUS, ""));
+        if (discarded == 0) {
+            return Optional.empty();
+        }
+        return Optional.of("not counted: " + Quantity.of(discarded, "execution") + " that ended at a known defect; "
+                + Quantity.of(cautious) + " of the counted ones had fewer faults for that reason");
     }
 
     /** Returns the evidence for a pass, and the bounds that limit it. */

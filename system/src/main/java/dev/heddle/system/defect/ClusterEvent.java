@@ -1,7 +1,7 @@
 package dev.heddle.system.defect;
 
 /** Something that a member of a cluster has done. */
-public interface ClusterEvent {
+public sealed interface ClusterEvent permits ClusterEvent.SecondCluster, ResolverDecision, SingletonStart {
     /** A seed node has formed a cluster, although an older cluster of that name was running. */
     record SecondCluster() implements ClusterEvent {}
 }

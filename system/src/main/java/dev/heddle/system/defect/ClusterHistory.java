@@ -37,7 +37,7 @@ public final class ClusterHistory {
 
     /** Records that a seed node has formed a cluster by joining itself. */
     public void seedFormedCluster(MemberHistory seed) {
-        if (peersOf(seed).filter(MemberHistory::isActive).anyMatch(other -> !other.membership().known().isEmpty())) {
+        if (peersOf(seed).filter(MemberHistory::isActive).anyMatch(other -> !other.state().known().isEmpty())) {
             events.add(new ClusterEvent.SecondCluster());
         }
     }
@@ -58,6 +58,12 @@ public final class ClusterHistory {
 
     Stream<MemberHistory> members(Set<Long> uids) {
         return members().filter(member -> uids.contains(member.identity().uid()));
+    }
+
+    /** Returns the states of the active members that see themselves as up. */
+    Stream<MemberState> membersUp() {
+        return members().filter(MemberHistory::isActive).map(MemberHistory::state)
+                .filter(state -> state.status() == MemberState.OwnStatus.UP);
     }
 
     <E extends ClusterEvent> Stream<E> events(Class<E> type) {

@@ -1,6 +1,7 @@
 package dev.heddle.system.defect;
 
 import dev.heddle.harness.invariant.KnownDefect;
+import java.util.List;
 
 /** The loss of a new member whose admission no running member has heard of. It neither joins again nor shuts down. */
 final class ForgottenJoiner implements Recognizer {
@@ -17,15 +18,14 @@ final class ForgottenJoiner implements Recognizer {
     @Override
     public boolean hasOccurred(ClusterHistory history) {
         return history.members().filter(MemberHistory::isActive)
-                .filter(member -> member.state().standing() == MemberState.Standing.JOINING)
+                .filter(member -> member.state().status() == MemberState.OwnStatus.JOINING)
                 .anyMatch(joiner -> isForgotten(joiner, history));
     }
 
     private static boolean isForgotten(MemberHistory joiner, ClusterHistory history) {
-        // A node that forms a cluster is briefly its only member, and is Joining.
-        boolean wasAdmitted = joiner.state().known().size() > 1;
-        return wasAdmitted && history.members().filter(MemberHistory::isActive).map(MemberHistory::state)
-                .filter(other -> other.standing() == MemberState.Standing.UP)
-                .noneMatch(other -> other.known().contains(joiner.identity().uid()));
+        boolean knowsFailedMember = history.members(joiner.state().known()).anyMatch(member -> !member.isActive());
+        List<MemberState> up = history.membersUp().toList();
+        return knowsFailedMember && !up.isEmpty()
+                && up.stream().noneMatch(other -> other.known().contains(joiner.identity().uid()));
     }
 }

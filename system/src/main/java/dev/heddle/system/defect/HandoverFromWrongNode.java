@@ -9,7 +9,7 @@ final class HandoverFromWrongNode implements Recognizer {
         return new KnownDefect("rolling-update",
                 "two nodes restarted within the removal margin, and a third asked the wrong one to hand over a"
                         + " singleton",
-                "leave at least 30 seconds between the restarts of two nodes, or give singletons and shards a lease",
+                "restart nodes further apart than stable-after plus ten seconds, or give singletons a lease",
                 "docs/upstream/pekko-singleton-hand-over.md");
     }
 

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /** The list of known defects, and the rule for which of them excuse a violation. */
 public final class KnownDefects {
-    /** The defects that the user cannot avoid by following Akka's documentation. The first that occurred is named. */
+    /** The defects that the user cannot avoid by following Akka's documentation, most specific first. */
     private static final List<Recognizer> UNAVOIDABLE = List.of(
             new HandoverFromWrongNode(),
             new PauseOutlastsRemoval(),
@@ -34,14 +34,16 @@ public final class KnownDefects {
      * avoided that defect, the violation only gains advice, and remains the user's.
      */
     public static Violation attribute(Violation violation, ClusterHistory history) {
-        Optional<KnownDefect> unavoidable = firstOccurred(UNAVOIDABLE, history);
-        if (unavoidable.isPresent()) {
-            KnownDefect defect = unavoidable.get();
-            return adviceOnTimeouts(history).map(remedy -> advised(violation, defect.mechanism(), remedy))
-                    .orElseGet(() -> violation.causedBy(defect));
+        Optional<KnownDefect> avoidable = firstOccurred(AVOIDABLE, history);
+        if (avoidable.isPresent()) {
+            return advised(violation, avoidable.get().mechanism(), avoidable.get().remedy());
         }
-        return firstOccurred(AVOIDABLE, history).map(defect -> advised(violation, defect.mechanism(), defect.remedy()))
-                .orElse(violation);
+        Optional<KnownDefect> defect = firstOccurred(UNAVOIDABLE, history);
+        if (defect.isEmpty()) {
+            return violation;
+        }
+        return adviceOnTimeouts(history).map(remedy -> advised(violation, defect.get().mechanism(), remedy))
+                .orElseGet(() -> violation.causedBy(defect.get()));
     }
 
     private static Optional<KnownDefect> firstOccurred(List<Recognizer> recognizers, ClusterHistory history) {
@@ -49,7 +51,8 @@ public final class KnownDefects {
     }
 
     private static Violation advised(Violation violation, String cause, String remedy) {
-        return violation.withWords(violation.detail(), "cause: " + cause + "\nremedy: " + remedy);
+        String advice = "likely cause: " + cause + "\nremedy: " + remedy + "\n" + violation.advice();
+        return violation.withWords(violation.detail(), advice.strip());
     }
 
     /** Returns the remedy for timeouts that are shorter than recommended, if any member has such timeouts. */

@@ -18,6 +18,7 @@ public final class MemberHistory {
     private final Map<String, BooleanSupplier> singletons = new HashMap<>();
     private long leftNanos = NEVER;
     private boolean exited;
+    private boolean hasRunEntity;
     private List<Stall> stallsAtExit = List.of();
 
     /** @param cluster the name of the actor system */
@@ -55,6 +56,11 @@ public final class MemberHistory {
         exited = true;
     }
 
+    /** Records the start of a sharded entity. */
+    public void startsEntity() {
+        hasRunEntity = true;
+    }
+
     public Identity identity() {
         return identity;
     }
@@ -72,9 +78,9 @@ public final class MemberHistory {
         return leftNanos >= nanos;
     }
 
-    /** Returns true if the member had left its cluster by the given time, but its process still runs. */
-    boolean lingersSince(long nanos) {
-        return !exited && leftNanos <= nanos;
+    /** Returns true if the member has run a singleton or an entity, which must not run elsewhere at the same time. */
+    boolean hasRunUniqueActor() {
+        return hasRunEntity || !singletons.isEmpty();
     }
 
     /** Returns the knowledge of a member that is active. */

@@ -7,9 +7,9 @@ import java.util.Set;
  *
  * @param known the uids of the members that it knows, including its own once it has been admitted
  */
-public record MemberState(Standing standing, Set<Long> known) {
+public record MemberState(OwnStatus status, Set<Long> known) {
     /** A member's own status, as far as it matters here. */
-    public enum Standing {
+    public enum OwnStatus {
         /** No cluster has admitted the member yet. */
         OUTSIDE,
         /** The member has been admitted, and waits for the leader to promote it. */

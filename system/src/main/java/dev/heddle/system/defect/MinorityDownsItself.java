@@ -4,12 +4,12 @@ import dev.heddle.harness.invariant.KnownDefect;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The resolver's rule that a minority shuts down, even if the majority has crashed. It explains only the time without a
- * cluster: an application that tolerates crashes must tolerate the restarts.
+ * The resolver's rule that a minority shuts down, even if the majority has crashed. It explains only the first seconds
+ * without a cluster: an application that tolerates crashes must tolerate the restarts.
  */
 final class MinorityDownsItself implements Recognizer {
-    /** The time within which a process that has left its cluster is expected to exit. */
-    private static final long EXIT_NANOS = TimeUnit.SECONDS.toNanos(15);
+    /** The time in which downed nodes can restart and form a cluster. Any longer is the application's doing. */
+    private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     @Override
     public KnownDefect defect() {
@@ -23,12 +23,9 @@ final class MinorityDownsItself implements Recognizer {
 
     @Override
     public boolean hasOccurred(ClusterHistory history) {
-        boolean hasCluster = history.members().filter(MemberHistory::isActive)
-                .anyMatch(member -> member.state().standing() == MemberState.Standing.UP);
-        // It is the application's mistake if its JVM does not exit after the downing.
-        boolean lingers = history.members().anyMatch(member -> member.lingersSince(history.nowNanos() - EXIT_NANOS));
-        return !hasCluster && !lingers
-                && history.events(ResolverDecision.class).anyMatch(decision -> followsOutage(decision, history));
+        return history.membersUp().findAny().isEmpty() && history.events(ResolverDecision.class)
+                .filter(decision -> history.nowNanos() - decision.nanos() <= RESTART_NANOS)
+                .anyMatch(decision -> followsOutage(decision, history));
     }
 
     private static boolean followsOutage(ResolverDecision decision, ClusterHistory history) {

@@ -27,6 +27,7 @@ final class NewMemberSkipsMargin implements Recognizer {
     private static boolean isTooSoonAfter(ResolverDecision decision, long startNanos, ClusterHistory history) {
         long sinceNanos = startNanos - decision.nanos();
         return sinceNanos >= 0 && history.members(decision.downed()).filter(member -> member.wasActiveAt(startNanos))
+                .filter(MemberHistory::hasRunUniqueActor)
                 .anyMatch(member -> sinceNanos < member.timeouts().removalMargin().toNanos());
     }
 }

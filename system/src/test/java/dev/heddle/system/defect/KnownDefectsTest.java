@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.delivery.Stall;
-import dev.heddle.system.defect.MemberState.Standing;
+import dev.heddle.system.defect.MemberState.OwnStatus;
 import dev.heddle.system.defect.ResolverDecision.Report;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +29,7 @@ class KnownDefectsTest {
     private final class FakeMember implements MemberHistory.Probe {
         final List<Stall> stalls = new ArrayList<>();
         final MemberHistory life;
-        MemberState state = new MemberState(Standing.UP, Set.of(1L, 2L, 3L));
+        MemberState state = new MemberState(OwnStatus.UP, Set.of(1L, 2L, 3L));
 
         FakeMember(long uid, Duration stableAfter) {
             life = new MemberHistory(new MemberHistory.Identity("n" + uid, "shop", uid),
@@ -127,16 +128,34 @@ class KnownDefectsTest {
         decide(2, false, Set.of(1L), new Report(2, 1), new Report(3, 1));
         member(1).stalls.add(new Stall(0, TimeUnit.SECONDS.toNanos(1)));
         pass(30);
+        member(1).life.startsEntity();
+        member(1).stalls.addAll(Collections.nCopies(10, member(1).stalls.get(0)));
         assertEquals(NONE, defect());
         member(1).stalls.add(new Stall(0, nowNanos));
         assertEquals("long-pause", defect());
     }
 
     @Test
+    void aLongStallOfAMemberWithoutSingletonsOrEntitiesIsHarmless() {
+        start(3, 20);
+        decide(2, false, Set.of(1L), new Report(2, 1), new Report(3, 1));
+        pass(30);
+        member(1).stalls.add(new Stall(0, nowNanos));
+        assertEquals(NONE, defect());
+    }
+
+    @Test
+    void membersThatWaitForTheMinimumSizeAreNotForgotten() {
+        start(2, 20);
+        members.forEach(member -> member.state = new MemberState(OwnStatus.JOINING, Set.of(1L, 2L)));
+        assertEquals(NONE, defect());
+    }
+
+    @Test
     void aJoinerThatNoRunningMemberKnows() {
         start(3, 20);
-        member(2).state = new MemberState(Standing.UP, Set.of(1L, 2L));
-        member(3).state = new MemberState(Standing.JOINING, Set.of(1L, 2L, 3L));
+        member(2).state = new MemberState(OwnStatus.UP, Set.of(1L, 2L));
+        member(3).state = new MemberState(OwnStatus.JOINING, Set.of(1L, 2L, 3L));
         assertEquals(NONE, defect());
         member(1).life.exited(nowNanos);
         assertEquals("stays-joining", defect());
@@ -145,15 +164,14 @@ class KnownDefectsTest {
     @Test
     void aLostMajorityExplainsOnlyTheTimeWithoutACluster() {
         loseMajority();
-        member(3).life.exited(nowNanos);
-        pass(60);
+        pass(5);
         assertEquals("lost-majority", defect());
         members.add(new FakeMember(4, Duration.ofSeconds(20)));
         assertEquals(NONE, defect());
     }
 
     @Test
-    void aProcessThatOutlivesItsDowningIsTheUsersMistake() {
+    void aClusterThatNeverFormsAgainIsAFailure() {
         loseMajority();
         pass(60);
         assertEquals(NONE, defect());
@@ -163,6 +181,9 @@ class KnownDefectsTest {
     void aSecondClusterOfASeedNodeIsAFailureWithItsCause() {
         start(3, 20);
         history.seedFormedCluster(member(1).life);
+        // An ordinary handover in one cluster bypasses the owner in the other.
+        startSingleton(1, new SingletonStart.OtherReason());
+        startSingleton(3, new SingletonStart.HandedOver("n2"));
         assertEquals(NONE, defect());
         assertTrue(attributed().advice().contains("Cluster Bootstrap"), attributed().advice());
     }

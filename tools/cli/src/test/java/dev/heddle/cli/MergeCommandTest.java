@@ -166,8 +166,8 @@ class MergeCommandTest {
     @Test
     void aPartOfAnotherVersionIsRefusedInOneLine() throws IOException {
         Path part = onlyPart();
-        Files.writeString(part, "{\"heddleResult\":8,\"outcome\":{}}");
-        assertRefused(part + " has format version 8, but this release of Heddle requires version 7;"
+        Files.writeString(part, "{\"heddleResult\":9,\"outcome\":{}}");
+        assertRefused(part + " has format version 9, but this release of Heddle requires version 8;"
                 + " use the same version");
         assertEquals(1, merge().err().lines().count());
     }

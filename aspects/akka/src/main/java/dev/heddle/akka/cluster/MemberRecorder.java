@@ -10,6 +10,7 @@ import akka.dispatch.Envelope;
 import com.typesafe.config.Config;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Stall;
+import dev.heddle.system.cluster.UniqueActor;
 import dev.heddle.system.defect.ClusterHistory;
 import dev.heddle.system.defect.MemberHistory;
 import dev.heddle.system.defect.MemberState;
@@ -69,10 +70,14 @@ public final class MemberRecorder implements MemberHistory.Probe {
         }
     }
 
-    /** Records a singleton, which its manager is creating in the current handler. */
-    public void singletonStarted(ActorCell singleton, ActorCell manager) {
-        history.singletonStarted(member, singleton.self().path().toStringWithoutAddress(),
-                reasonIn(manager.currentMessage()), () -> !singleton.isTerminated());
+    /** Records a singleton or an entity, which its parent is creating in the current handler. */
+    public void started(UniqueActor.Kind kind, ActorCell actor, ActorCell parent) {
+        if (kind == UniqueActor.Kind.ENTITY) {
+            member.startsEntity();
+            return;
+        }
+        history.singletonStarted(member, actor.self().path().toStringWithoutAddress(),
+                reasonIn(parent.currentMessage()), () -> !actor.isTerminated());
     }
 
     /** @param handled null if the manager is not in a handler */
@@ -99,22 +104,22 @@ public final class MemberRecorder implements MemberHistory.Probe {
     @Override
     public MemberState state() {
         Set<Long> known = new HashSet<>();
-        MemberState.Standing standing = MemberState.Standing.OUTSIDE;
+        MemberState.OwnStatus status = MemberState.OwnStatus.OUTSIDE;
         for (Member other : cluster.state().getMembers()) {
             known.add(other.uniqueAddress().longUid());
             if (other.uniqueAddress().longUid() == uid()) {
-                standing = standingOf(other.status());
+                status = ownStatus(other.status());
             }
         }
-        return new MemberState(standing, known);
+        return new MemberState(status, known);
     }
 
-    private static MemberState.Standing standingOf(MemberStatus status) {
+    private static MemberState.OwnStatus ownStatus(MemberStatus status) {
         if (status == MemberStatus.joining()) {
-            return MemberState.Standing.JOINING;
+            return MemberState.OwnStatus.JOINING;
         }
         boolean isUp = status == MemberStatus.up() || status == MemberStatus.weaklyUp();
-        return isUp ? MemberState.Standing.UP : MemberState.Standing.LEAVING;
+        return isUp ? MemberState.OwnStatus.UP : MemberState.OwnStatus.LEAVING;
     }
 
     @Override

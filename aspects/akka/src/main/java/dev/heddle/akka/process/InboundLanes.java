@@ -29,7 +29,7 @@ final class InboundLanes {
     /** The most recently sent message that uses a lane. */
     private Message latest;
 
-    private enum Progress {
+    private enum DispatchState {
         AWAITS_STEP, DUE, DISPATCHING
     }
 
@@ -37,7 +37,7 @@ final class InboundLanes {
         final InboundPath path;
         final Message message;
         final Runnable dispatch;
-        Progress progress = Progress.AWAITS_STEP;
+        DispatchState state = DispatchState.AWAITS_STEP;
 
         Incoming(InboundPath path, Message message, Runnable dispatch) {
             this.path = path;
@@ -71,8 +71,8 @@ final class InboundLanes {
         } else if (lane != null) {
             advance(lane);
         } else {
-            incoming.stream().filter(one -> one.progress == Progress.AWAITS_STEP)
-                    .forEach(one -> one.progress = Progress.DUE);
+            incoming.stream().filter(one -> one.state == DispatchState.AWAITS_STEP)
+                    .forEach(one -> one.state = DispatchState.DUE);
             dispatchDue();
         }
     }
@@ -83,14 +83,14 @@ final class InboundLanes {
 
     /** Lets the next message of a lane pass. There is none if the lanes have been drained in the meantime. */
     private void advance(Endpoint lane) {
-        incoming.stream().filter(one -> one.path.lane() == lane && one.progress == Progress.AWAITS_STEP).findFirst()
-                .ifPresent(one -> one.progress = Progress.DUE);
+        incoming.stream().filter(one -> one.path.lane() == lane && one.state == DispatchState.AWAITS_STEP).findFirst()
+                .ifPresent(one -> one.state = DispatchState.DUE);
         dispatchDue();
     }
 
     private void dispatchDue() {
         for (Incoming next = nextDue(); next != null && process.isAlive(); next = nextDue()) {
-            next.progress = Progress.DISPATCHING;
+            next.state = DispatchState.DISPATCHING;
             port.discard(next.message);
             process.run(next.message.to(), Activity.passingOn(next.message, next.dispatch));
             incoming.remove(next);
@@ -100,7 +100,7 @@ final class InboundLanes {
     /** Returns the oldest message that is due and need not wait for an earlier one, or null. */
     private Incoming nextDue() {
         for (Incoming candidate : incoming) {
-            if (candidate.progress == Progress.DUE && !isHeldUp(candidate)) {
+            if (candidate.state == DispatchState.DUE && !isHeldUp(candidate)) {
                 return candidate;
             }
         }

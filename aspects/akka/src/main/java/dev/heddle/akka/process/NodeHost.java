@@ -278,8 +278,8 @@ final class NodeHost extends RemotingHost
         String parentType = parent == null ? "" : parent.props().actorClass().getName();
         String path = pathOf(cell);
         UniqueActor unique = uniqueActor(type, parentType, path);
-        if (unique != null && unique.kind() == UniqueActor.Kind.SINGLETON) {
-            recorder().ifPresent(recorder -> recorder.singletonStarted(cell, parent));
+        if (unique != null) {
+            recorder().ifPresent(recorder -> recorder.started(unique.kind(), cell, parent));
         }
         boolean application = type.equals(TYPED_ACTOR)
                 ? unique != null || isStartedByApplication(cell, parent, path)

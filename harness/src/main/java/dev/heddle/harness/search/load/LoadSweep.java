@@ -145,7 +145,7 @@ public final class LoadSweep {
 
     private TrialResult report(long number, Outcome failure, String words) {
         observer.capture(number, failure, words).report();
-        return TrialResult.FAILED;
+        return failure.defect().isPresent() ? TrialResult.UNDECIDED : TrialResult.FAILED;
     }
 
     private void remark(Remark remark) {

@@ -256,8 +256,9 @@ final class TrialRunner {
         /** Runs a script from a fresh start, and reports what it shows. */
         CellStatus runAlone(Script script) {
             findings = List.of();
-            if (!context.concludeExecution(batch, context.play(script), TrialWords.of(script))) {
-                return CellStatus.FAILED;
+            Outcome outcome = context.play(script);
+            if (!context.concludeExecution(batch, outcome, TrialWords.of(script))) {
+                return CellStatus.ofFailure(outcome);
             }
             findings = lastFindings();
             return report(script);
@@ -273,6 +274,9 @@ final class TrialRunner {
             comparison.ifPresent(TrialRunner.this::noteMasks);
             Optional<String> obstacle = comparison.flatMap(Comparison::obstacle);
             obstacle.ifPresent(reason -> context.cannotCompare(subject, reason));
+            if (findings.stream().anyMatch(finding -> finding.violation().defect().isPresent())) {
+                return CellStatus.UNDECIDED;
+            }
             if (!findings.stream().allMatch(Finding::isWarning)) {
                 return CellStatus.FAILED;
             }

@@ -1,6 +1,7 @@
 package dev.heddle.harness.search.sweep;
 
 import dev.heddle.harness.inject.fault.CallFault;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.call.CallSite;
 import java.util.Comparator;
@@ -63,6 +64,11 @@ public record Matrix(List<Cell> cells) {
         CellStatus(String id, String words) {
             this.id = id;
             this.words = words;
+        }
+
+        /** Returns the status of a trial that has not passed. A known defect says nothing about the application. */
+        public static CellStatus ofFailure(Outcome outcome) {
+            return outcome.defect().isPresent() ? UNDECIDED : FAILED;
         }
 
         /** Returns true if the trial has had its fault, and a result. */

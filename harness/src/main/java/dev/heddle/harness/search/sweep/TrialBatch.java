@@ -189,7 +189,7 @@ final class TrialBatch {
                 return;
             }
         }
-        execution.last().status = outcome.defect().isPresent() ? CellStatus.UNDECIDED : CellStatus.FAILED;
+        execution.last().status = CellStatus.ofFailure(outcome);
         conclude(List.of(execution.last()));
         reported.add(outcome);
         capture.report();

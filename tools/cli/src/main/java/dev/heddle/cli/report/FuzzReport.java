@@ -82,7 +82,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .put("minimized", primary.flatMap(FuzzReport::minimized))
                 .put("violations", reportsSeveral() ? violations(result.failures()) : List.of())
                 .put("warnings", violations(result.warnings()))
-                .put("knownDefects", tally().statistics().lostByDefect())
+                .put("knownDefects", tally().statistics().discardedByDefect())
                 .put("masks", tally().statistics().texts(Remark.Topic.MASK))
                 .put("signatures", tally().statistics().signatures())
                 .put("blocked", tally().statistics().texts(Remark.Topic.BLOCKED_CALL))
