@@ -18,14 +18,18 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.delivery.ConsumerController;
-import org.apache.pekko.actor.typed.delivery.WorkPullingProducerController;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.receptionist.ServiceKey;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.apache.pekko.cluster.sharding.typed.delivery.ShardingConsumerController;
+import org.apache.pekko.cluster.sharding.typed.delivery.ShardingProducerController;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 
-/** Reliable delivery: each node's producer hands jobs to the workers of all nodes, which pull them. */
+/** Reliable delivery: each node hands jobs to sharded printers, and resends them until they are confirmed. */
 public final class PrintQueue {
-    private static final ServiceKey<ConsumerController.Command<Job>> WORKERS = ServiceKey.create(
-            ConsumerController.<Job>serviceKeyClass(), "printers");
+    private static final EntityTypeKey<ConsumerController.SequencedMessage<Job>> PRINTERS =
+            EntityTypeKey.create(ShardingConsumerController.<Job>entityTypeKeyClass(), "Printer");
 
     private PrintQueue() {}
 
@@ -33,12 +37,12 @@ public final class PrintQueue {
 
     public record Job(int number, ActorRef<String> replyTo) implements Command, JsonMessage {}
 
-    private record Demand(ActorRef<Job> sendTo) implements Command {}
+    private record Demand(ActorRef<ShardingEnvelope<Job>> sendTo) implements Command {}
 
-    private static Behavior<ConsumerController.Delivery<Job>> worker() {
+    private static Behavior<ConsumerController.Delivery<Job>> printer(
+            ActorRef<ConsumerController.Start<Job>> controller) {
         return Behaviors.setup(context -> {
-            context.spawn(ConsumerController.create(WORKERS), "controller")
-                    .tell(new ConsumerController.Start<>(context.getSelf()));
+            controller.tell(new ConsumerController.Start<>(context.getSelf()));
             return Behaviors.receiveMessage(delivery -> {
                 delivery.message().replyTo().tell("printed " + delivery.message().number());
                 delivery.confirmTo().tell(ConsumerController.confirmed());
@@ -47,35 +51,45 @@ public final class PrintQueue {
         });
     }
 
-    private static Behavior<Command> producer() {
+    private static Behavior<Command> producer(
+            ActorRef<ShardingEnvelope<ConsumerController.SequencedMessage<Job>>> printers) {
         return Behaviors.setup(context -> {
-            // A consumer tells producers apart by their ids, so each incarnation of a node needs its own.
+            // Without a durable queue, each incarnation of a node is a new producer.
             String id = "queue-" + UUID.randomUUID();
-            context.spawn(WorkPullingProducerController.create(Job.class, id, WORKERS, Optional.empty()), "controller")
-                    .tell(new WorkPullingProducerController.Start<>(
-                            context.messageAdapter(WorkPullingProducerController.<Job>requestNextClass(),
+            context.spawn(ShardingProducerController.create(Job.class, id, printers, Optional.empty()), "controller")
+                    .tell(new ShardingProducerController.Start<>(
+                            context.messageAdapter(ShardingProducerController.<Job>requestNextClass(),
                                     next -> new Demand(next.sendNextTo()))));
-            return matching(new ArrayDeque<>(), new ArrayDeque<>());
+            return waitingForDemand(new ArrayDeque<>());
         });
     }
 
-    private static Behavior<Command> matching(Queue<Job> jobs, Queue<Demand> demands) {
-        return Behaviors.receiveMessage(command -> {
-            if (command instanceof Job job) {
-                jobs.add(job);
-            } else if (command instanceof Demand demand) {
-                demands.add(demand);
-            }
-            if (!jobs.isEmpty() && !demands.isEmpty()) {
-                demands.remove().sendTo().tell(jobs.remove());
-            }
-            return Behaviors.same();
-        });
+    private static Behavior<Command> waitingForDemand(Queue<Job> jobs) {
+        return Behaviors.receive(Command.class)
+                .onMessage(Job.class, job -> {
+                    jobs.add(job);
+                    return Behaviors.same();
+                })
+                .onMessage(Demand.class, demand -> jobs.isEmpty() ? ready(demand) : send(jobs.remove(), demand, jobs))
+                .build();
+    }
+
+    private static Behavior<Command> ready(Demand demand) {
+        return Behaviors.receive(Command.class)
+                .onMessage(Job.class, job -> send(job, demand, new ArrayDeque<>()))
+                .onMessage(Demand.class, PrintQueue::ready)
+                .build();
+    }
+
+    private static Behavior<Command> send(Job job, Demand demand, Queue<Job> waiting) {
+        demand.sendTo().tell(new ShardingEnvelope<>("printer" + job.number() % 3, job));
+        return waitingForDemand(waiting);
     }
 
     private static ActorRef<Command> start(ActorSystem<?> system) {
-        system.systemActorOf(worker(), "printer", Props.empty());
-        return system.systemActorOf(producer(), "queue", Props.empty());
+        ActorRef<ShardingEnvelope<ConsumerController.SequencedMessage<Job>>> printers = ClusterSharding.get(system)
+                .init(Entity.of(PRINTERS, entity -> ShardingConsumerController.create(PrintQueue::printer)));
+        return system.systemActorOf(producer(printers), "queue", Props.empty());
     }
 
     static Scenario scenario() {
