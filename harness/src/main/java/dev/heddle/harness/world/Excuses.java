@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 public final class Excuses {
     /**
      * The longest time for which elections, hand-offs and backoffs may lose requests after a fault. With Akka's
-     * defaults, downing a node and waiting for its lease takes about three minutes. Most {@link Unrest} ends sooner.
+     * defaults, downing a node and waiting for its lease takes about three minutes. Most {@link UnstablePeriods} ends sooner.
      */
     private static final long AFTERMATH_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -52,10 +52,10 @@ public final class Excuses {
     private final ClientHistory clients;
     private final boolean simulatedTime;
     private final BooleanSupplier isUnderLoad;
-    private final Unrest unrest;
+    private final UnstablePeriods unstablePeriods;
 
     /** The circumstances of an execution that widen or narrow the excuses. */
-    record Conditions(boolean simulatedTime, BooleanSupplier isUnderLoad, Unrest unrest) {}
+    record Conditions(boolean simulatedTime, BooleanSupplier isUnderLoad, UnstablePeriods unstablePeriods) {}
 
     Excuses(FaultMarks marks, Contacts contacts, ClientHistory clients, Conditions conditions) {
         this.marks = marks;
@@ -63,7 +63,7 @@ public final class Excuses {
         this.clients = clients;
         simulatedTime = conditions.simulatedTime();
         isUnderLoad = conditions.isUnderLoad();
-        unrest = conditions.unrest();
+        unstablePeriods = conditions.unstablePeriods();
     }
 
     /**
@@ -230,7 +230,7 @@ public final class Excuses {
         if (workers.stream().anyMatch(node -> isFeltSince(node, Harm.ACTOR_FAILURE, sent))) {
             return false;
         }
-        return unrest.spares(sent.nanos(), recoveryNanos);
+        return unstablePeriods.wasStableAround(sent.nanos(), recoveryNanos);
     }
 
     /** Returns the time from which a loss can block a request, which may wait in a stash behind an earlier one. */

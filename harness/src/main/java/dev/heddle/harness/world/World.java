@@ -65,7 +65,7 @@ public final class World {
     final Contacts contacts;
     final Excuses excuses;
     final FailureTracker failures;
-    private final Unrest unrest;
+    private final UnstablePeriods unstablePeriods;
     final StepContext context;
     private final ApplicationLog log = new ApplicationLog();
     private final Network network;
@@ -94,9 +94,9 @@ public final class World {
         contacts = new Contacts(nodes.all());
         clients = new ClientHistory(history, marks);
         failures = new FailureTracker(nodes, context, marks);
-        unrest = new Unrest(nodes.all(), marks, failures);
+        unstablePeriods = new UnstablePeriods(nodes.all(), marks, failures);
         excuses = new Excuses(marks, contacts, clients,
-                new Excuses.Conditions(options.timing().simulated(), this::isUnderLoad, unrest));
+                new Excuses.Conditions(options.timing().simulated(), this::isUnderLoad, unstablePeriods));
         network = new Network(options.network(), nodes.all().size(), context::nowNanos, marks);
         pendingEvents = new PendingEvents(options.timing(), size(), network, timers, history, failures, context);
         deliveries = new Deliveries(pendingEvents, context, history, failures);
@@ -145,7 +145,7 @@ public final class World {
         phases.reset();
         failures.clear();
         marks.clear();
-        unrest.clear();
+        unstablePeriods.clear();
         contacts.clear();
         preemptions.clear();
         census.clear();
@@ -177,7 +177,7 @@ public final class World {
         assert !(action instanceof Pending pending) || isPending(pending) : "the chosen step is not pending";
         assert !(action instanceof Pending pending) || model().allows(pending) : "the chosen step is not due";
         if (simulated()) {
-            unrest.sample(system, nowNanos());
+            unstablePeriods.sample(system, nowNanos());
         }
         boolean belongsInSchedule = simulated() ? action instanceof Intervention : phases.isBeforeRecovery();
         history.performed(action, belongsInSchedule);

@@ -172,7 +172,8 @@ record Availability(Definition scenario, Duration limit,
         }
 
         private Retries newRetries(ClientEvent command) {
-            return new Retries(scenario.receiversLike(command).stream().map(scenario.nodes()::indexOf).toList());
+            return new Retries(command.text(),
+                    scenario.receiversLike(command).stream().map(scenario.nodes()::indexOf).toList());
         }
 
         private void onRetry(ClientEvent retry) {
@@ -234,7 +235,7 @@ record Availability(Definition scenario, Duration limit,
         @Override
         public void nextRound(Cluster cluster) {
             readNewEvents(cluster);
-            retries.replaceAll((text, old) -> new Retries(old.receivers));
+            retries.replaceAll((text, old) -> new Retries(text, old.receivers));
             sent.clear();
             required.clear();
             retrying = false;
@@ -272,14 +273,14 @@ record Availability(Definition scenario, Duration limit,
 
         private List<Integer> nodesToAsk(Retries ofCommand, Cluster cluster) {
             if (ofCommand.isServed()) {
-                return laggards(ofCommand);
+                return pendingNodes(ofCommand);
             }
             List<Integer> ready = ofCommand.receivers.stream().filter(cluster::isReady).toList();
             return ready.isEmpty() ? ofCommand.receivers : ready;
         }
 
         /** Returns the nodes that have yet to serve a command. */
-        private List<Integer> laggards(Retries ofCommand) {
+        private List<Integer> pendingNodes(Retries ofCommand) {
             return ofCommand.receivers.stream().filter(node -> required.get(node) && !ofCommand.isSatisfiedWith(node))
                     .toList();
         }
@@ -310,7 +311,7 @@ record Availability(Definition scenario, Duration limit,
                 return false;
             }
             readNewEvents(cluster);
-            return retries.values().stream().anyMatch(open -> !open.isServed() || !laggards(open).isEmpty());
+            return retries.values().stream().anyMatch(open -> !open.isServed() || !pendingNodes(open).isEmpty());
         }
 
         /** Returns true, because this property sends further commands itself. */
@@ -331,7 +332,7 @@ record Availability(Definition scenario, Duration limit,
             }
             for (Map.Entry<String, Retries> command : retries.entrySet()) {
                 Retries ofCommand = command.getValue();
-                Optional<Integer> stuck = laggards(ofCommand).stream().filter(ofCommand::wasSentTo).findFirst();
+                Optional<Integer> stuck = pendingNodes(ofCommand).stream().filter(ofCommand::wasSentTo).findFirst();
                 if (stuck.isPresent()) {
                     return stuck(stuck.get(), command.getKey(), cluster);
                 }

@@ -5,17 +5,20 @@ import java.net.HttpURLConnection;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The retries of one command in one recovery phase, and what each node has made of them. */
 final class Retries {
-    /** Matches a reply that refers to the roles of nodes, such as {@code NotLeader[leader=n2]}. */
-    private static final Pattern ROLE = Pattern.compile(
-            "leader|follower|redirect|\\bmoved|primary(?!.?key)|secondary|master|standby|passive|read.?only.?replica",
-            Pattern.CASE_INSENSITIVE);
+    /** Matches the words by which a reply refers to the roles of nodes, as in {@code NotLeader[leader=n2]}. */
+    private static final Pattern ROLE = Pattern.compile("\\b(leader(ship)?|follower|redirect(ed)?|moved|primary(?! key)"
+            + "|secondary|master|standby|passive|read only replica)\\b");
+    private static final Pattern WORD_BOUNDARY = Pattern.compile("[^\\p{Alpha}]+|(?<=\\p{Lower})(?=\\p{Upper})");
 
+    private final String command;
     /** The nodes to which clients may send the command. */
     final List<Integer> receivers;
     private final BitSet asked = new BitSet();
@@ -24,7 +27,8 @@ final class Retries {
     private final Map<Integer, Reply> refusals = new HashMap<>();
     private Optional<Reply> lastRefusal = Optional.empty();
 
-    Retries(List<Integer> receivers) {
+    Retries(String command, List<Integer> receivers) {
+        this.command = command;
         this.receivers = receivers;
     }
 
@@ -75,12 +79,18 @@ final class Retries {
     }
 
     private boolean leavesItToOthers(Reply reply) {
-        if (isRedirect(reply) || ROLE.matcher(reply.text()).find()) {
+        if (isRedirect(reply) || !rolesIn(command).containsAll(rolesIn(reply.text()))) {
             return true;
         }
         // A follower need not give its reason. But if several nodes serve, then there is no leader to follow.
         boolean isDeliberate = !reply.error() || reply.status() == HttpURLConnection.HTTP_UNAVAILABLE;
         return isDeliberate && serving.cardinality() == 1;
+    }
+
+    /** Returns the roles that a string names. Those of a command do not count, as an error may merely quote them. */
+    private static List<String> rolesIn(String text) {
+        String words = WORD_BOUNDARY.matcher(text).replaceAll(" ").toLowerCase(Locale.ROOT);
+        return ROLE.matcher(words).results().map(MatchResult::group).toList();
     }
 
     private static boolean isRedirect(Reply reply) {

@@ -143,6 +143,8 @@ class AvailabilityTest {
             ok ok 503                                   | false
             ok 500 500                                  | false
             ok AskTimeoutException AskTimeoutException  | false
+            ok ok LeaderboardException                  | false
+            ok ok NOT_LEADER                            | true
             ok NotLeader -                              | false
             307 NotLeader NotLeader                     | false
             """)
@@ -151,6 +153,13 @@ class AvailabilityTest {
         retryAll(replies.split(" "));
         assertEquals(holds, !monitor.awaits(cluster));
         assertEquals(holds, monitor.atEnd(cluster, true) == null);
+    }
+
+    @Test
+    void anErrorThatQuotesARoleInTheCommandIsNoRedirect() {
+        cluster.send(0, "add follower");
+        retryAll("ok", "ok", "FollowerException");
+        assertNotNull(monitor.atEnd(cluster, true));
     }
 
     @Test

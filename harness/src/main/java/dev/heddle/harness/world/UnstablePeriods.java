@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** The periods of an execution in which a fault was active, or the system was still dealing with one. */
-final class Unrest {
+final class UnstablePeriods {
     private static final long SAMPLE_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** The time that gossip, proxies and routers get to catch up with a stable cluster. */
     private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(20);
@@ -26,9 +26,9 @@ final class Unrest {
     private final NavigableMap<Long, Long> periods = new TreeMap<>();
     private Stability stability;
     private long sampledNanos;
-    private boolean wasRestless;
+    private boolean wasUnstable;
 
-    Unrest(List<Node> nodes, FaultMarks marks, FailureTracker failures) {
+    UnstablePeriods(List<Node> nodes, FaultMarks marks, FailureTracker failures) {
         this.nodes = nodes;
         this.marks = marks;
         this.failures = failures;
@@ -38,7 +38,7 @@ final class Unrest {
         periods.clear();
         stability = Stability.UNKNOWN;
         sampledNanos = World.EPOCH_NANOS;
-        wasRestless = false;
+        wasUnstable = false;
     }
 
     /** Looks at the system between two steps, at most once per simulated second. */
@@ -47,11 +47,11 @@ final class Unrest {
             return;
         }
         stability = system.stability();
-        boolean isRestless = stability == Stability.CHANGING || hasFaultSinceSample();
-        if (isRestless || wasRestless) {
+        boolean isUnstable = stability == Stability.CHANGING || hasFaultSinceSample();
+        if (isUnstable || wasUnstable) {
             periods.put(nowNanos, sampledNanos);
         }
-        wasRestless = isRestless;
+        wasUnstable = isUnstable;
         sampledNanos = nowNanos;
     }
 
@@ -63,15 +63,15 @@ final class Unrest {
     }
 
     /**
-     * Returns true if the system had dealt with all faults when a request was sent, and was then left in peace.
+     * Returns true if the system had dealt with all faults when a request was sent, and met no other while it was due.
      *
      * @param recoveryNanos the time that the scenario allows for a recovery, and so for a reply
      */
-    boolean spares(long sentNanos, long recoveryNanos) {
+    boolean wasStableAround(long sentNanos, long recoveryNanos) {
         long reactionNanos = Math.max(MIN_REACTION_NANOS, recoveryNanos);
         long fromNanos = sentNanos - (stability == Stability.UNKNOWN ? reactionNanos : CATCH_UP_NANOS);
         long untilNanos = sentNanos + reactionNanos;
-        if (untilNanos >= sampledNanos && (wasRestless || hasFaultSinceSample())) {
+        if (untilNanos >= sampledNanos && (wasUnstable || hasFaultSinceSample())) {
             return false;
         }
         Long firstEnd = periods.ceilingKey(fromNanos);
