@@ -14,6 +14,8 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.http.javadsl.unmarshalling.Unmarshaller;
+import org.apache.pekko.management.cluster.bootstrap.ClusterBootstrap;
+import org.apache.pekko.management.javadsl.PekkoManagement;
 
 /** A node that sells seats over HTTP. {@code POST /seats/7} books seat 7 for the customer named in the body. */
 public final class BoxOffice {
@@ -24,6 +26,8 @@ public final class BoxOffice {
 
     public static void main(String[] arguments) {
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "theatre");
+        PekkoManagement.get(system).start();
+        ClusterBootstrap.get(system).start();
         ClusterSharding sharding = ClusterSharding.get(system);
         sharding.init(Entity.of(Seat.KEY, seat -> Seat.create(seat.getEntityId())));
         Http.get(system).newServerAt("0.0.0.0", PORT).bind(seats(sharding));

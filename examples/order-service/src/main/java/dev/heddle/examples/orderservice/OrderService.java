@@ -18,6 +18,8 @@ import org.apache.pekko.http.javadsl.server.PathMatchers;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.http.javadsl.unmarshalling.Unmarshaller;
 import org.apache.pekko.japi.function.Function;
+import org.apache.pekko.management.cluster.bootstrap.ClusterBootstrap;
+import org.apache.pekko.management.javadsl.PekkoManagement;
 
 /**
  * One node of the order service. {@code POST /orders/ID} places an order for the customer in its body, and
@@ -36,6 +38,8 @@ public final class OrderService extends AllDirectives {
 
     public static void main(String[] arguments) {
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "orders");
+        PekkoManagement.get(system).start();
+        ClusterBootstrap.get(system).start();
         OrderPublisher.runInCluster(system);
         Http.get(system).newServerAt("0.0.0.0", system.settings().config().getInt("orders.port"))
                 .bind(new OrderService(system).routes());

@@ -12,6 +12,8 @@ import org.apache.pekko.http.javadsl.server.AllDirectives;
 import org.apache.pekko.http.javadsl.server.PathMatchers;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.http.javadsl.unmarshalling.Unmarshaller;
+import org.apache.pekko.management.cluster.bootstrap.ClusterBootstrap;
+import org.apache.pekko.management.javadsl.PekkoManagement;
 
 /** One node of the shop. {@code POST /orders/ID} pays for an order; the body is its price in cents. */
 public final class WebShop extends AllDirectives {
@@ -29,6 +31,8 @@ public final class WebShop extends AllDirectives {
 
     public static void main(String[] arguments) {
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "shop");
+        PekkoManagement.get(system).start();
+        ClusterBootstrap.get(system).start();
         Sales.start(system);
         Http.get(system).newServerAt("0.0.0.0", system.settings().config().getInt("shop.port"))
                 .bind(new WebShop(system).routes());
