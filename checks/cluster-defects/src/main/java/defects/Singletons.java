@@ -48,6 +48,7 @@ final class Singletons {
         public Receive createReceive() {
             return receiveBuilder()
                     .matchEquals("end", end -> getTimers().startSingleTimer(end, PoisonPill.getInstance(), CLEAN_UP))
+                    .matchEquals("ping", ping -> getSender().tell("pong", getSelf()))
                     .build();
         }
     }

@@ -30,6 +30,7 @@ record KnownBug(String report, String scenario, String affected, String unaffect
             new KnownBug("akka 31715", "KeptLease", NEW, null, Map.of()),
             new KnownBug("akka 32794", "TwoCrashes", NEW, null, Map.of()),
             new KnownBug("akka 32959", "StaleStoreAnswer", NEW, null, Map.of()),
+            new KnownBug("akka.net 7315", "RegainedLease", NEW, null, Map.of()),
             new KnownBug("mesmer 85", "StoppedReceptionist", NEW, null, Map.of()));
 
     static final List<KnownBug> OF_ACTORS = List.of(
