@@ -42,7 +42,7 @@ public final class ProcessScenario extends ScenarioBuilder<ProcessScenario> {
 
     /**
      * Runs Akka's own transport, Artery, over simulated TCP. It is slower than Heddle's transport, and its traces do
-     * not show messages. Use it to confirm a failure.
+     * not show messages. Use it to confirm a failure. The setting {@code real=remoting} does the same.
      */
     public ProcessScenario realRemoting() {
         spec.realRemoting = true;

@@ -170,8 +170,7 @@ public final class ScenarioTargets implements TargetFactory {
                 throw new IllegalArgumentException(name + " returned null; return Scenario.of(…)");
             }
             if (scenario instanceof ProcessScenario processes) {
-                Remoting remoting = setup.option(
-                        "remoting", "Heddle's fast transport, or Akka's own over simulated TCP", Remoting.FAST);
+                Remoting remoting = setup.option("remoting", "'real' is the same as --real remoting", Remoting.FAST);
                 if (remoting == Remoting.REAL) {
                     processes.realRemoting();
                 }

@@ -53,7 +53,7 @@ public final class ActorPlugin implements Plugin {
             definition.invariants.addAll(0, OneAtATime.ALL);
         }
         Config overrides = read(() -> ScenarioSettings.ofProcesses(definition.spec));
-        return world -> new ActorDeployment(definition, overrides, world.nodes());
+        return world -> new ActorDeployment(definition, overrides, world);
     }
 
     @Override

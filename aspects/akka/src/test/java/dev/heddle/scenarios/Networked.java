@@ -5,6 +5,7 @@ import akka.actor.ActorRef;
 import akka.actor.ActorSelection;
 import akka.actor.ActorSystem;
 import akka.actor.Props;
+import akka.cluster.Cluster;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
@@ -193,6 +194,7 @@ final class Networked {
 
     private static void throwsAfterItsCluster() throws InterruptedException {
         ActorSystem system = ActorSystem.create("job", ConfigFactory.parseString("akka { actor.provider = cluster }"));
+        Cluster.get(system).join(Cluster.get(system).selfAddress());
         Thread.sleep(10_000);
         system.terminate();
         Thread.sleep(20_000);

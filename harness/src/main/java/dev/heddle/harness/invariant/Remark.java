@@ -1,5 +1,6 @@
 package dev.heddle.harness.invariant;
 
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.support.secret.Secrets;
 import java.util.Collection;
 import java.util.List;
@@ -85,7 +86,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         BLOCKED_CALL,
         /** The source line or the name of a handler that was blocked indefinitely. */
         STUCK,
-        /** An application plugin that Heddle replaced. */
+        /** The name of a part for which the subject {@link Replacement} was used. */
         REPLACED,
         /**
          * A container image that was replaced with another version or distribution. The substitution can itself cause a
@@ -122,6 +123,16 @@ public record Remark(Topic topic, String subject, String text) implements Compar
     /** Creates a remark about the whole execution. */
     public Remark(Topic topic, String text) {
         this(topic, "", text);
+    }
+
+    /** Returns the remark that a replacement was used. */
+    public static Remark ofUsed(Replacement replacement) {
+        return ofUsed(replacement, replacement.part());
+    }
+
+    /** Returns the remark that a replacement was used for the plugin with the given name. */
+    public static Remark ofUsed(Replacement replacement, String plugin) {
+        return new Remark(Topic.REPLACED, replacement.id(), plugin);
     }
 
     public static Remark ofBatch(Topic topic, long number) {

@@ -85,6 +85,7 @@ public final class Coordinator implements AutoCloseable {
         this.options = options;
         world = new World(new WorldOptions(target.nodes(), options.network(), options.timing(),
                 target.preferences().maxClockSkew(), target.serverFaults()));
+        options.real().forEach(world.port()::turnOff);
         world.operator().secrets().sampleBy(() -> WorkloadSample.of(target.workload()));
         world.port().calls().classifyBy(command -> target.workload().catalog().kindOf(command));
         world.census().enable(invariants.stream().map(Invariant::id).anyMatch(Census.INVARIANT::equals));

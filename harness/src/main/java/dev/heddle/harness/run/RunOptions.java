@@ -2,16 +2,20 @@ package dev.heddle.harness.run;
 
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.schedule.Timing;
+import java.util.Set;
 
 /**
  * The options of an execution.
  *
+ * @param real the replacements that are turned off
  * @param limits the length of an execution
  * @param freshSystems true to create a new actor system for each execution, false to reuse one; the results are the
  *     same
  */
-public record RunOptions(NetworkKind network, Timing timing, Limits limits, boolean freshSystems) {
+public record RunOptions(
+        NetworkKind network, Timing timing, Set<Replacement> real, Limits limits, boolean freshSystems) {
     private static final long STEPS_PER_DELIVERY = 16;
 
     /**
@@ -26,20 +30,24 @@ public record RunOptions(NetworkKind network, Timing timing, Limits limits, bool
 
     /** Returns the options for replaying a schedule with this header. */
     public static RunOptions of(Header header) {
-        return on(header.network()).withTiming(header.timing());
+        return on(header.network()).withTiming(header.timing()).withReal(header.real());
     }
 
     /** Returns the default options for a network. */
     public static RunOptions on(NetworkKind network) {
-        return new RunOptions(network, Timing.ASYNCHRONOUS, Limits.DEFAULT, false);
+        return new RunOptions(network, Timing.ASYNCHRONOUS, Set.of(), Limits.DEFAULT, false);
     }
 
     public RunOptions withTiming(Timing other) {
-        return new RunOptions(network, other, limits, freshSystems);
+        return new RunOptions(network, other, real, limits, freshSystems);
+    }
+
+    public RunOptions withReal(Set<Replacement> other) {
+        return new RunOptions(network, timing, other, limits, freshSystems);
     }
 
     public RunOptions withLimits(Limits other) {
-        return new RunOptions(network, timing, other, freshSystems);
+        return new RunOptions(network, timing, real, other, freshSystems);
     }
 
     public RunOptions withMaxDeliveries(long limit) {
@@ -47,6 +55,6 @@ public record RunOptions(NetworkKind network, Timing timing, Limits limits, bool
     }
 
     public RunOptions withFreshSystems(boolean fresh) {
-        return new RunOptions(network, timing, limits, fresh);
+        return new RunOptions(network, timing, real, limits, fresh);
     }
 }

@@ -3,6 +3,7 @@ package dev.heddle.harness.schedule;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,6 +17,7 @@ import java.util.TreeMap;
  * @param bugs the ids of the enabled bugs, in the order given
  * @param targetOptions the target's options
  * @param timing when timers may fire
+ * @param real the replacements that are turned off
  * @param checks the selected invariants
  * @param violation the failure signature of the recorded violation, or empty
  * @param servers the servers outside the JVM with their major versions, such as {@code postgresql-15}
@@ -28,11 +30,13 @@ public record Header(
         List<String> bugs,
         SortedMap<String, String> targetOptions,
         Timing timing,
+        Set<Replacement> real,
         Checks checks,
         String violation,
         List<String> servers) {
     public Header {
         bugs = List.copyOf(bugs);
+        real = Replacement.setOf(real);
         servers = List.copyOf(servers);
         targetOptions = Collections.unmodifiableSortedMap(new TreeMap<>(targetOptions));
     }
@@ -40,44 +44,48 @@ public record Header(
     /** Creates a header with a FIFO network, asynchronous timing, no bugs, no options and no violation. */
     public static Header of(String target, int nodes, long seed) {
         return new Header(target, nodes, NetworkKind.FIFO, seed, List.of(), new TreeMap<>(), Timing.ASYNCHRONOUS,
-                Checks.DEFAULT, "", List.of());
+                Set.of(), Checks.DEFAULT, "", List.of());
     }
 
     /** Returns the same header with a different failure signature; an empty string removes it. */
     public Header withViolation(String signature) {
-        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, checks, signature, servers);
+        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, real, checks, signature, servers);
     }
 
     public Header withBugs(List<String> ids) {
-        return new Header(target, nodes, network, seed, ids, targetOptions, timing, checks, violation, servers);
+        return new Header(target, nodes, network, seed, ids, targetOptions, timing, real, checks, violation, servers);
     }
 
     public Header withNodes(int count) {
-        return new Header(target, count, network, seed, bugs, targetOptions, timing, checks, violation, servers);
+        return new Header(target, count, network, seed, bugs, targetOptions, timing, real, checks, violation, servers);
     }
 
     public Header withTargetOptions(SortedMap<String, String> options) {
-        return new Header(target, nodes, network, seed, bugs, options, timing, checks, violation, servers);
+        return new Header(target, nodes, network, seed, bugs, options, timing, real, checks, violation, servers);
     }
 
     public Header withTiming(Timing other) {
-        return new Header(target, nodes, network, seed, bugs, targetOptions, other, checks, violation, servers);
+        return new Header(target, nodes, network, seed, bugs, targetOptions, other, real, checks, violation, servers);
+    }
+
+    public Header withReal(Set<Replacement> other) {
+        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, other, checks, violation, servers);
     }
 
     public Header withNetwork(NetworkKind kind) {
-        return new Header(target, nodes, kind, seed, bugs, targetOptions, timing, checks, violation, servers);
+        return new Header(target, nodes, kind, seed, bugs, targetOptions, timing, real, checks, violation, servers);
     }
 
     public Header withSeed(long other) {
-        return new Header(target, nodes, network, other, bugs, targetOptions, timing, checks, violation, servers);
+        return new Header(target, nodes, network, other, bugs, targetOptions, timing, real, checks, violation, servers);
     }
 
     public Header withChecks(Checks other) {
-        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, other, violation, servers);
+        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, real, other, violation, servers);
     }
 
     public Header withServers(Collection<String> others) {
-        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, checks, violation,
+        return new Header(target, nodes, network, seed, bugs, targetOptions, timing, real, checks, violation,
                 List.copyOf(others));
     }
 }

@@ -4,6 +4,7 @@ import dev.heddle.harness.support.text.Escapes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 final class HeaderFormat {
     private static final List<String> REQUIRED = List.of("target", "nodes", "network", "seed");
     private static final List<String> OPTIONAL = List.of(
-            "bugs", "target-options", "timing", "begins-at", "properties", "skip-properties",
+            "bugs", "target-options", "timing", "begins-at", "real", "properties", "skip-properties",
             "servers", "violation", ScheduleOrigin.KEY);
     /** The current keys by their former spellings, which saved schedules may still have. */
     private static final Map<String, String> RENAMED =
@@ -41,6 +42,7 @@ final class HeaderFormat {
         if (header.timing().beginsAt() != null) {
             entry(out, "begins-at", header.timing().beginsAt().id());
         }
+        words(out, "real", header.real().stream().map(Replacement::id));
         words(out, "properties", header.checks().invariants().stream().map(HeaderFormat::word));
         words(out, "skip-properties", header.checks().skipped().stream().map(HeaderFormat::word));
         words(out, "servers", header.servers().stream().map(HeaderFormat::word));
@@ -105,6 +107,7 @@ final class HeaderFormat {
                 options(),
                 parsed("timing", Timing::parse, Timing.ASYNCHRONOUS)
                         .withBeginsAt(parsed("begins-at", StartDate::parse, null)),
+                parsed("real", text -> Replacement.parse(words("real")), Set.of()),
                 new Checks(
                         words("properties").stream().map(Escapes::unescape).toList(),
                         words("skip-properties").stream().map(Escapes::unescape).toList()),

@@ -7,6 +7,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.support.random.NodeRandom;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.call.CallLog;
@@ -35,8 +36,10 @@ import dev.heddle.harness.world.load.Backlogs;
 import dev.heddle.harness.world.log.ApplicationLog;
 import dev.heddle.harness.world.log.Note;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -64,6 +67,7 @@ public final class Port {
     private final Backlogs backlogs;
     private final BooleanSupplier recovering;
     private final SortedSet<Remark> remarks = new TreeSet<>();
+    private final Set<Replacement> turnedOff = EnumSet.noneOf(Replacement.class);
     final SortedMap<String, String> servers = new TreeMap<>();
 
     Port(World world, Endpoints endpoints) {
@@ -211,6 +215,16 @@ public final class Port {
     /** Reports a data race that counts as a failure. */
     public void raced(DataRace race) {
         failures.raced(race);
+    }
+
+    /** Lets the real part run in all executions. Must be called before the first one. */
+    public void turnOff(Replacement replacement) {
+        turnedOff.add(replacement);
+    }
+
+    /** Returns false if the real part must run. The user of a replacement records {@link Remark#ofUsed}. */
+    public boolean replaces(Replacement replacement) {
+        return !turnedOff.contains(replacement);
     }
 
     /** Records a remark for the search summary. */

@@ -56,6 +56,7 @@ class ScheduleErrorsTest {
         refused(head + "at 2s deliver n1 -> n2 x #1\n", "8: unknown event 'deliver'");
         refused(HEAD + "\nat 2s crash n1\n", "7: an event with a timestamp requires the header 'timing: simulated'");
         refused(HEAD + "timing: simulated mars\n\n", "6: timing: invalid latency 'mars'; expected a profile");
+        refused(HEAD + "real: clock\n\n", "6: real: unknown replacement 'clock'");
         refused(HEAD + "begins-at: today\n\n", "6: begins-at: invalid date 'today'");
     }
 

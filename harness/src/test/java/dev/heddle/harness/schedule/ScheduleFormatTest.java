@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,12 +49,21 @@ class ScheduleFormatTest {
         return new Schedule(
                 new Header(
                         "raft", 4, NetworkKind.UDP, -7, List.of("raft-45", "raft-46"), options, Timing.ASYNCHRONOUS,
+                        Set.of(),
                         new Checks(List.of("election-safety", "log-matching"), List.of("durability")),
                         "election-safety", List.of()),
                 List.of(
                         new Boot("n1"),
                         new Command("c1", "n1", "append w7"),
                         new Deliver(new Event.Envelope("c1", "n1", "append w7", 1))));
+    }
+
+    @Test
+    void theReplacementsThatAreTurnedOffAreRecordedInTableOrder() throws ScheduleException {
+        Header header = full().header().withReal(Set.of(Replacement.SNAPSHOT_STORE, Replacement.SCHEDULER));
+        String text = ScheduleFormat.write(new Schedule(header, full().events()));
+        assertTrue(text.contains("\nreal: scheduler snapshot-store\n"), text);
+        assertEquals(header, ScheduleFormat.parse(text, "real", Faults.VOCABULARY).header());
     }
 
     @Test
@@ -148,6 +158,7 @@ class ScheduleFormatTest {
                 bugs,
                 options,
                 Timing.ASYNCHRONOUS,
+                Set.of(),
                 Checks.DEFAULT,
                 NastyTexts.draw(rng), List.of());
         List<Event> events = new ArrayList<>();

@@ -63,14 +63,18 @@ final class BacklogNarrator {
         return backlog.largest().orElseThrow();
     }
 
-    /** Returns true if some queue has become long after a fault. */
+    /** Returns true if some queue has become long after a fault, or has overflowed. */
     boolean hasBacklogAfterFault() {
-        return backlogs.stream().anyMatch(this::followsFault);
+        return backlogs.stream().anyMatch(this::followsFault) || !traffic.dropped().isEmpty();
     }
 
-    /** Returns a sentence for each of the largest queues. */
+    /** Returns a sentence for each of the largest queues, and for those that have dropped the most. */
     List<String> queues() {
-        return backlogs.stream().map(this::describe).toList();
+        Stream<String> overflows = traffic.dropped().entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder())).limit(MAX_QUEUES)
+                .map(queue -> "Overflow: " + queue.getKey() + " is full, and drops "
+                        + Quantity.of(queue.getValue(), "message") + ".");
+        return Stream.concat(backlogs.stream().map(this::describe), overflows).toList();
     }
 
     private String describe(WatchedQueue backlog) {

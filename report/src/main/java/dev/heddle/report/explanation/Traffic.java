@@ -44,6 +44,7 @@ final class Traffic implements StepListener {
     private final Map<CallId.Route, Calls> calls = new LinkedHashMap<>();
     private final List<Fault> faults = new ArrayList<>();
     private List<WatchedQueue> backlogs = List.of();
+    private Map<String, Integer> dropped = Map.of();
     private Optional<Goodput> goodput = Optional.empty();
     private long sampledSecond;
     private long endNanos;
@@ -113,6 +114,7 @@ final class Traffic implements StepListener {
             addFault(At.plain(action.toEvent()), world);
         }
         backlogs = world.port().backlogs().all();
+        dropped = world.port().backlogs().dropped();
     }
 
     private void sampleTotals(long nanos) {
@@ -159,5 +161,10 @@ final class Traffic implements StepListener {
     /** Returns the queues that have been long. They must be read before the world begins another execution. */
     List<WatchedQueue> backlogs() {
         return backlogs;
+    }
+
+    /** Returns the number of messages that each full queue has dropped, in the order of the queues' names. */
+    Map<String, Integer> dropped() {
+        return dropped;
     }
 }

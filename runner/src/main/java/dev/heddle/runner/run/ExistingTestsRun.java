@@ -112,7 +112,9 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
             throw new UsageException(
                     "missing --classpath; specify the directories and jars for the tests and their libraries");
         }
-        for (Setting<?> ofSearch : List.of(Settings.SHARD, Settings.WRITE_ACCEPTED, Settings.BEGINS_AT)) {
+        List<Setting<?>> ofSearches =
+                List.of(Settings.SHARD, Settings.WRITE_ACCEPTED, Settings.BEGINS_AT, Settings.REAL);
+        for (Setting<?> ofSearch : ofSearches) {
             if (isReplay() && settings().has(ofSearch)) {
                 throw new UsageException(settings().spelling(ofSearch)
                         + " has no effect on a schedule; remove the option, or edit the schedule");

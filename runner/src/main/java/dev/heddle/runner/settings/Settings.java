@@ -33,6 +33,7 @@ import dev.heddle.harness.run.Limits;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Latency;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing.Model;
 import dev.heddle.harness.search.strategy.FuzzSettings;
@@ -44,6 +45,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -100,8 +102,14 @@ public final class Settings {
             of("DATE", StartDate::parse),
             "The clock's start time, such as 2028-02-29 or 2028-02-29T23:59:30Z. Default: the"
                     + " scenario's, or else 2026-01-01.",
-            TEST_PLAN.bind((plan, date) -> new InterleavingPlan(
-                    plan.seed(), date, plan.budget(), plan.spuriousWakeups(), plan.waivers())));
+            TEST_PLAN.bind(InterleavingPlan::withBeginsAt));
+
+    public static final Setting<Set<Replacement>> REAL = add("real",
+            new Role(BOTH, TARGET, SIMULATION),
+            ValueType.REPLACEMENTS,
+            "The parts of Akka or Pekko that run themselves, instead of Heddle's replacements: "
+                    + String.join(", ", Replacement.ids()) + ". Default: none.",
+            HEADER.bind(Header::withReal).andThen(TEST_PLAN.bind(InterleavingPlan::withReal)));
 
     public static final Setting<List<String>> FAULTS = add("faults",
             new Role(SCENARIOS, EXECUTION, INJECTION),
@@ -252,8 +260,7 @@ public final class Settings {
             new Role(EXISTING_TESTS, SEARCH, INJECTION),
             FLAG,
             "Let Object.wait, Condition.await and LockSupport.park wake up spuriously, as Java allows.",
-            TEST_PLAN.bind((plan, allowed) -> new InterleavingPlan(
-                    plan.seed(), plan.beginsAt(), plan.budget(), allowed, plan.waivers())));
+            TEST_PLAN.bind(InterleavingPlan::withSpuriousWakeups));
 
     public static final Setting<Boolean> ACCEPT_UNSUPPORTED = add("acceptUnsupported",
             new Role(EXISTING_TESTS, PROCESS, VERDICT),

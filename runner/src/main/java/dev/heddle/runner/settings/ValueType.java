@@ -1,12 +1,14 @@
 package dev.heddle.runner.settings;
 
 import dev.heddle.harness.run.MoveNames;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.support.text.Durations;
 import dev.heddle.runner.Nearest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -30,6 +32,9 @@ public record ValueType<T>(String label, Arity arity, Function<List<String>, T> 
 
     static final ValueType<Map<String, Double>> WEIGHTS =
             new ValueType<>("K=W", Arity.LIST, ValueType::weights, Optional.empty());
+
+    static final ValueType<Set<Replacement>> REPLACEMENTS =
+            new ValueType<>("LIST", Arity.LIST, ValueType::replacements, Optional.empty());
 
     /** The command-line syntax for values. A system property always separates its values with commas. */
     public enum Arity {
@@ -140,6 +145,11 @@ public record ValueType<T>(String label, Arity arity, Function<List<String>, T> 
             throw new Malformed("must be from " + least + " to " + most + ", was " + value);
         }
         return value;
+    }
+
+    private static Set<Replacement> replacements(List<String> texts) {
+        return Replacement.parse(
+                split(texts).stream().map(id -> Nearest.checked("replacement", id, Replacement.ids())).toList());
     }
 
     private static Map<String, Double> weights(List<String> texts) {

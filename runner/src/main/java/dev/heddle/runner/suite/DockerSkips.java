@@ -63,7 +63,7 @@ final class DockerSkips {
         if (blocked.containsKey(TestProgress.FIXTURE)) {
             return wholeClass;
         }
-        return Interleaving.fixed(wholeClass.selection().with(List.copyOf(blocked.keySet())), wholeClass.beginsAt());
+        return wholeClass.fixedFor(wholeClass.selection().with(List.copyOf(blocked.keySet())));
     }
 
     /**

@@ -3,15 +3,18 @@ package dev.heddle.runner.suite;
 import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.world.delivery.Deviations;
+import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestSelection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -21,10 +24,12 @@ import java.util.stream.Stream;
  * The data needed to replay one execution of a set of tests.
  *
  * @param beginsAt the clock's start date, or null for the default
+ * @param real the replacements that are turned off
  * @param seed the seed for the tests' own random numbers
  * @param deviations the differences from the {@linkplain Deviations default schedule}
  */
-record Interleaving(TestSelection selection, StartDate beginsAt, long seed, List<Event> deviations) {
+record Interleaving(
+        TestSelection selection, StartDate beginsAt, Set<Replacement> real, long seed, List<Event> deviations) {
     /** The name prefix for test targets. */
     static final String TARGET = "test:";
 
@@ -42,16 +47,26 @@ record Interleaving(TestSelection selection, StartDate beginsAt, long seed, List
         deviations = List.copyOf(deviations);
     }
 
-    /** Returns the default schedule for the given tests. */
-    static Interleaving fixed(TestSelection selection, StartDate beginsAt) {
-        return new Interleaving(selection, beginsAt, 0, List.of());
+    /** Returns the default schedule for the given tests, with the default settings. */
+    static Interleaving fixed(TestSelection selection) {
+        return new Interleaving(selection, null, Set.of(), 0, List.of());
+    }
+
+    /** Returns the default schedule for the given tests, with the settings of a plan. */
+    static Interleaving fixed(TestSelection selection, InterleavingPlan plan) {
+        return new Interleaving(selection, plan.beginsAt(), plan.real(), 0, List.of());
+    }
+
+    /** Returns the default schedule for other tests, with the settings of this interleaving. */
+    Interleaving fixedFor(TestSelection other) {
+        return new Interleaving(other, beginsAt, real, 0, List.of());
     }
 
     /** Returns the interleaving that a schedule describes. */
     static Interleaving of(Schedule schedule) {
         Header header = schedule.header();
         return new Interleaving(selection(subject(header), header.targetOptions()), header.timing().beginsAt(),
-                header.seed(),
+                header.real(), header.seed(),
                 schedule.events().stream().map(At::plain).filter(event -> !event.last()).toList());
     }
 
@@ -75,11 +90,11 @@ record Interleaving(TestSelection selection, StartDate beginsAt, long seed, List
     }
 
     Interleaving with(List<Event> others) {
-        return new Interleaving(selection, beginsAt, seed, others);
+        return new Interleaving(selection, beginsAt, real, seed, others);
     }
 
     Interleaving withSeed(long other) {
-        return new Interleaving(selection, beginsAt, other, deviations);
+        return new Interleaving(selection, beginsAt, real, other, deviations);
     }
 
     Timing timing() {
@@ -103,6 +118,6 @@ record Interleaving(TestSelection selection, StartDate beginsAt, long seed, List
             options.put(WITH, selection.tests().isEmpty() ? WHOLE_CLASS : String.join("\n", selection.tests()));
         }
         Header header = Header.of(TARGET + selection.className() + "#" + test, 1, seed);
-        return new Schedule(header.withTiming(timing()).withTargetOptions(options), events());
+        return new Schedule(header.withTiming(timing()).withReal(real).withTargetOptions(options), events());
     }
 }

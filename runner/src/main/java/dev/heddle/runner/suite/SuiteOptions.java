@@ -81,7 +81,7 @@ public record SuiteOptions(
     }
 
     Interleaving defaultSchedule(TestSelection tests) {
-        return Interleaving.fixed(tests, plan.beginsAt());
+        return Interleaving.fixed(tests, plan);
     }
 
     /** Returns true if all failures of a test are accepted. */

@@ -112,7 +112,7 @@ final class TestCounterexample implements Counterexample {
             TestSelection all = examples.failing.interleaving().selection();
             // Run this test alone if possible, because the rest of a large class would take most of the time.
             TestSelection alone = alone();
-            boolean failsAlone = failsAlike(executor.replay(Interleaving.fixed(alone, plan.beginsAt()), test));
+            boolean failsAlone = failsAlike(executor.replay(Interleaving.fixed(alone, plan), test));
             examples = search(failsAlone ? alone : all, TestTally.FEWEST_SCHEDULES, examples);
         }
     }
@@ -142,7 +142,7 @@ final class TestCounterexample implements Counterexample {
 
     /** Runs executions until the test has both passed and reproduced the original failure. */
     private Examples search(TestSelection selection, int executions, Examples known) {
-        Interleaving fixed = Interleaving.fixed(selection, examples.failing.interleaving().beginsAt());
+        Interleaving fixed = examples.failing.interleaving().fixedFor(selection);
         Examples found = known;
         ClassSurvey survey = ClassSurvey.NONE;
         long steps = 0;

@@ -92,7 +92,8 @@ final class TestExecutor implements AutoCloseable {
      */
     private record Opened(Interleaving first, String focus, TestProgram program, Coordinator coordinator) {
         boolean canRun(Interleaving interleaving) {
-            return first.selection().equals(interleaving.selection()) && first.timing().equals(interleaving.timing());
+            return first.selection().equals(interleaving.selection()) && first.timing().equals(interleaving.timing())
+                    && first.real().equals(interleaving.real());
         }
     }
 
@@ -387,7 +388,7 @@ final class TestExecutor implements AutoCloseable {
             load();
             TestProgram program = loader.program(interleaving.selection());
             Target target = loader.target(program, focus);
-            RunOptions options = OPTIONS.withTiming(interleaving.timing());
+            RunOptions options = OPTIONS.withTiming(interleaving.timing()).withReal(interleaving.real());
             opened = new Opened(interleaving, focus, program, new Coordinator(target, target.invariants(), options));
         }
         return opened;

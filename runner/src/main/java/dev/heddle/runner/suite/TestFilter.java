@@ -103,7 +103,7 @@ public record TestFilter(List<String> tags, List<String> excludedTags, List<Stri
 
     private static TestProgress list(TestSelection selection, TestExecutor executor) {
         try {
-            Interleaving listing = Interleaving.fixed(selection.with(List.of(TestSelection.LIST)), null);
+            Interleaving listing = Interleaving.fixed(selection.with(List.of(TestSelection.LIST)));
             return executor.replay(listing, TestExecutor.NO_FOCUS).progress();
         } catch (RuntimeException | LinkageError broken) {
             // The search reports this as a failure of the class, and goes on with the others.

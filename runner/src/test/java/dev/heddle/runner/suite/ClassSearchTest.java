@@ -51,7 +51,7 @@ class ClassSearchTest {
 
     @Test
     void skippingAPollingLoopDoesNotChangeTheSchedule() {
-        Interleaving fixed = Interleaving.fixed(select("SlowLoops#polls"), null);
+        Interleaving fixed = Interleaving.fixed(select("SlowLoops#polls"));
         Trial first = EXECUTOR.search(fixed, "", new NumberedExecution(1, 0), ClassSurvey.NONE);
         assertFalse(first.throttled());
         for (int number = 1; number < 7; number++) {
@@ -74,7 +74,7 @@ class ClassSearchTest {
 
     @Test
     void aScheduleIsNotOrphanedBecauseAnEarlierTestHangs() {
-        Interleaving all = Interleaving.fixed(select("HangsFirst"), null);
+        Interleaving all = Interleaving.fixed(select("HangsFirst"));
         ClassSearch search = search("HangsFirst", 1, all.schedule("passes"), all.schedule("deleted"));
 
         assertFalse(search.remarks().contains(Orphans.remark(all.selection().className() + "#passes")));

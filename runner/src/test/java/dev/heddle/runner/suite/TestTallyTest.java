@@ -103,7 +103,7 @@ class TestTallyTest {
     void anInconclusiveTrialRejectsATestOnlyIfItsScheduleWasSaved() {
         UncontrolledBehavior hang =
                 new UncontrolledBehavior("blocks", "", new UncontrolledBehavior.HangingThread(new Thread()));
-        Interleaving deviating = Interleaving.fixed(null, null).with(List.of(new End()));
+        Interleaving deviating = Interleaving.fixed(null).with(List.of(new End()));
         Trial inconclusive = new Trial(
                 deviating, trial(Status.PASSED, hang, TEST).progress(), Map.of(), 0, 0, ClassSurvey.NONE, null, false);
 

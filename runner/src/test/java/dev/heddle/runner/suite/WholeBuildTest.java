@@ -228,14 +228,14 @@ class WholeBuildTest {
 
     @Test
     void anOrderDoesNotDependOnTheEarlierOrdersOfItsWorker() {
-        Interleaving fixed = Interleaving.fixed(TestSelection.parse(PACKAGE + "SharedFields"), null);
+        Interleaving fixed = Interleaving.fixed(TestSelection.parse(PACKAGE + "SharedFields"));
         try (TestExecutor worker = new TestExecutor(TestClasses.of(getClass()), RunControl.NONE)) {
             assertTrue(worker.search(fixed, "", new NumberedExecution(1, 0), ClassSurvey.NONE).survey().shared()
                     .contains("dev/heddle/awkward/SharedFields.left"));
             for (int number = 1; number <= 10; number++) {
                 NumberedExecution execution = new NumberedExecution(1, number);
                 Interleaving afterSameClass = worker.search(fixed, "", execution, ClassSurvey.NONE).interleaving();
-                worker.replay(Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed"), null), "");
+                worker.replay(Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed")), "");
                 assertEquals(afterSameClass, worker.search(fixed, "", execution, ClassSurvey.NONE).interleaving());
             }
         }
@@ -265,7 +265,7 @@ class WholeBuildTest {
 
     @Test
     void aReplaySaysIfItsScheduleNeedsAnotherJdk() {
-        Schedule inside = Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed#joins"), null)
+        Schedule inside = Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed#joins"))
                 .with(List.of(new Preempt(TestNode.NAME, "jdk:ConcurrentHashMap.get", 1))).schedule("joins");
         SuiteOptions options = options(new InterleavingPlan(1, null, 0, InterleavingPlan.UNTIMED),
                 AcceptedFailures.NONE, new Schedule(inside.header().withServers(List.of("jdk-11")), inside.events()));
@@ -277,7 +277,7 @@ class WholeBuildTest {
 
     @Test
     void aReplaySaysIfItsScheduleNoLongerFits() {
-        Interleaving fixed = Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed#joins"), null);
+        Interleaving fixed = Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed#joins"));
         TestVerdict stale = replay(fixed.with(List.of(new Preempt(TestNode.NAME, "Mixed.java:999", 1))), "joins");
 
         assertEquals(Kind.INCONCLUSIVE, stale.outcome());
@@ -351,7 +351,7 @@ class WholeBuildTest {
         for (String test : List.of("Mixed#renamed", "Renamed#joins")) {
             TestSelection gone = TestSelection.parse(PACKAGE + test);
             run("Mixed", options(new InterleavingPlan(1, null, 1, InterleavingPlan.UNTIMED), AcceptedFailures.NONE,
-                    Interleaving.fixed(gone, null).schedule(gone.tests().get(0))), 1);
+                    Interleaving.fixed(gone).schedule(gone.tests().get(0))), 1);
         }
 
         assertEquals(2, notes.stream().filter(note -> note.contains("a saved schedule for the missing test")).count(),

@@ -42,7 +42,7 @@ final class StabilityWatch {
             return Stability.UNKNOWN;
         }
         boolean isWorkInPlace = placements.containsAll(before) && running.containsAll(singletons)
-                && !database.hasAbandonedLease(nowNanos);
+                && !database.leases().hasAbandoned(nowNanos);
         return !starting && isWorkInPlace && haveConverged(views) ? Stability.STABLE : Stability.CHANGING;
     }
 

@@ -1,7 +1,19 @@
 package dev.heddle.system.defect;
 
+import java.util.function.Predicate;
+
 /** Something that a member of a cluster has done. */
 public sealed interface ClusterEvent permits ClusterEvent.SecondCluster, ResolverDecision, SingletonStart {
     /** A seed node has formed a cluster, although an older cluster of that name was running. */
     record SecondCluster() implements ClusterEvent {}
+
+    /** A manager has started the singleton with the given path again, after it had lost its lease. */
+    record LeaseRegained(String singleton) implements ClusterEvent {}
+
+    /**
+     * A member has started a proxy for a singleton.
+     *
+     * @param hasGivenUpOn returns true if the proxy has lost the singleton with a path, and does not look for it
+     */
+    record ProxyStart(MemberHistory member, Predicate<String> hasGivenUpOn) implements ClusterEvent {}
 }

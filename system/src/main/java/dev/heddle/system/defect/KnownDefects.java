@@ -19,7 +19,8 @@ public final class KnownDefects {
             new NewMemberSkipsMargin(),
             new StaleReportDownsMajority(),
             new ForgottenJoiner(),
-            new MinorityDownsItself());
+            new MinorityDownsItself(),
+            new ProxyMissesRegainedLease());
 
     private static final List<Recognizer> AVOIDABLE = List.of(new SeedFormsSecondCluster());
 

@@ -18,6 +18,6 @@ public record SingletonStart(long nanos, Reason reason, List<String> alsoRunning
     /** The member has just become {@code Up}, and knows no older member. */
     public record OldestOnArrival() implements Reason {}
 
-    /** Any other reason, such as the end of a removal margin or the grant of a lease. */
+    /** Any other reason, such as the end of a removal margin or a lease that was lost. */
     public record OtherReason() implements Reason {}
 }

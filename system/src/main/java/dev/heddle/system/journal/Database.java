@@ -13,11 +13,8 @@ import java.util.function.BiConsumer;
 
 /** The data that nodes have stored in this execution: events, snapshots, states and leases. They survive crashes. */
 public final class Database {
-    /** The expiry time of a lease whose holder is running, and so keeps renewing it. */
-    private static final long NEVER = Long.MAX_VALUE;
-
     private final Map<String, Entity> entities = new HashMap<>();
-    private final Map<String, Lease> leases = new HashMap<>();
+    private final Leases leases = new Leases();
     /** All events that were ever written, in offset order. */
     private final List<StoredEvent> log = new ArrayList<>();
     private final List<Long> timestampsMicros = new ArrayList<>();
@@ -65,37 +62,8 @@ public final class Database {
         readers.add(reader);
     }
 
-    /** Acquires a lease. Returns false if another owner holds it. */
-    public boolean acquire(String name, Holder holder, long nowNanos) {
-        Lease present = leases.get(name);
-        boolean isOfOtherOwner = present != null && !present.holder.owner.equals(holder.owner);
-        if (isOfOtherOwner && nowNanos < present.expiresNanos) {
-            return false;
-        }
-        leases.put(name, new Lease(holder, NEVER));
-        return true;
-    }
-
-    /** Releases a lease. Returns false if another owner holds it. */
-    public boolean release(String name, Holder holder) {
-        Lease present = leases.get(name);
-        boolean mine = present == null || present.holder.owner.equals(holder.owner);
-        if (mine) {
-            leases.remove(name);
-        }
-        return mine;
-    }
-
-    /** Returns true if a lease of a crashed node has yet to expire. */
-    public boolean hasAbandonedLease(long nowNanos) {
-        return leases.values().stream().anyMatch(lease -> lease.expiresNanos != NEVER && nowNanos < lease.expiresNanos);
-    }
-
-    /** Called when a node crashes, so that it no longer renews its leases. */
-    public void crashed(String node, long nowNanos) {
-        leases.replaceAll((name, lease) -> lease.holder.node.equals(node) && lease.expiresNanos == NEVER
-                ? new Lease(lease.holder, nowNanos + lease.holder.timeoutNanos)
-                : lease);
+    public Leases leases() {
+        return leases;
     }
 
     /** Passes the persistence id and the payload of each event and of each durable state to an action, in order. */
@@ -116,15 +84,6 @@ public final class Database {
         timestampsMicros.clear();
         readers.clear();
     }
-
-    /**
-     * A potential lease owner.
-     *
-     * @param timeoutNanos the time after which an unrenewed lease expires
-     */
-    public record Holder(String owner, String node, long timeoutNanos) {}
-
-    private record Lease(Holder holder, long expiresNanos) {}
 
     /** The events, snapshots and state of one persistent actor. */
     public static final class Entity {

@@ -282,7 +282,7 @@ final class ProcessHealth {
         }
         if (isLateToJoin() && hadTimeToJoin()) {
             return Optional.of("it did not join its cluster" + (trouble == null ? "" : ", and " + trouble.words)
-                    + "; check its seed nodes and the name of its actor system");
+                    + "; check its seed nodes and the name of its actor system, or start Cluster Bootstrap");
         }
         if (trouble == null) {
             return waitsForEver() ? Optional.of(BLOCKS_FOREVER) : Optional.empty();

@@ -4,6 +4,7 @@ import dev.heddle.api.Client;
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.schedule.event.TimerKind;
 import dev.heddle.harness.world.Stability;
 import dev.heddle.harness.world.World;
@@ -63,6 +64,9 @@ public final class ProcessSystem extends ScenarioSystem {
         if (!world.simulated() || world.udp()) {
             throw HookError.wrong("the scenario", "uses processes, which require simulated time and the"
                     + " fifo network; remove --timing and --network");
+        }
+        if (definition.spec.realRemoting) {
+            world.port().turnOff(Replacement.REMOTING);
         }
         hosts = new ProcessHost[world.size()];
         routers = new CommandRouter[world.size()];

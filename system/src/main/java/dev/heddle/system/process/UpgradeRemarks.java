@@ -1,6 +1,7 @@
 package dev.heddle.system.process;
 
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.host.AppVersion;
@@ -22,7 +23,7 @@ record UpgradeRemarks(List<Node> nodes, Port port, Definition scenario) {
         }
         if (node.version() == AppVersion.NEW) {
             recordStage(!runs(AppVersion.OLD), NOT_COMPLETED);
-            recordStage(!scenario.spec.realRemoting, ONLY_LOGGED);
+            recordStage(port.replaces(Replacement.REMOTING), ONLY_LOGGED);
             if (scenario.commands() != null && runs(AppVersion.OLD)) {
                 port.remark(new Remark(Remark.Topic.SOUGHT, NO_COMMAND));
             }

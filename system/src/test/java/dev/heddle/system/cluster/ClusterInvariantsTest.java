@@ -12,6 +12,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.Stability;
 import dev.heddle.system.ScriptedCluster;
 import dev.heddle.system.journal.Database;
+import dev.heddle.system.journal.Leases;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,8 +90,7 @@ class ClusterInvariantsTest {
     @Test
     void aClusterChangesUntilTheLeaseOfACrashedNodeHasExpired() {
         Database database = new Database();
-        database.acquire("shard", new Database.Holder("owner", "n4", 100), 0);
-        database.crashed("n4", 0);
+        database.leases().tryAcquire("shard", new Leases.Grant("crashed", 1, 100, () -> false), 0);
         assertEquals(Stability.CHANGING, new StabilityWatch(database).next(allUpWith(), false, 99));
         assertEquals(Stability.STABLE, new StabilityWatch(database).next(allUpWith(), false, 100));
     }

@@ -5,15 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.system.journal.Database.Holder;
+import dev.heddle.system.journal.Leases.Grant;
 import dev.heddle.system.journal.StoredEvent.EventHeader;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class DatabaseTest {
-    private static final Holder FIRST = new Holder("first", "n1", 100);
-    private static final Holder SECOND = new Holder("second", "n2", 100);
-
     private final Database database = new Database();
 
     private void append(long sequenceNr, long millis) {
@@ -21,21 +18,35 @@ class DatabaseTest {
                 millis));
     }
 
-    @Test
-    void aLeaseOutlivesItsCrashedHolderUntilTheTimeout() {
-        assertTrue(database.acquire("lock", FIRST, 0));
-        assertFalse(database.acquire("lock", SECOND, 1_000));
-        database.crashed("n1", 1_000);
-        assertFalse(database.acquire("lock", SECOND, 1_099));
-        assertTrue(database.acquire("lock", SECOND, 1_100));
+    private static Grant grant(String owner, long expiresMillis) {
+        return new Grant(owner, expiresMillis, 0, () -> true);
     }
 
     @Test
-    void onlyTheHolderReleasesALease() {
-        database.acquire("lock", FIRST, 0);
-        assertFalse(database.release("lock", SECOND));
-        assertTrue(database.release("lock", FIRST));
-        assertTrue(database.acquire("lock", SECOND, 0));
+    void aLeaseThatIsNotRenewedGoesToAnotherOwner() {
+        Leases leases = database.leases();
+        assertTrue(leases.tryAcquire("lock", grant("first", 100), 0));
+        assertTrue(leases.tryRenew("lock", grant("first", 150)));
+        assertFalse(leases.tryAcquire("lock", grant("second", 250), 150));
+        assertTrue(leases.tryAcquire("lock", grant("second", 251), 151));
+        assertFalse(leases.tryRenew("lock", grant("first", 252)));
+    }
+
+    @Test
+    void aLeaseThatNobodyHoldsIsAbandonedUntilItExpires() {
+        database.leases().tryAcquire("lock", new Grant("first", 1, 1_000, () -> false), 0);
+        assertTrue(database.leases().hasAbandoned(999));
+        assertFalse(database.leases().hasAbandoned(1_000));
+    }
+
+    @Test
+    void onlyTheOwnerReleasesALease() {
+        Leases leases = database.leases();
+        leases.tryAcquire("lock", grant("first", 100), 0);
+        leases.release("lock", "second");
+        assertFalse(leases.tryAcquire("lock", grant("second", 100), 0));
+        leases.release("lock", "first");
+        assertTrue(leases.tryAcquire("lock", grant("second", 100), 0));
     }
 
     @Test

@@ -118,7 +118,7 @@ final class DebugCommand extends Subcommand {
     private int debug(ResolvedTarget opened, List<Event> events, Heartbeat heartbeat) {
         Header header = opened.header();
         RunOptions options =
-                RunOptions.on(header.network()).withTiming(header.timing()).withMaxDeliveries(Long.MAX_VALUE);
+                RunOptions.of(header).withMaxDeliveries(Long.MAX_VALUE);
         try (Coordinator coordinator =
                 new Coordinator(opened.target(), opened.target().invariants(opened.invariants()), options)) {
             heartbeat.of(coordinator);

@@ -116,6 +116,7 @@ public final class TwoVersions {
                 Scenario.process("b", TwoVersions::main, "a").property("strict", strict))
                 .upgradesFrom(old())
                 .config("akka.actor.provider = cluster")
+                .config("akka.cluster.seed-nodes = [\"akka://shop@a:2551\", \"akka://shop@b:2551\"]")
                 .readyWhen(s -> s.all(Desk.class).size() == 2)
                 .clientsAsk("/user/desk", (rng, client) -> new Inquiry(rng.between(1, 99), Actors.ref(client)))
                 .always("only-quotes", s -> s.replies(Object.class).stream().allMatch(Quote.class::isInstance))

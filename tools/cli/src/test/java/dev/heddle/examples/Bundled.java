@@ -212,8 +212,8 @@ public record Bundled(Header header, Set<FaultKind> faults, Set<String> watched)
         Preferences wants = target.preferences();
         Header h = header;
         Header own = new Header(
-                h.target(), h.nodes(), h.network(), seed, h.bugs(), h.targetOptions(), h.timing(), Checks.DEFAULT, "",
-                List.of());
+                h.target(), h.nodes(), h.network(), seed, h.bugs(), h.targetOptions(), h.timing(), h.real(),
+                Checks.DEFAULT, "", List.of());
         FuzzSettings settings = new FuzzSettings(
                 target.workload(), target.clients(), wants.commands(), faults(target),
                 weights(target));

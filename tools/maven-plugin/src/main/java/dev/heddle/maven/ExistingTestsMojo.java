@@ -207,8 +207,9 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         }
         Optional<Path> schedule = schedule();
         if (schedule.isPresent()) {
-            // A schedule has its own start time, and is replayed whichever shard its test belongs to.
-            own = own.without(Settings.BEGINS_AT, Settings.SHARD).with(Settings.SCHEDULE, shown.apply(schedule.get()));
+            // A schedule has its own settings, and is replayed whichever shard its test belongs to.
+            own = own.without(Settings.BEGINS_AT, Settings.REAL, Settings.SHARD)
+                    .with(Settings.SCHEDULE, shown.apply(schedule.get()));
         }
         RunTask.Selection selection = new RunTask.ByBuild(
                 launch.tests(), RunTask.Unrunnable.withoutClass(launch.unsupported()), fractionOfBuild() / remaining);

@@ -38,6 +38,11 @@ public aspect ClusterCalls {
         ProcessAdvice.beforeJoin(address);
     }
 
+    @Advises(value = "akka.cluster.singleton.ClusterSingletonManager", method = "tryAcquireLease")
+    before() : execution(* akka.cluster.singleton.ClusterSingletonManage*.tryAcquireLease()) {
+        ProcessAdvice.beforeSingletonLease();
+    }
+
     @Advises(value = "akka.cluster.Cluster", method = "shutdown")
     before() : execution(void akka.cluster.Cluster.shutdown()) {
         ProcessAdvice.beforeClusterStops();
@@ -46,7 +51,8 @@ public aspect ClusterCalls {
     @Advises(value = "akka.management.cluster.bootstrap.ClusterBootstrap", method = "start")
     void around(Object extension) :
             execution(void akka.management.cluster.bootstrap.ClusterBootstra*.start()) && this(extension) {
-        if (!ProcessAdvice.replacesBootstrap(extension)) {
+        boolean replaced = ProcessAdvice.tryBootstrap(extension);
+        if (!replaced) {
             proceed(extension);
         }
     }

@@ -13,6 +13,7 @@ public aspect Noting {
     before(Object event) : execution(void akka.event.SubchannelClassification.publish(Object))
             && within(akka.event.SubchannelClassification) && args(event) {
         ExplanationAdvice.beforePublish(event);
+        BacklogAdvice.beforePublish(event);
     }
 
     @Advises(value = "akka.pattern.PromiseActorRef", method = "$bang", optional = true)

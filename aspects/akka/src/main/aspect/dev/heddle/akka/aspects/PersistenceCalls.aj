@@ -54,9 +54,10 @@ public aspect PersistenceCalls {
     }
 
     @Advises(value = "akka.coordination.lease.scaladsl.LeaseProvider", method = "loadLease")
-    Object around(Object settings) :
-            execution(* akka.coordination.lease.scaladsl.LeaseProvide*.*loadLease(..)) && args(settings, ..) {
-        Object simulated = DatabaseAdvice.lease(settings);
-        return simulated == null ? proceed(settings) : new Success<>(simulated);
+    Object around(Object provider, Object settings) :
+            execution(* akka.coordination.lease.scaladsl.LeaseProvide*.*loadLease(..))
+            && this(provider) && args(settings, ..) {
+        Object simulated = DatabaseAdvice.lease(provider, settings);
+        return simulated == null ? proceed(provider, settings) : new Success<>(simulated);
     }
 }

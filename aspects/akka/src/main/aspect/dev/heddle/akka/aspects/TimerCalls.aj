@@ -3,7 +3,7 @@ package dev.heddle.akka.aspects;
 import akka.actor.ActorSystemImpl;
 import akka.actor.Cancellable;
 import akka.actor.Scheduler;
-import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.persistence.DatabaseAdvice;
 import dev.heddle.akka.timer.VirtualScheduler;
 import dev.heddle.loading.Advises;
 
@@ -22,13 +22,13 @@ public aspect TimerCalls {
     }
 
     /**
-     * Disables the recovery timeouts of persistent actors. In asynchronous timing, any armed timer may fire before a
-     * message arrives, so these would fail healthy actors. A failing journal is reported separately.
+     * Disables the recovery timeouts of persistent actors, unless the user has asked for the real journal. In
+     * asynchronous timing, any armed timer may fire before a message arrives, so these would fail healthy actors.
      */
     @Advises(value = {"akka.persistence.Eventsourced*", "akka.persistence.typed.internal.BehaviorSetup",
         "akka.persistence.typed.state.internal.BehaviorSetup"}, method = "scheduleOnce")
     Cancellable around() : call(Cancellable *.schedule*(..))
             && (within(akka.persistence.Eventsourced*) || within(akka.persistence.typed..BehaviorSetup)) {
-        return ActorHost.runsScenario() ? Cancellable.alreadyCancelled() : proceed();
+        return DatabaseAdvice.skipsRecoveryTimeout() ? Cancellable.alreadyCancelled() : proceed();
     }
 }

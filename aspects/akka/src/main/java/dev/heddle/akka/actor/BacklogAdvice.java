@@ -1,8 +1,12 @@
 package dev.heddle.akka.actor;
 
+import akka.actor.Dropped;
 import akka.actor.typed.scaladsl.StashBuffer;
 import dev.heddle.akka.internal.PersistenceMessages;
 import dev.heddle.akka.text.Texts;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.load.Backlogs;
 import dev.heddle.jvm.QueueReports;
 import dev.heddle.jvm.SimulatedJvm;
@@ -15,6 +19,9 @@ import java.util.stream.Stream;
 
 /** The reports to {@link Backlogs} about stashes and stream buffers. They are made only for an explanation. */
 public final class BacklogAdvice {
+    private static final Remark OVERFLOW = new Remark(Remark.Topic.SOUGHT,
+            "messages that a full stash dropped (raise its stash-capacity, or limit the load)");
+
     private BacklogAdvice() {}
 
     /** Called after a classic actor has stashed its current message. */
@@ -29,6 +36,19 @@ public final class BacklogAdvice {
     public static void stashes(Object buffer, Object message) {
         if (isWanted()) {
             report(buffer, ((StashBuffer<?>) buffer)::size, "the stash of ", message);
+        }
+    }
+
+    /** Called before an event is published. Akka reports in this way that a full stash drops a message. */
+    public static void beforePublish(Object event) {
+        if (!(event instanceof Dropped dropped) || !dropped.reason().startsWith("Stash")) {
+            return;
+        }
+        Endpoint actor = SimulatedThread.currentOwner();
+        if (actor != null) {
+            Port port = SimulatedThread.current().process().jvm().port();
+            port.remark(OVERFLOW);
+            port.backlogs().dropFrom("the stash of " + actor.name());
         }
     }
 

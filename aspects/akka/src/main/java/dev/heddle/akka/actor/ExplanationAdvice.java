@@ -69,8 +69,12 @@ public final class ExplanationAdvice {
 
     /** Called before an event is published. The event may report a lost message. */
     public static void beforePublish(Object event) {
-        if (event instanceof AllDeadLetters dead && isWanted() && Texts.isOwn(dead.message())) {
-            note(Note.Kind.LOSS, texts -> describe(dead, texts.text(texts.state(dead.message())),
+        if (!(event instanceof AllDeadLetters dead) || !isWanted() || dead.message() == null) {
+            return;
+        }
+        Object message = dead instanceof Dropped ? PersistenceMessages.command(dead.message()) : dead.message();
+        if (Texts.isOwn(message)) {
+            note(Note.Kind.LOSS, texts -> describe(dead, texts.text(texts.state(message)),
                     texts.normalize(dead.recipient() == null ? "" : dead.recipient().path().toString())));
         }
     }

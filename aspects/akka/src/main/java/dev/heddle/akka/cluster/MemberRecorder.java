@@ -8,16 +8,20 @@ import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.dispatch.Envelope;
 import com.typesafe.config.Config;
+import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Stall;
 import dev.heddle.system.cluster.UniqueActor;
+import dev.heddle.system.defect.ClusterEvent;
 import dev.heddle.system.defect.ClusterHistory;
 import dev.heddle.system.defect.MemberHistory;
 import dev.heddle.system.defect.MemberState;
 import dev.heddle.system.defect.SingletonStart;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -27,12 +31,17 @@ public final class MemberRecorder implements MemberHistory.Probe {
     private static final String REMOVAL_MARGIN = "cluster.down-removal-margin";
     /** The default of {@code stable-after}, for versions without the split-brain resolver. */
     private static final Duration DEFAULT_STABLE_AFTER = Duration.ofSeconds(20);
+    private static final String HANDOVER = "HandOverDone$";
+    /** The messages at which a manager asks again for a lease that it has lost: at once, or when its singleton ends. */
+    private static final Set<String> LOST_LEASE = Set.of("LeaseLost", "Terminated");
 
     private final Cluster cluster;
     private final Node node;
     private final ClusterHistory history;
     private final Function<Address, String> names;
     private final MemberHistory member;
+    /** The message at which each singleton's manager has begun to ask for its lease, by the manager's path. */
+    private final Map<String, Envelope> leaseTriggers = new HashMap<>();
 
     /** @param names returns the name of the node at an address */
     public MemberRecorder(ActorSystem system, Node node, ClusterHistory history, Function<Address, String> names) {
@@ -76,16 +85,43 @@ public final class MemberRecorder implements MemberHistory.Probe {
             member.startsEntity();
             return;
         }
-        history.singletonStarted(member, actor.self().path().toStringWithoutAddress(),
-                reasonIn(parent.currentMessage()), () -> !actor.isTerminated());
+        singletonStarted(actor, parent);
+    }
+
+    private void singletonStarted(ActorCell singleton, ActorCell manager) {
+        String path = ActorHost.pathOf(singleton);
+        Envelope trigger = manager.currentMessage();
+        Envelope beforeLease = leaseTriggers.remove(ActorHost.pathOf(manager));
+        if (LOST_LEASE.contains(kindOf(beforeLease))) {
+            history.add(new ClusterEvent.LeaseRegained(path));
+        } else if (kindOf(beforeLease).equals(HANDOVER)) {
+            // The lease does not guard a handover: a manager releases it before its singleton has stopped.
+            trigger = beforeLease;
+        }
+        history.singletonStarted(member, path, reasonIn(trigger), () -> !singleton.isTerminated());
+    }
+
+    /** Records that a singleton's manager asks for its lease in the current handler. */
+    public void asksForLease(ActorCell manager) {
+        if (!kindOf(manager.currentMessage()).equals("LeaseRetry$")) {
+            leaseTriggers.put(ActorHost.pathOf(manager), manager.currentMessage());
+        }
+    }
+
+    /** Records a singleton's proxy that is being created. */
+    public void proxyStarted(ActorCell proxy) {
+        history.add(new ClusterEvent.ProxyStart(member, path -> SingletonProxies.hasGivenUpOn(proxy, path)));
+    }
+
+    /** Returns the simple name of a message's class, which is in a module that may be missing. */
+    private static String kindOf(Envelope handled) {
+        return handled == null ? "" : handled.message().getClass().getSimpleName();
     }
 
     /** @param handled null if the manager is not in a handler */
     private SingletonStart.Reason reasonIn(Envelope handled) {
-        // The classes of these messages are in a module that may be missing.
-        String message = handled == null ? "" : handled.message().getClass().getSimpleName();
-        return switch (message) {
-            case "HandOverDone$" -> new SingletonStart.HandedOver(names.apply(handled.sender().path().address()));
+        return switch (kindOf(handled)) {
+            case HANDOVER -> new SingletonStart.HandedOver(names.apply(handled.sender().path().address()));
             case "InitialOldestState" -> new SingletonStart.OldestOnArrival();
             default -> new SingletonStart.OtherReason();
         };

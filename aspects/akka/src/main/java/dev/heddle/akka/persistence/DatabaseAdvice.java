@@ -8,14 +8,14 @@ import akka.persistence.state.DurableStateStoreRegistry;
 import com.typesafe.config.Config;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
-import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.jdbc.H2Server;
 import dev.heddle.system.reflection.Internals;
 
 /**
  * The methods called by the Akka Persistence and lease advice. The methods that create a plugin or a lease
- * return null if the application's own implementation must run: outside a simulation, or if the scenario includes its
- * server.
+ * return null if the application's own implementation must run: outside a simulation, if the scenario includes its
+ * server, or if its {@link Replacement} is turned off.
  */
 public final class DatabaseAdvice {
     /** An {@link ActorHost} that gives its actors a simulated database. */
@@ -35,11 +35,16 @@ public final class DatabaseAdvice {
     /** Returns the simulated journal or snapshot store for a plugin. */
     public static ActorRef plugin(Object persistence, String name, Config config) {
         ExtendedActorSystem system = ((Persistence) persistence).system();
-        if (!(ActorHost.current() instanceof Host host) || runsItself(host, system, name, config.atPath(name))) {
+        boolean isJournal = config.hasPath("replay-filter");
+        if (!replaces(isJournal ? Replacement.JOURNAL : Replacement.SNAPSHOT_STORE)) {
             return null;
         }
-        replaces(name);
-        return config.hasPath("replay-filter") ? new SimulatedJournal(host.database(), system, name, config)
+        Host host = (Host) ActorHost.current();
+        if (runsItself(host, system, name, config.atPath(name))) {
+            return null;
+        }
+        return isJournal
+                ? new SimulatedJournal(host.database(), system, name, config)
                 : new SimulatedSnapshots(host.database(), system, name, config);
     }
 
@@ -51,12 +56,17 @@ public final class DatabaseAdvice {
      */
     public static Object provider(Object registry, String name, Config overrides) {
         ExtendedActorSystem system = Internals.read(registry, ExtendedActorSystem.class);
-        if (!(ActorHost.current() instanceof Host host) || runsItself(host, system, name, overrides)) {
+        boolean isStateStore = registry instanceof DurableStateStoreRegistry;
+        // Queries follow the journal, whose events they read.
+        if (!replaces(isStateStore ? Replacement.STATE_STORE : Replacement.JOURNAL)) {
             return null;
         }
-        replaces(name);
-        if (registry instanceof DurableStateStoreRegistry) {
-            return new SimulatedStates(host.database(), system);
+        Host host = (Host) ActorHost.current();
+        if (runsItself(host, system, name, overrides)) {
+            return null;
+        }
+        if (isStateStore) {
+            return new SimulatedStates(host.database(), system, name);
         }
         return ReadJournals.provider(host.database(), system, overrides.withFallback(system.settings().config()), name);
     }
@@ -66,14 +76,22 @@ public final class DatabaseAdvice {
         return ActorHost.current() instanceof Host host ? host.database().readJournals().get(readJournal) : null;
     }
 
-    public static Object lease(Object settings) {
-        LeaseSettings lease = (LeaseSettings) settings;
-        if (!(ActorHost.current() instanceof Host host)
-                || host.canRunPlugins() && ServerSettings.nameServer(lease.leaseConfig())) {
+    /** Returns the simulated lease that a {@code LeaseProvider} hands out. */
+    public static Object lease(Object provider, Object settings) {
+        if (!replaces(Replacement.LEASE)) {
             return null;
         }
-        replaces("the lease");
-        return new SimulatedLease(host.database(), lease);
+        Host host = (Host) ActorHost.current();
+        LeaseSettings lease = (LeaseSettings) settings;
+        if (host.canRunPlugins() && ServerSettings.nameServer(lease.leaseConfig())) {
+            return null;
+        }
+        return new SimulatedLease(host.database(), Internals.read(provider, ExtendedActorSystem.class), lease);
+    }
+
+    /** Returns true if a persistent actor must not start the timer that limits its recovery. */
+    public static boolean skipsRecoveryTimeout() {
+        return replaces(Replacement.JOURNAL);
     }
 
     /** Called before a typed persistent actor handles a command. */
@@ -127,10 +145,9 @@ public final class DatabaseAdvice {
                 || value.contains("postgres") && ActorHost.current().jvm().port().servers().containsKey("postgresql");
     }
 
-    /** Tells the user that a plugin is not tested, unless the plugin is only a placeholder. */
-    private static void replaces(String plugin) {
-        if (!plugin.contains("inmem") && !plugin.contains("no-snapshot") && !plugin.startsWith("heddle")) {
-            ActorHost.current().jvm().port().remark(new Remark(Remark.Topic.REPLACED, plugin));
-        }
+    /** Returns true if the calling code has a simulated database, and the replacement is not turned off. */
+    private static boolean replaces(Replacement replacement) {
+        ActorHost host = ActorHost.current();
+        return host instanceof Host && host.jvm().port().replaces(replacement);
     }
 }

@@ -4,11 +4,15 @@ import com.typesafe.config.Config;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.harness.invariant.LostMessage;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.EnvironmentTimer;
 import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.system.journal.Database;
@@ -16,13 +20,15 @@ import dev.heddle.system.journal.StoredEvent;
 import dev.heddle.system.service.ServiceExchange;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** The requests from persistent actors to the simulated database. */
+/** The requests from persistent actors and leases to the simulated database. */
 public final class DatabaseCalls {
     /** The suffix of the endpoint from which the database replies to an actor, as in {@code cart/journal}. */
     private static final String JOURNAL = "/journal";
@@ -32,7 +38,9 @@ public final class DatabaseCalls {
     private final Database database;
     private final Map<Object, Queries> readJournals = new IdentityHashMap<>();
     /** The changes that are in flight to the database. */
-    private final List<Write> pending = new ArrayList<>();
+    private final List<Exchange> writes = new ArrayList<>();
+    /** The circuit breakers, by node and then by plugin. */
+    private final Map<String, Map<String, SimulatedBreaker>> breakers = new HashMap<>();
 
     public DatabaseCalls(ActorHost host, Database database) {
         this.host = host;
@@ -40,7 +48,100 @@ public final class DatabaseCalls {
         this.database = database;
     }
 
-    private record Write(Endpoint actor, String text, Runnable arrives, Activity.Handler handler) {}
+    /** A request on its way. It ends exactly once: with its result, with a failure, or with a timeout. */
+    private final class Exchange {
+        private final Endpoint actor = SimulatedThread.currentOwner();
+        private final Activity.Handler handler = Activity.current().handler();
+        private final DatabaseRequest request;
+        private final SimulatedBreaker breaker;
+        private final Optional<Throwable> refusal;
+        private Optional<PluginTimer> timeout = Optional.empty();
+        private boolean ended;
+
+        Exchange(DatabaseRequest request, SimulatedBreaker breaker) {
+            this.request = request;
+            this.breaker = breaker;
+            refusal = begin(breaker);
+        }
+
+        void send() {
+            Endpoint journal = replyingEndpoint();
+            SimulatedProcess process = host.process(actor.node());
+            ServiceExchange step = new ServiceExchange(process, journal, host.texts().normalize(request.text()), () -> {
+                Activity.current().beginHandler();
+                arrive();
+            }, this::fail);
+            if (refusal.isPresent()) {
+                port.submit(step);
+                return;
+            }
+            step.delayedBy(Optional.of(request.peer())).submit(
+                    sent -> port.calls().add(actor.node(), null, CallPurpose.of(request.text())).requestedBy(sent));
+            if (isTimeSimulated() && breaker.callTimeoutNanos() != SimulatedBreaker.NO_TIMEOUT) {
+                long deadlineNanos = nowNanos() + breaker.callTimeoutNanos();
+                timeout = Optional.of(new PluginTimer(PluginTimer.Kind.TIMEOUT, journal, deadlineNanos,
+                        () -> process.run(journal, this::timeOut)));
+                timeout.ifPresent(port::arm);
+            }
+        }
+
+        /** Returns a separate endpoint, so that replies can overtake messages that the actor sends to itself. */
+        private Endpoint replyingEndpoint() {
+            // A lease sends its renewals from that endpoint, whose name must not grow with each of them.
+            boolean isSeparate = request.peer().equals(SimulatedLease.PEER) && actor.name().endsWith(JOURNAL);
+            return isSeparate ? actor : port.endpoint(actor.node(), actor.name() + JOURNAL);
+        }
+
+        void arrive() {
+            if (refusal.isPresent()) {
+                fail(refusal.get());
+            } else if (!ended) {
+                end();
+                breaker.succeeded();
+                request.work().get().run();
+            }
+        }
+
+        private void fail(Throwable cause) {
+            if (ended) {
+                return;
+            }
+            if (writes.contains(this)) {
+                reportLost();
+            }
+            end();
+            if (refusal.isPresent()) {
+                StepNotes.note(Note.Kind.LOSS, () -> Clause.of("fails, because the circuit breaker is open"));
+            } else {
+                breaker.failed(nowNanos());
+            }
+            request.fails().accept(cause);
+        }
+
+        /** Carries the request out, as a server does whose reply is late. A lost call covers the opposite outcome. */
+        private void timeOut() {
+            end();
+            breaker.failed(nowNanos());
+            request.work().get();
+            StepNotes.note(Note.Kind.LOSS, () -> Clause.of("gives up on %s, which takes effect all the same",
+                    host.texts().normalize(request.text())));
+            request.fails().accept(new TimeoutException("Circuit Breaker Timed out."));
+        }
+
+        private void end() {
+            ended = true;
+            writes.remove(this);
+            timeout.ifPresent(port::cancel);
+        }
+
+        void reportLost() {
+            Endpoint client = handler.client();
+            if (client != null) {
+                port.lost(new LostMessage(actor.node().name(), client.name(), request.text(),
+                        LostMessage.Reason.REPLIED_EARLY));
+            }
+        }
+    }
 
     /** Returns the database of the current execution. */
     public Database database() {
@@ -57,59 +158,94 @@ public final class DatabaseCalls {
         return port.nowNanos();
     }
 
+    /** Returns the process of the node whose code is running. */
+    SimulatedProcess process() {
+        Endpoint running = SimulatedThread.currentOwner();
+        return running == null ? SimulatedProcess.current() : host.process(running.node());
+    }
+
+    boolean isTimeSimulated() {
+        return port.isTimeSimulated();
+    }
+
+    /** Records that a replacement is used. A plugin outlives an execution, so its creation would not show that. */
+    void uses(Remark replacement) {
+        port.remark(replacement);
+    }
+
+    /** Records that a lost lease stops its owner, such as a shard, with the requests that the owner is handling. */
+    void ownerMustStop() {
+        port.excuses().libraryStopsActorOn(process().node());
+    }
+
+    /** Returns the running node's circuit breaker for a journal or a snapshot store. */
+    SimulatedBreaker breaker(String plugin, Config settings) {
+        return breakers.computeIfAbsent(node(), node -> new HashMap<>())
+                .computeIfAbsent(plugin, name -> SimulatedBreaker.of(settings));
+    }
+
+    /** Lets a breaker judge a call. In asynchronous time it refuses nothing, as its timeouts have no meaning there. */
+    private Optional<Throwable> begin(SimulatedBreaker breaker) {
+        return isTimeSimulated() ? breaker.begin(nowNanos()) : Optional.empty();
+    }
+
+    /** Passes a read, which takes no time, through a breaker. Returns the exception if the breaker refuses it. */
+    Optional<Throwable> read(SimulatedBreaker breaker) {
+        Optional<Throwable> refusal = begin(breaker);
+        if (refusal.isEmpty()) {
+            breaker.succeeded();
+        }
+        return refusal;
+    }
+
+    /** Sends a request without a time limit; see {@link #request(DatabaseRequest, SimulatedBreaker)}. */
+    void request(String text, Runnable arrives, Consumer<Throwable> fails) {
+        request(new DatabaseRequest(text, () -> arrives, fails),
+                SimulatedBreaker.neverOpen(SimulatedBreaker.NO_TIMEOUT));
+    }
+
     /**
      * Sends a request from the running actor to the database. It arrives as a separate event, and is lost if the node
      * crashes first.
-     *
-     * @param text the request's text in schedules
-     * @param fails called instead of {@code arrives} if the request fails
      */
-    void request(String text, Runnable arrives, Consumer<Throwable> fails) {
-        Endpoint actor = SimulatedThread.currentOwner();
-        if (actor == null) {
-            arrives.run();
+    void request(DatabaseRequest request, SimulatedBreaker breaker) {
+        if (SimulatedThread.currentOwner() == null) {
+            request.work().get().run();
             return;
         }
-        // Use a separate endpoint, so that replies can overtake messages that the actor sends to itself.
-        Endpoint journal = port.endpoint(actor.node(), actor.name() + JOURNAL);
-        new ServiceExchange(host.process(actor.node()), journal, host.texts().normalize(text), () -> {
-            Activity.current().beginHandler();
-            arrives.run();
-        }, fails).delayedBy(Optional.of("journal"))
-                .submit(step -> port.calls().add(actor.node(), null, CallPurpose.of(text)).requestedBy(step));
+        new Exchange(request, breaker).send();
     }
 
     /**
-     * Sends a request that stores a change; see {@link #request}. If the change is lost after the running handler has
-     * replied to a client, {@code replies-are-durable} is violated.
+     * Sends a request that stores a change. If the change is lost after the running handler has replied to a client,
+     * {@code replies-are-durable} is violated.
      */
-    void persist(String text, Runnable arrives, Consumer<Throwable> fails) {
-        Endpoint actor = SimulatedThread.currentOwner();
-        if (actor == null) {
-            arrives.run();
+    void persist(DatabaseRequest request, SimulatedBreaker breaker) {
+        if (SimulatedThread.currentOwner() == null) {
+            request.work().get().run();
             return;
         }
-        Write write = new Write(actor, text, arrives, Activity.current().handler());
-        pending.add(write);
+        Exchange write = new Exchange(request, breaker);
+        writes.add(write);
         port.persists();
-        request(text, () -> complete(write), cause -> {
-            if (pending.remove(write)) {
-                reportLost(write);
-                fails.accept(cause);
-            }
-        });
-    }
-
-    private void complete(Write write) {
-        if (pending.remove(write)) {
-            write.arrives().run();
-        }
+        write.send();
     }
 
     /** Completes the writes that the running actor sent before it restarted. */
     void completeWrites() {
         Endpoint actor = SimulatedThread.currentOwner();
-        List.copyOf(pending).stream().filter(write -> write.actor() == actor).forEach(this::complete);
+        List.copyOf(writes).stream().filter(write -> write.actor == actor).forEach(Exchange::arrive);
+    }
+
+    /** Runs code on the running endpoint after an interval. Asynchronous time has no heartbeats. */
+    void afterHeartbeatInterval(long intervalNanos, Runnable heartbeat) {
+        Endpoint running = SimulatedThread.currentOwner();
+        if (running == null || !isTimeSimulated()) {
+            return;
+        }
+        SimulatedProcess process = process();
+        port.arm(new PluginTimer(PluginTimer.Kind.HEARTBEAT, running, nowNanos() + intervalNanos,
+                () -> process.run(running, heartbeat)));
     }
 
     /** Runs code as the running actor, at the first multiple of an interval after the next event is stored. */
@@ -150,26 +286,16 @@ public final class DatabaseCalls {
 
     /** Removes the changes that a crashed node has not stored. */
     public void crashed(Node node) {
-        database.crashed(node.name(), nowNanos());
-        if (pending.isEmpty()) {
-            return;
-        }
-        List<Write> lost = pending.stream().filter(write -> write.actor().node() == node).toList();
-        pending.removeAll(lost);
-        lost.forEach(this::reportLost);
-    }
-
-    private void reportLost(Write write) {
-        Endpoint client = write.handler().client();
-        if (client != null) {
-            port.lost(new LostMessage(write.actor().node().name(), client.name(), write.text(),
-                    LostMessage.Reason.REPLIED_EARLY));
-        }
+        breakers.remove(node.name());
+        List<Exchange> lost = writes.stream().filter(write -> write.actor.node() == node).toList();
+        writes.removeAll(lost);
+        lost.forEach(Exchange::reportLost);
     }
 
     /** Clears the state of the last execution. */
     public void reset() {
         database.clear();
-        pending.clear();
+        writes.clear();
+        breakers.clear();
     }
 }

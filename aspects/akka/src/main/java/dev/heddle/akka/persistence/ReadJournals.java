@@ -36,7 +36,7 @@ final class ReadJournals {
      * @param name the path of the plugin's settings in {@code config}
      */
     static Object provider(DatabaseCalls database, ExtendedActorSystem system, Config config, String name) {
-        SimulatedQueries queries = new SimulatedQueries(database, system, config.getConfig(name));
+        SimulatedQueries queries = new SimulatedQueries(database, system, config, name);
         Class<?> plugin = load(config.getConfig(name).getString("class"));
         Object forScala = journal(plugin, "scaladsl", queries);
         Object forJava = journal(plugin, "javadsl", queries);

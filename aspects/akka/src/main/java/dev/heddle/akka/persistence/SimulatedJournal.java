@@ -27,6 +27,8 @@ import com.typesafe.config.Config;
 import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.internal.Payloads;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.schedule.event.TaskKind;
 import dev.heddle.harness.support.text.ObjectText;
 import dev.heddle.jvm.machine.ClockCalls;
@@ -36,12 +38,14 @@ import dev.heddle.system.journal.StoredObject;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A journal that keeps events in the simulated database. It implements Akka's journal protocol.
+ * A journal that keeps events in the simulated database. It implements Akka's journal protocol, and has its circuit
+ * breaker.
  *
  * <p>Writes are events in the execution. An actor recovers in one step, because it handles no other messages until
  * then.
@@ -52,6 +56,8 @@ final class SimulatedJournal extends AddressRef {
     private final transient DatabaseCalls database;
     private final transient ExtendedActorSystem system;
     private final transient Config config;
+    private final transient Remark used;
+    private final String name;
     private final boolean keepsReferences;
 
     SimulatedJournal(DatabaseCalls database, ExtendedActorSystem system, String name, Config config) {
@@ -59,32 +65,39 @@ final class SimulatedJournal extends AddressRef {
         this.database = database;
         this.system = system;
         this.config = config;
+        this.name = name;
+        used = Remark.ofUsed(Replacement.JOURNAL, name);
         keepsReferences = config.getString("class").endsWith(".InmemJournal")
                 && !(config.hasPath("test-serialization") && config.getBoolean("test-serialization"));
     }
 
     @Override
     public void $bang(Object message, ActorRef sender) {
+        database.uses(used);
         if (message instanceof WriteMessages batch) {
             List<PersistentEnvelope> writes = Conversions.list(batch.messages());
-            Runnable arrives = () -> write(batch, writes);
             Consumer<Throwable> fails = cause -> fail(batch, writes, cause);
             if (writes.stream().anyMatch(AtomicWrite.class::isInstance)) {
-                database.persist(TaskKind.PERSIST.label(text(writes)), arrives, fails);
+                String text = TaskKind.PERSIST.label(text(writes));
+                database.persist(new DatabaseRequest(text, () -> write(batch, writes), fails), breaker());
             } else {
-                database.request("defer", arrives, fails);
+                database.request("defer", () -> write(batch, writes).run(), fails);
             }
         } else if (message instanceof ReplayMessages request) {
             replay(request);
         } else if (message instanceof DeleteMessagesTo request) {
             long last = request.toSequenceNr();
-            database.request("delete events to " + last, () -> {
+            database.request(new DatabaseRequest("delete events to " + last, () -> {
                 entity(request.persistenceId()).events.headMap(last, true).clear();
-                request.persistentActor().tell(new DeleteMessagesSuccess(last), this);
-            }, cause -> request.persistentActor().tell(new DeleteMessagesFailure(cause, last), this));
+                return () -> request.persistentActor().tell(new DeleteMessagesSuccess(last), this);
+            }, cause -> request.persistentActor().tell(new DeleteMessagesFailure(cause, last), this)), breaker());
         } else {
             throw DatabaseCalls.unknown("journal", message.getClass().getName());
         }
+    }
+
+    private SimulatedBreaker breaker() {
+        return database.breaker(name, config);
     }
 
     private static String text(List<PersistentEnvelope> writes) {
@@ -95,23 +108,25 @@ final class SimulatedJournal extends AddressRef {
         return ObjectText.of(payloads.size() == 1 ? payloads.get(0) : payloads);
     }
 
-    private void write(WriteMessages batch, List<PersistentEnvelope> writes) {
+    /** Stores the events of a batch, and returns the code that replies. */
+    private Runnable write(WriteMessages batch, List<PersistentEnvelope> writes) {
         for (PersistentEnvelope write : writes) {
             for (PersistentRepr event : events(write)) {
                 if (entity(event.persistenceId()).events.containsKey(event.sequenceNr())) {
-                    fail(batch, writes, new IllegalStateException("event " + event.sequenceNr() + " of "
+                    return () -> fail(batch, writes, new IllegalStateException("event " + event.sequenceNr() + " of "
                             + event.persistenceId() + " already exists; another actor wrote it"));
-                    return;
                 }
             }
         }
-        batch.persistentActor().tell(WriteMessagesSuccessful$.MODULE$, this);
+        List<Runnable> replies = new ArrayList<>();
+        replies.add(() -> batch.persistentActor().tell(WriteMessagesSuccessful$.MODULE$, this));
         for (PersistentEnvelope write : writes) {
             Exception rejected = save(events(write));
-            answer(batch, write, event -> rejected == null
+            replies.add(() -> answer(batch, write, event -> rejected == null
                     ? new WriteMessageSuccess(event, batch.actorInstanceId())
-                    : new WriteMessageRejected(event, rejected, batch.actorInstanceId()));
+                    : new WriteMessageRejected(event, rejected, batch.actorInstanceId())));
         }
+        return () -> replies.forEach(Runnable::run);
     }
 
     private void fail(WriteMessages batch, List<PersistentEnvelope> writes, Throwable cause) {
@@ -175,6 +190,11 @@ final class SimulatedJournal extends AddressRef {
     private void replay(ReplayMessages request) {
         database.completeWrites();
         ActorRef actor = request.persistentActor();
+        Optional<Throwable> refusal = database.read(breaker());
+        if (refusal.isPresent()) {
+            actor.tell(new ReplayMessagesFailure(refusal.get()), this);
+            return;
+        }
         Entity entity = entity(request.persistenceId());
         try {
             entity.events.tailMap(request.fromSequenceNr(), true).values().stream()

@@ -12,6 +12,8 @@ import akka.stream.javadsl.Source;
 import com.typesafe.config.Config;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.persistence.EventSource.Selection;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.system.journal.StoredEvent;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -38,16 +40,19 @@ final class SimulatedQueries implements Queries {
     private final DatabaseCalls database;
     private final ExtendedActorSystem system;
     private final Config config;
+    private final Remark used;
 
-    /** @param config the settings of the read journal */
-    SimulatedQueries(DatabaseCalls database, ExtendedActorSystem system, Config config) {
+    /** @param name the path of the read journal's settings in {@code all} */
+    SimulatedQueries(DatabaseCalls database, ExtendedActorSystem system, Config all, String name) {
         this.database = database;
         this.system = system;
-        this.config = config;
+        config = all.getConfig(name);
+        used = Remark.ofUsed(Replacement.JOURNAL, name);
     }
 
     @Override
     public Object answer(Method method, Object[] arguments) {
+        database.uses(used);
         List<Object> values = arguments == null ? List.of() : Arrays.asList(arguments);
         String name = method.getName();
         boolean current = name.startsWith(CURRENT);

@@ -21,16 +21,20 @@ import com.typesafe.config.Config;
 import dev.heddle.akka.actor.ExplanationAdvice;
 import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.akka.internal.Payloads;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.jvm.machine.ClockCalls;
 import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.journal.StoredSnapshot;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import scala.Option;
 
 /**
- * A snapshot store that keeps snapshots in the simulated database. It implements Akka's protocol.
+ * A snapshot store that keeps snapshots in the simulated database. It implements Akka's protocol, and has its
+ * circuit breaker.
  *
  * <p>As in real stores, a snapshot is serialized when the request arrives, so it contains changes that its actor makes
  * in the meantime.
@@ -41,6 +45,8 @@ final class SimulatedSnapshots extends AddressRef {
     private final transient DatabaseCalls database;
     private final transient ExtendedActorSystem system;
     private final transient Config config;
+    private final transient Remark used;
+    private final String name;
     /** False if the application has not configured a store. */
     private final boolean present;
 
@@ -49,11 +55,16 @@ final class SimulatedSnapshots extends AddressRef {
         this.database = database;
         this.system = system;
         this.config = config;
+        this.name = name;
+        used = Remark.ofUsed(Replacement.SNAPSHOT_STORE, name);
         present = !config.getString("class").endsWith(".NoSnapshotStore");
     }
 
     @Override
     public void $bang(Object message, ActorRef sender) {
+        if (present) {
+            database.uses(used);
+        }
         if (message instanceof LoadSnapshot request) {
             sender.tell(load(request), this);
         } else if (message instanceof SaveSnapshot request) {
@@ -95,14 +106,18 @@ final class SimulatedSnapshots extends AddressRef {
     }
 
     private SelectedSnapshot read(StoredSnapshot snapshot) {
-        Supplier<String> name = () -> "snapshot " + snapshot.sequenceNr() + " of " + snapshot.persistenceId();
+        Supplier<String> label = () -> "snapshot " + snapshot.sequenceNr() + " of " + snapshot.persistenceId();
         SnapshotMetadata metadata = StoredEvents.HAS_METADATA && snapshot.replica() != null
-                ? metadata(snapshot).withMetadata(Payloads.read(system, snapshot.replica(), name))
+                ? metadata(snapshot).withMetadata(Payloads.read(system, snapshot.replica(), label))
                 : metadata(snapshot);
-        return new SelectedSnapshot(metadata, Payloads.read(system, snapshot.state(), name));
+        return new SelectedSnapshot(metadata, Payloads.read(system, snapshot.state(), label));
     }
 
     private Object load(LoadSnapshot request) {
+        Optional<Throwable> refusal = database.read(database.breaker(name, config));
+        if (refusal.isPresent()) {
+            return new LoadSnapshotFailed(refusal.get());
+        }
         SnapshotSelectionCriteria criteria = request.criteria().limit(request.toSequenceNr());
         try {
             Option<SelectedSnapshot> newest = Option.apply(null);
@@ -120,18 +135,21 @@ final class SimulatedSnapshots extends AddressRef {
     }
 
     private void request(String text, ActorRef sender, Supplier<Object> request, Function<Throwable, Object> failure) {
-        database.request(text, () -> {
-            Object answer;
-            try {
-                if (!present) {
-                    throw new IllegalStateException("no snapshot store is configured");
-                }
-                answer = request.get();
-            } catch (Exception e) {
-                answer = failure.apply(e);
-            }
-            sender.tell(answer, this);
-        }, cause -> sender.tell(failure.apply(cause), this));
+        database.request(new DatabaseRequest(text, () -> {
+            Object answer = carryOut(request, failure);
+            return () -> sender.tell(answer, this);
+        }, cause -> sender.tell(failure.apply(cause), this)), database.breaker(name, config));
+    }
+
+    private Object carryOut(Supplier<Object> request, Function<Throwable, Object> failure) {
+        if (!present) {
+            return failure.apply(new IllegalStateException("no snapshot store is configured"));
+        }
+        try {
+            return request.get();
+        } catch (Exception e) {
+            return failure.apply(e);
+        }
     }
 
     private NavigableMap<Long, StoredSnapshot> snapshots(String persistenceId) {

@@ -8,6 +8,8 @@ import akka.persistence.state.scaladsl.DurableStateUpdateStore;
 import akka.persistence.state.scaladsl.GetObjectResult;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.internal.Payloads;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.schedule.event.TaskKind;
 import dev.heddle.harness.support.text.ObjectText;
 import dev.heddle.system.journal.Database.Entity;
@@ -24,14 +26,17 @@ import scala.util.Try;
 final class SimulatedStates implements DurableStateUpdateStore<Object>, DurableStateStoreProvider {
     private final DatabaseCalls database;
     private final ExtendedActorSystem system;
+    private final Remark used;
 
-    SimulatedStates(DatabaseCalls database, ExtendedActorSystem system) {
+    SimulatedStates(DatabaseCalls database, ExtendedActorSystem system, String name) {
         this.database = database;
         this.system = system;
+        used = Remark.ofUsed(Replacement.STATE_STORE, name);
     }
 
     @Override
     public Future<GetObjectResult<Object>> getObject(String persistenceId) {
+        database.uses(used);
         database.completeWrites();
         Entity entity = database.database().entity(persistenceId);
         return Promise$.MODULE$.<GetObjectResult<Object>>fromTry(Try.apply(() -> new GetObjectResult<>(
@@ -60,7 +65,7 @@ final class SimulatedStates implements DurableStateUpdateStore<Object>, DurableS
 
     private Future<Done> update(String text, String persistenceId, long revision, Supplier<StoredObject> content) {
         Promise<Done> answer = Promise$.MODULE$.apply();
-        database.persist(text, () -> answer.complete(Try.apply(() -> {
+        Runnable arrives = () -> answer.complete(Try.apply(() -> {
             Entity entity = database.database().entity(persistenceId);
             if (revision != entity.revision + 1) {
                 throw new IllegalStateException("revision " + revision + " of " + persistenceId + " follows revision "
@@ -69,7 +74,10 @@ final class SimulatedStates implements DurableStateUpdateStore<Object>, DurableS
             entity.state = content.get();
             entity.revision = revision;
             return Done.getInstance();
-        })), answer::failure);
+        }));
+        // Akka has no circuit breaker for durable state.
+        database.persist(new DatabaseRequest(text, () -> arrives, answer::failure),
+                SimulatedBreaker.neverOpen(SimulatedBreaker.NO_TIMEOUT));
         return answer.future();
     }
 

@@ -1,7 +1,8 @@
 package dev.heddle.akka.process;
 
 import com.typesafe.config.Config;
-import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.schedule.Replacement;
+import dev.heddle.harness.world.World;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.process.Deployment;
 import dev.heddle.system.process.ProcessHost;
@@ -14,11 +15,14 @@ public final class ActorDeployment implements Deployment {
     private final List<NodeConfigs> configsByNode;
 
     /** @param overrides the settings that override the application's */
-    public ActorDeployment(Definition definition, Config overrides, List<Node> nodes) {
+    public ActorDeployment(Definition definition, Config overrides, World world) {
         this.definition = definition;
-        configsByNode = nodes.stream()
+        Config ofApplication = world.port().replaces(Replacement.DURABLE_DATA)
+                ? ScenarioSettings.withDurableStore(overrides)
+                : overrides;
+        configsByNode = world.nodes().stream()
                 .map(node -> new NodeConfigs(node,
-                        node.isService() || node.isClient() ? ScenarioSettings.ofService() : overrides))
+                        node.isService() || node.isClient() ? ScenarioSettings.ofService() : ofApplication))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package dev.heddle.akka.process;
 import akka.actor.Actor;
 import akka.actor.ActorCell;
 import akka.actor.ActorRef;
+import akka.actor.ActorSystem;
 import akka.actor.ActorSystemImpl;
 import akka.actor.Address;
 import akka.actor.CoordinatedShutdown;
@@ -19,8 +20,10 @@ import dev.heddle.akka.internal.Payloads;
 import dev.heddle.akka.persistence.DatabaseAdvice;
 import dev.heddle.akka.persistence.DatabaseCalls;
 import dev.heddle.akka.persistence.ServerSettings;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.system.cluster.ActorProcess;
 import dev.heddle.system.cluster.ClusterEnvironment;
@@ -55,6 +58,7 @@ final class NodeHost extends RemotingHost
     private static final String TYPED_ACTOR = "akka.actor.typed.internal.adapter.ActorAdapter";
     private static final String SHARD = "akka.cluster.sharding.Shard";
     private static final String SINGLETON_MANAGER = "akka.cluster.singleton.ClusterSingletonManager";
+    private static final String SINGLETON_PROXY = "akka.cluster.singleton.ClusterSingletonProxy";
     private static final String REPLICATOR = "akka.cluster.ddata.Replicator";
     private static final String WRAPPERS = "akka.pattern.";
     private static final String USER = "/user/";
@@ -72,6 +76,8 @@ final class NodeHost extends RemotingHost
     private final DatabaseCalls database;
     /** The actors that the application started with {@code systemActorOf}. */
     private final Set<ActorRef> started = new HashSet<>();
+    /** The actor systems for which Heddle does the work of Cluster Bootstrap. */
+    private final List<ActorSystem> bootstrapped = new ArrayList<>();
     /** The application's running actors. */
     private final List<Running> actors = new ArrayList<>();
     /** The last decision of the split-brain resolver, or null. */
@@ -121,16 +127,39 @@ final class NodeHost extends RemotingHost
             port.contacts().joinsCluster(node());
             recorders.add(new MemberRecorder(own, node(), environment.history(), other -> nameAt(other.toString())));
         }
-        if (own == systems.clustered() && simulatesDiscovery(own.settings().config())) {
-            environment.discover(this);
+        if (definition.spec.launcher != null && replacesBootstrap(own.settings().config())) {
+            bootstrapped.add(own);
+        }
+        if (bootstrapped.contains(own)) {
+            discover();
         }
     }
 
-    /** Returns true if Heddle finds the other nodes for an actor system, in place of Cluster Bootstrap. */
-    boolean simulatesDiscovery(Config config) {
+    /** Looks for the other nodes in place of Cluster Bootstrap. Returns false if Cluster Bootstrap itself must run. */
+    boolean tryBootstrap(ActorSystem own) {
+        if (!replacesBootstrap(own.settings().config())) {
+            return false;
+        }
+        if (bootstrapped.contains(own)) {
+            return true;
+        }
+        bootstrapped.add(own);
+        // An extension may start before its actor system has been reported as created.
+        if (own == systems.clustered()) {
+            discover();
+        }
+        return true;
+    }
+
+    private boolean replacesBootstrap(Config config) {
         RemotingSettings settings = new RemotingSettings(config);
-        return environment.isMember(node()) && settings.isClustered() && settings.seedNodes().isEmpty()
-                && !ServerSettings.discoverByServer(config);
+        return port.replaces(Replacement.BOOTSTRAP) && environment.isMember(node()) && settings.isClustered()
+                && settings.seedNodes().isEmpty() && !ServerSettings.discoverByServer(config);
+    }
+
+    private void discover() {
+        port.remark(Remark.ofUsed(Replacement.BOOTSTRAP));
+        environment.discover(this);
     }
 
     /** Returns the recorder of the latest clustered system, if there is one. */
@@ -154,14 +183,8 @@ final class NodeHost extends RemotingHost
 
     @Override
     public Map<String, StoredObject> durableData(String store) {
+        port.remark(Remark.ofUsed(Replacement.DURABLE_DATA));
         return environment.durableData(node(), store);
-    }
-
-    @Override
-    Object connect(Object system, Object provider) {
-        return definition.spec.realRemoting
-                ? null
-                : super.connect(system, provider);
     }
 
     @Override
@@ -280,6 +303,8 @@ final class NodeHost extends RemotingHost
         UniqueActor unique = uniqueActor(type, parentType, path);
         if (unique != null) {
             recorder().ifPresent(recorder -> recorder.started(unique.kind(), cell, parent));
+        } else if (type.equals(SINGLETON_PROXY)) {
+            recorder().ifPresent(recorder -> recorder.proxyStarted(cell));
         }
         boolean application = type.equals(TYPED_ACTOR)
                 ? unique != null || isStartedByApplication(cell, parent, path)

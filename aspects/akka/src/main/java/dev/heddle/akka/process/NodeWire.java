@@ -7,6 +7,7 @@ import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.text.Texts;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.EnvironmentTimer;
@@ -72,7 +73,7 @@ final class NodeWire implements ProcessWire {
             wire = at(address);
             wire.early.addAll(kept);
         }
-        port.remark(new Remark(Remark.Topic.REPLACED, "the remoting transport"));
+        port.remark(Remark.ofUsed(Replacement.REMOTING));
         wire.settings = settings;
         wire.transport = new SimulatedTransport(system, (RemoteActorRefProvider) provider, wire);
         return wire.transport;

@@ -6,10 +6,10 @@ import akka.actor.Address;
 import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.UniqueAddress;
 import com.typesafe.config.Config;
+import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.cluster.ConfigResults;
 import dev.heddle.akka.cluster.MemberRecorder;
-import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.system.reflection.Internals;
 import java.lang.reflect.Field;
@@ -35,17 +35,12 @@ public final class ProcessAdvice {
         }
     }
 
-    /** Returns true if a Cluster Bootstrap extension must not start, because Heddle forms the cluster. */
-    public static boolean replacesBootstrap(Object extension) {
-        // The extension may start before its actor system has been reported as created.
+    /** Starts Heddle's replacement for a Cluster Bootstrap extension. Returns false if the extension must start. */
+    public static boolean tryBootstrap(Object extension) {
         Field system = Stream.of(extension.getClass().getDeclaredFields())
                 .filter(field -> ActorSystem.class.isAssignableFrom(field.getType())).findFirst().orElseThrow();
-        Config config = ((ActorSystem) Internals.read(extension, system.getName())).settings().config();
-        boolean replaced = NodeHost.running() != null && NodeHost.running().simulatesDiscovery(config);
-        if (replaced) {
-            NodeHost.running().jvm().port().remark(new Remark(Remark.Topic.REPLACED, "Cluster Bootstrap"));
-        }
-        return replaced;
+        NodeHost host = NodeHost.running();
+        return host != null && host.tryBootstrap((ActorSystem) Internals.read(extension, system.getName()));
     }
 
     /** Called when the split-brain resolver removes members from the cluster. */
@@ -61,6 +56,11 @@ public final class ProcessAdvice {
     /** Called before a member asks to join the cluster at an address, which may be its own. */
     public static void beforeJoin(Address address) {
         recorder().ifPresent(recorder -> recorder.joins(address));
+    }
+
+    /** Called before the running manager of a singleton asks for its lease. */
+    public static void beforeSingletonLease() {
+        recorder().ifPresent(recorder -> recorder.asksForLease(Activity.current().actor().cell()));
     }
 
     /** Called before the cluster extension stops. */

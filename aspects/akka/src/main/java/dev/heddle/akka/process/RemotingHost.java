@@ -4,6 +4,7 @@ import akka.actor.ActorSystemImpl;
 import akka.actor.ExtendedActorSystem;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.internal.Conversions;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.jvm.SimulatedProcess;
 import java.util.List;
@@ -33,8 +34,8 @@ abstract class RemotingHost extends ActorHost {
         return process;
     }
 
-    /** Returns the transport of an actor system that is starting. */
+    /** Returns the transport of an actor system that is starting, or null if the system keeps its own. */
     Object connect(Object system, Object provider) {
-        return wire.connect((ExtendedActorSystem) system, provider);
+        return port.replaces(Replacement.REMOTING) ? wire.connect((ExtendedActorSystem) system, provider) : null;
     }
 }

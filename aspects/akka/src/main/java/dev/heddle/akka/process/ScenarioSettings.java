@@ -38,10 +38,16 @@ public final class ScenarioSettings {
             akka {
               java-flight-recorder.enabled = off
               cluster.jmx.enabled = off
+              remote.artery.transport = tcp
+            }
+            """;
+
+    /** The settings that replace the store of durable distributed data. */
+    private static final String DURABLE_DATA = """
+            akka {
               cluster.distributed-data.durable.store-actor-class = dev.heddle.akka.cluster.SimulatedDurableStore
               cluster.sharding.distributed-data.durable.store-actor-class =
                 ${akka.cluster.distributed-data.durable.store-actor-class}
-              remote.artery.transport = tcp
             }
             """;
 
@@ -69,7 +75,12 @@ public final class ScenarioSettings {
 
     /** Returns the settings of a service's actor system, which is not part of the application. */
     static Config ofService() {
-        return ConfigFactory.parseString(QUIET + PROCESSES);
+        return ConfigFactory.parseString(QUIET + PROCESSES + DURABLE_DATA);
+    }
+
+    /** Returns the settings with the replacement for the store of durable distributed data. */
+    static Config withDurableStore(Config overrides) {
+        return ConfigFactory.parseString(DURABLE_DATA).withFallback(overrides);
     }
 
     private static Config own(ScenarioSpec scenario) {

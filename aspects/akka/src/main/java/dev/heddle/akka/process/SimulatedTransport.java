@@ -353,8 +353,8 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     public Future<Object> managementCommand(Object command) {
         if (settings.isTestMode()) {
             throw Carrier.refusal("used Artery's test mode, which the simulated transport does not support",
-                    "use Artery's TCP transport; in a test, enable test-mode in all actor systems; in a scenario, call"
-                            + " realRemoting()");
+                    "use Artery's TCP transport; in a test, enable test-mode in all actor systems; in a scenario, use"
+                            + " --real remoting");
         }
         return Future.successful(settings.isArtery());
     }

@@ -17,12 +17,15 @@ import dev.heddle.akka.actor.TypedActors;
 import dev.heddle.akka.internal.Payloads;
 import dev.heddle.akka.internal.PersistentActors;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.support.text.ObjectText;
+import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.disk.ProcessEnded;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.jvm.StaticState;
 import dev.heddle.system.journal.Database;
@@ -40,6 +43,8 @@ import java.util.Optional;
 /** The nodes of a scenario, in one actor system. Executions reuse that system if they leave no state behind. */
 public final class SharedSystem extends ScenarioSystem {
     private static final String NAME = "heddle";
+    private static final List<Replacement> NEEDED = List.of(Replacement.SCHEDULER, Replacement.LEASE,
+            Replacement.JOURNAL, Replacement.SNAPSHOT_STORE, Replacement.STATE_STORE);
 
     private final Config config;
     private final ClassLoader loader;
@@ -52,10 +57,22 @@ public final class SharedSystem extends ScenarioSystem {
 
     public SharedSystem(DefinedScenario scenario, Config config, World world) {
         super(scenario, world);
+        requireReplacements(world.port());
         this.config = config;
         loader = scenario.loader();
         open();
         renewStatics();
+    }
+
+    /** Rejects the real parts whose threads and actors would belong to no node, and outlive an execution. */
+    private static void requireReplacements(Port port) {
+        for (Replacement needed : NEEDED) {
+            if (!port.replaces(needed)) {
+                throw HookError.wrong("the scenario", "shares one actor system among its nodes, in which "
+                        + needed.part() + " must be replaced; remove --real " + needed.id()
+                        + ", or use Scenario.processes");
+            }
+        }
     }
 
     private void open() {

@@ -7,6 +7,8 @@ import com.typesafe.config.Config;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.text.Texts;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
@@ -30,6 +32,7 @@ import scala.runtime.BoxedUnit;
 public final class VirtualScheduler implements Scheduler, Closeable {
     /** The shortest delay with which a one-shot timer counts as a resource that can leak. */
     private static final long LEAKING_DELAY_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final Remark USED = Remark.ofUsed(Replacement.SCHEDULER);
 
     private final ActorHost host;
     private final Port port;
@@ -57,14 +60,18 @@ public final class VirtualScheduler implements Scheduler, Closeable {
     }
 
     /**
-     * Returns the scheduler for a new actor system, or null if the system is not under test or configures a custom
-     * scheduler.
+     * Returns the scheduler for a new actor system, or null if the system is not under test, configures a custom
+     * scheduler, or must run the real one.
      */
     public static Scheduler of(Config config) {
+        ActorHost host = ActorHost.current();
+        if (host == null || !host.jvm().port().replaces(Replacement.SCHEDULER)) {
+            return null;
+        }
         Config settings = config.getConfig("akka").getConfig("scheduler");
-        return ActorHost.current() == null || !settings.getString("implementation").endsWith("RevolverScheduler")
-                ? null
-                : new VirtualScheduler(ActorHost.current(), settings.getDuration("tick-duration").toNanos());
+        return settings.getString("implementation").endsWith("RevolverScheduler")
+                ? new VirtualScheduler(host, settings.getDuration("tick-duration").toNanos())
+                : null;
     }
 
     /** Sets the key that becomes the name of the next timer. */
@@ -117,7 +124,11 @@ public final class VirtualScheduler implements Scheduler, Closeable {
             throw new IllegalStateException("the scheduler was shut down");
         }
         Endpoint owner = SimulatedThread.currentOwner();
-        return owner == null ? null : new AkkaTimer.Plan(host.process(owner.node()), job, executor, isOpen);
+        if (owner == null) {
+            return null;
+        }
+        port.remark(USED);
+        return new AkkaTimer.Plan(host.process(owner.node()), job, executor, isOpen);
     }
 
     /** Rounds a delay up to whole ticks, as Akka does. */

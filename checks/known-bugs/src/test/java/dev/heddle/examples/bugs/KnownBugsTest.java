@@ -1,5 +1,6 @@
 package dev.heddle.examples.bugs;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,6 +52,12 @@ class KnownBugsTest {
         if (bug.unaffected() != null) {
             assertInstanceOf(Outcome.Passed.class, SEARCH.replay(bug.scenario(), bug.unaffected()));
         }
+    }
+
+    @Test
+    void aProxyThatMissesARegainedLeaseIsAKnownDefect() throws Exception {
+        Outcome.Violated end = assertInstanceOf(Outcome.Violated.class, SEARCH.replay("RegainedLease", KnownBug.NEW));
+        assertEquals("pekko-lease", end.violation().defect().orElseThrow().id());
     }
 
     @ParameterizedTest

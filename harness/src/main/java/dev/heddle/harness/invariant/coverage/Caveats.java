@@ -2,6 +2,7 @@ package dev.heddle.harness.invariant.coverage;
 
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Remark.Topic;
+import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.support.library.ProjectSettings;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
@@ -19,30 +20,40 @@ public record Caveats(Set<Remark> remarks) {
     private static final int MAX_NAMED = 3;
 
     /**
-     * Returns at most four lines, covering replaced components and blocked calls, preemption, properties, and the
-     * network.
+     * Returns a line for each replacement that was used, and at most four more: on containers and blocked calls,
+     * preemption, properties, and the network.
      */
     public List<String> notCovered() {
         return notCovered(Integer.MAX_VALUE);
     }
 
     private List<String> notCovered(int named) {
-        List<String> replaced =
-                Stream.of(Topic.SUBSTITUTED, Topic.REPLACED).flatMap(topic -> topic.textsIn(remarks).stream()).toList();
         List<String> outside = Stream.of(
-                clause("Heddle replaced %s", replaced, named),
+                clause("Heddle replaced %s", Topic.SUBSTITUTED.textsIn(remarks), named),
                 clause("Heddle blocked a call when the application %s",
                         Topic.BLOCKED_CALL.textsIn(remarks), Integer.MAX_VALUE))
                 .filter(clause -> !clause.isEmpty()).toList();
         List<String> unseen = new ArrayList<>(Topic.SOUGHT.textsIn(remarks));
         unseen.removeAll(Topic.SEEN.textsIn(remarks));
-        return Stream.of(String.join("; ", outside),
+        Stream<String> others = Stream.of(String.join("; ", outside),
                 clause("races within %s; to check them fully, add include=PACKAGE to " + ProjectSettings.RESOURCE,
                         Topic.NOT_PREEMPTED.textsIn(remarks), named),
                 clause("%s", unseen, named),
                 clause("on the network: %s; see docs/reference/network.md", NetworkBehavior.limits(remarks),
-                        Integer.MAX_VALUE))
-                .filter(line -> !line.isEmpty()).toList();
+                        Integer.MAX_VALUE));
+        Stream<String> replaced = Stream.of(Replacement.values()).map(replacement -> describe(replacement, named));
+        return Stream.concat(replaced, others).filter(line -> !line.isEmpty()).toList();
+    }
+
+    /** Returns an empty string if the replacement was not used. */
+    private String describe(Replacement replacement, int named) {
+        List<String> parts = Topic.REPLACED
+                .textsIn(remarks.stream().filter(remark -> remark.subject().equals(replacement.id())).toList());
+        if (parts.isEmpty()) {
+            return "";
+        }
+        return "Heddle replaced " + Excerpt.ofList(parts, named) + " (--real " + replacement.id()
+                + " turns this off); the replacement lacks " + replacement.lacks();
     }
 
     /** Returns a note if a replay used other versions of servers or the JDK than its schedule has recorded. */

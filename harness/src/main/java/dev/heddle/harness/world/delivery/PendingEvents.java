@@ -100,7 +100,7 @@ public final class PendingEvents {
 
     public void add(Timer timer) {
         timer.join(timer.owner().timers);
-        timer.ofApplication = context.ranApplication();
+        timer.ofApplication = context.ranApplication() && !timer.isInternal();
         boolean continuesApplicationTimer = context.handled() instanceof Timer earlier && earlier.startedByApplication;
         timer.startedByApplication = timer.ofApplication || continuesApplicationTimer;
         created(timer);

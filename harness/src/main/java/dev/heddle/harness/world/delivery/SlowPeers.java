@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The services that the application has called, and those of them that are slow for a while. A service is named after
- * its node, after the interface of a fake, or {@code journal}.
+ * its node, after the interface of a fake, or {@code journal} or {@code lease}.
  */
 public final class SlowPeers {
     private final LongSupplier clock;

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -30,6 +32,9 @@ public final class Backlogs {
 
     /** The number of threads that wait at each source location, for each process. */
     private final Map<Line, int[]> waitingThreads = new HashMap<>();
+
+    /** The number of items that each full queue has dropped, by the queue's name. */
+    private final SortedMap<String, Integer> dropped = new TreeMap<>();
 
     private boolean wanted;
 
@@ -78,6 +83,7 @@ public final class Backlogs {
         wanted = false;
         followed.clear();
         waitingThreads.clear();
+        dropped.clear();
     }
 
     /** Follows the backlogs for the rest of the execution. */
@@ -145,6 +151,18 @@ public final class Backlogs {
         count[0]++;
         add(node, new Source(count, () -> count[0], () -> label), () -> "");
         return () -> count[0]--;
+    }
+
+    /** Reports that a full queue drops an item. */
+    public void dropFrom(String queue) {
+        if (wanted) {
+            dropped.merge(queue, 1, Integer::sum);
+        }
+    }
+
+    /** Returns the number of items that each full queue has dropped, by the queue's name. */
+    public SortedMap<String, Integer> dropped() {
+        return new TreeMap<>(dropped);
     }
 
     public List<WatchedQueue> all() {

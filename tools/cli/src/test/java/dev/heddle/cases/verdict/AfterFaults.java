@@ -187,6 +187,7 @@ final class AfterFaults {
             serve(exchange -> exchange.sendResponseHeaders(200, -1));
             starts.client().add(1);
             Cluster cluster = Cluster.get(ActorSystem.create("shop"));
+            cluster.join(cluster.selfAddress());
             if (starts.client().value() == 1) {
                 cluster.registerOnMemberUp(() -> cluster.down(cluster.selfAddress()));
             }
