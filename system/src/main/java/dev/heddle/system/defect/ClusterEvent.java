@@ -3,7 +3,9 @@ package dev.heddle.system.defect;
 import java.util.function.Predicate;
 
 /** Something that a member of a cluster has done. */
-public sealed interface ClusterEvent permits ClusterEvent.SecondCluster, ResolverDecision, SingletonStart {
+public sealed interface ClusterEvent
+        permits ClusterEvent.SecondCluster, ResolverDecision, SingletonStart, ClusterEvent.LeaseRegained,
+        ClusterEvent.ProxyStart {
     /** A seed node has formed a cluster, although an older cluster of that name was running. */
     record SecondCluster() implements ClusterEvent {}
 

@@ -9,7 +9,7 @@ final class HandoverFromWrongNode implements Recognizer {
         return new KnownDefect("rolling-update",
                 "two nodes restarted within the removal margin, and a third asked the wrong one to hand over a"
                         + " singleton",
-                "restart nodes further apart than stable-after plus ten seconds, or give singletons a lease",
+                "restart nodes further apart than stable-after plus ten seconds; a singleton's lease does not help",
                 "docs/upstream/pekko-singleton-hand-over.md");
     }
 
