@@ -31,7 +31,8 @@ class DefectAvoidanceTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 9})
     void losesAtMostATenthToADefectThatNeedsTwoFaults(int period) {
-        int discarded = countDiscarded(planned -> !planned.execution().cautious() && planned.execution().number() % period == 0);
+        int discarded = countDiscarded(
+                planned -> !planned.execution().cautious() && planned.execution().number() % period == 0);
         assertTrue(discarded > 0 && discarded <= EXECUTIONS / 10, discarded + " were discarded");
     }
 

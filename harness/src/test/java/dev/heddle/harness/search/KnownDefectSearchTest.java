@@ -45,7 +45,8 @@ class KnownDefectSearchTest {
         assertEquals(EXECUTIONS, result.tally().executions());
         assertEquals(0, statistics.count(ExecutionEnd.FAILURE));
         assertEquals(Map.of(), statistics.signatures());
-        assertTrue(statistics.discarded() > 0 && statistics.discarded() <= EXECUTIONS / 10, statistics.discarded() + " were discarded");
+        assertTrue(statistics.discarded() > 0 && statistics.discarded() <= EXECUTIONS / 10,
+                statistics.discarded() + " were discarded");
     }
 
     @Test
