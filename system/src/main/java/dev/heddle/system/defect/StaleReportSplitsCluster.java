@@ -9,7 +9,7 @@ final class StaleReportSplitsCluster implements Recognizer {
         return new KnownDefect("second-failure",
                 "a node was cut off soon after another link had failed, and outdated reachability records made the"
                         + " split-brain resolver keep both sides running",
-                "use the resolver's lease-majority strategy, or give singletons and shards a lease",
+                "use the resolver's lease-majority strategy",
                 "docs/upstream/pekko-stale-reachability.md");
     }
 

@@ -31,7 +31,6 @@ public final class MemberRecorder implements MemberHistory.Probe {
     private static final String REMOVAL_MARGIN = "cluster.down-removal-margin";
     /** The default of {@code stable-after}, for versions without the split-brain resolver. */
     private static final Duration DEFAULT_STABLE_AFTER = Duration.ofSeconds(20);
-    private static final String HANDOVER = "HandOverDone$";
     /** The messages at which a manager asks again for a lease that it has lost: at once, or when its singleton ends. */
     private static final Set<String> LOST_LEASE = Set.of("LeaseLost", "Terminated");
 
@@ -94,8 +93,8 @@ public final class MemberRecorder implements MemberHistory.Probe {
         Envelope beforeLease = leaseTriggers.remove(ActorHost.pathOf(manager));
         if (LOST_LEASE.contains(kindOf(beforeLease))) {
             history.add(new ClusterEvent.LeaseRegained(path));
-        } else if (kindOf(beforeLease).equals(HANDOVER)) {
-            // The lease does not guard a handover: a manager releases it before its singleton has stopped.
+        } else if (beforeLease != null) {
+            // The lease does not prevent an early start: a manager releases it before its singleton has stopped.
             trigger = beforeLease;
         }
         history.singletonStarted(member, path, reasonIn(trigger), () -> !singleton.isTerminated());
@@ -121,7 +120,7 @@ public final class MemberRecorder implements MemberHistory.Probe {
     /** @param handled null if the manager is not in a handler */
     private SingletonStart.Reason reasonIn(Envelope handled) {
         return switch (kindOf(handled)) {
-            case HANDOVER -> new SingletonStart.HandedOver(names.apply(handled.sender().path().address()));
+            case "HandOverDone$" -> new SingletonStart.HandedOver(names.apply(handled.sender().path().address()));
             case "InitialOldestState" -> new SingletonStart.OldestOnArrival();
             default -> new SingletonStart.OtherReason();
         };
