@@ -204,7 +204,8 @@ public sealed interface Scenario permits ScenarioBuilder {
 
     /**
      * Sets the simulated duration of an execution, from the moment the system is ready until the recovery phase.
-     * By default, processes run for 90 seconds, and actors for 500 deliveries. Needs simulated time.
+     * By default, actors run for 500 deliveries, and processes for 90 seconds, or now and then until their slow timers
+     * have fired. Needs simulated time.
      *
      * @throws IllegalArgumentException unless the time is between 1 ms and 365 days
      */

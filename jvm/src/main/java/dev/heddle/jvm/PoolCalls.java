@@ -185,6 +185,14 @@ public final class PoolCalls {
                 && !(thread.executor instanceof ScheduledThreadPoolExecutor);
     }
 
+    @Intercept.BeforeBody("java.util.concurrent.ScheduledThreadPoolExecutor.reExecutePeriodic")
+    public static void beforeRepetition(Object executor, Object task) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            reportDelay(thread.process, (RunnableScheduledFuture<?>) task);
+        }
+    }
+
     private static void reportDelay(SimulatedProcess process, RunnableScheduledFuture<?> task) {
         if (task.getClass().getClassLoader() != null) {
             // Asking a decorated task for its delay would run the application's code.
@@ -199,7 +207,8 @@ public final class PoolCalls {
             // Existing tests have no recovery phase.
             return;
         }
-        process.jvm.port.delayedTask(task.getDelay(TimeUnit.NANOSECONDS), () -> process.isAlive() && !task.isDone());
+        process.jvm.port.delayedTask(process.node(), task.getDelay(TimeUnit.NANOSECONDS),
+                () -> process.isAlive() && !task.isDone());
     }
 
     @Intercept.BeforeCall(value = "java.util.concurrent.ThreadPoolExecutor.beforeExecute", by = Intercept.Callers.JDK)

@@ -309,8 +309,15 @@ public final class SimulatedThread {
     }
 
     private void armTimeout(long nanos) {
-        timeout = new WakeUp(owner, process.machine().trueNanosAfter(nanos), spinning.isPausing(), this::timedOut);
+        timeout = new WakeUp(owner, process.machine().trueNanosAfter(nanos), causeOfWait(), this::timedOut);
         process.jvm.port.arm(timeout);
+    }
+
+    private WakeUp.Cause causeOfWait() {
+        if (spinning.isPausing()) {
+            return WakeUp.Cause.BUSY_LOOP;
+        }
+        return state == State.SLEEPING ? WakeUp.Cause.SLEEP : WakeUp.Cause.TIMEOUT;
     }
 
     private void timedOut() {

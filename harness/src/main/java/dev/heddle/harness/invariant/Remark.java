@@ -82,6 +82,10 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         KNOWN_DEFECT,
         /** The execution had fewer faults than usual, to avoid a known defect. The text is empty. */
         CAUTIOUS,
+        /** The name of a slow timer that had yet to fire when the execution ended. */
+        TIMER_ARMED,
+        /** The name of a slow timer that has fired. */
+        TIMER_FIRED,
         /** A blocked call, with its caller. */
         BLOCKED_CALL,
         /** The source line or the name of a handler that was blocked indefinitely. */

@@ -11,8 +11,9 @@ import java.time.Duration;
  * @param nanos the maximum simulated time, or {@link Long#MAX_VALUE} if only deliveries count
  * @param rounds the number of rounds in simulated time
  * @param singleRound true if exactly one round was requested, so that the sweep must not add any
+ * @param extensible true if a few rounds may exceed the time, in order to reach slow timers
  */
-public record Limits(long deliveries, long nanos, int rounds, boolean singleRound) {
+public record Limits(long deliveries, long nanos, int rounds, boolean singleRound, boolean extensible) {
     /** The default maximum number of deliveries, for targets without a time limit. */
     public static final int DEFAULT_DELIVERIES = 500;
 
@@ -31,16 +32,20 @@ public record Limits(long deliveries, long nanos, int rounds, boolean singleRoun
 
     /** Creates the limits of an execution with one round. */
     public Limits(long deliveries, long nanos) {
-        this(deliveries, nanos, 1, false);
+        this(deliveries, nanos, 1, false, false);
     }
 
     public Limits withRounds(int count) {
-        return new Limits(deliveries, nanos, count, count == 1);
+        return new Limits(deliveries, nanos, count, count == 1, extensible);
     }
 
     /** Returns these limits with the rounds of others. */
     public Limits withRoundsOf(Limits other) {
-        return new Limits(deliveries, nanos, other.rounds, other.singleRound);
+        return new Limits(deliveries, nanos, other.rounds, other.singleRound, extensible);
+    }
+
+    public Limits asExtensible() {
+        return new Limits(deliveries, nanos, rounds, singleRound, true);
     }
 
     public static Limits ofDeliveries(long deliveries) {

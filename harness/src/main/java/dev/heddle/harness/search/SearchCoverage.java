@@ -20,6 +20,7 @@ public record SearchCoverage(Set<Remark> remarks, RequestResults requests) {
         World world = coordinator.world();
         Set<Remark> remarks = world.port().takeRemarks();
         Faults.actedIn(world).forEach(fault -> remarks.add(new Remark(Remark.Topic.FAULT, fault)));
+        remarks.addAll(coordinator.observe(world::timerRemarks));
         return new SearchCoverage(remarks, RequestResults.of(world, coordinator.target().workload().catalog()));
     }
 

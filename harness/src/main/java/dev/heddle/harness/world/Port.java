@@ -131,8 +131,9 @@ public final class Port {
     }
 
     /** Reports a task that an executor will run after a delay, unless the task is no longer pending by then. */
-    public void delayedTask(long delayNanos, BooleanSupplier isPending) {
-        pendingEvents.timers().addDelayed(new Timers.DelayedTask(nowNanos() + delayNanos, isPending), nowNanos());
+    public void delayedTask(Node node, long delayNanos, BooleanSupplier isPending) {
+        pendingEvents.timers().addDelayed(
+                new Timers.DelayedTask(node.endpoint(), delayNanos, nowNanos() + delayNanos, isPending), nowNanos());
     }
 
     /** Cancels a timer. Returns false if it has already fired, expired or been cancelled. */

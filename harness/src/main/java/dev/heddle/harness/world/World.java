@@ -3,6 +3,7 @@ package dev.heddle.harness.world;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.event.Action;
@@ -27,6 +28,7 @@ import dev.heddle.harness.world.delivery.NodeSet;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.PendingEvents;
 import dev.heddle.harness.world.delivery.SimulatedTime;
+import dev.heddle.harness.world.delivery.SlowTimer;
 import dev.heddle.harness.world.delivery.StepContext;
 import dev.heddle.harness.world.delivery.TimeModel;
 import dev.heddle.harness.world.delivery.Timer;
@@ -43,6 +45,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * The state of one execution: nodes, network, timers, tasks, clock and history.
@@ -304,6 +307,19 @@ public final class World {
     /** Returns the time of the application's last timer that is due by a limit, or 0. */
     public long lastApplicationTimerBy(long limitNanos) {
         return timers.lastOfApplicationBy(limitNanos);
+    }
+
+    /** Returns the slow timers that have yet to fire. */
+    public List<SlowTimer> slowTimers() {
+        return timers.slow(nowNanos());
+    }
+
+    /** Returns a remark for each kind of slow timer that has fired, and for each that has yet to fire. */
+    public List<Remark> timerRemarks() {
+        return Stream.concat(
+                slowTimers().stream().map(timer -> new Remark(Remark.Topic.TIMER_ARMED, timer.name())),
+                timers.slowFired(nowNanos()).stream().map(name -> new Remark(Remark.Topic.TIMER_FIRED, name)))
+                .distinct().sorted().toList();
     }
 
     /** Returns all armed timers. */

@@ -115,7 +115,7 @@ class LastingGoalTest {
     @Test
     void aTaskThatWaitsInAnExecutorCountsAsATimer() {
         every(10, () -> ticks++);
-        bench.world.port().delayedTask(TimeUnit.MINUTES.toNanos(2), () -> true);
+        bench.world.port().delayedTask(bench.node("n1"), TimeUnit.MINUTES.toNanos(2), () -> true);
         assertTrue(holdsInTheEnd());
         assertTrue(ticks >= 12_000, "ticks: " + ticks);
     }

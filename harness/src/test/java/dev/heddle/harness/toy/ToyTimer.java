@@ -2,6 +2,7 @@ package dev.heddle.harness.toy;
 
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Timer;
+import java.util.Optional;
 
 /** A timer with a name and a body. */
 public final class ToyTimer extends Timer {
@@ -30,6 +31,11 @@ public final class ToyTimer extends Timer {
     @Override
     public boolean outlivesCancelling() {
         return mailbox != null;
+    }
+
+    @Override
+    protected Optional<String> work() {
+        return Optional.of(name);
     }
 
     @Override

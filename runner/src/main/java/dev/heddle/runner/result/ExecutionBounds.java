@@ -40,7 +40,8 @@ final class ExecutionBounds {
                 : Quantity.of(limits.deliveries(), "delivery", "deliveries");
         String commands = settings.sendsCommands() ? " and " + Quantity.of(settings.maxCommands(), "command") : "";
         String unit = limits.rounds() == 1 ? " per execution" : " in each of " + limits.rounds() + " rounds";
-        return "up to " + length + commands + unit;
+        String overtime = limits.extensible() ? ", or more for slow timers" : "";
+        return "up to " + length + commands + unit + overtime;
     }
 
     private static String seconds(Duration time) {

@@ -257,8 +257,10 @@ public final class Definition {
         if (spec.runsFor != null) {
             return Limits.ofTime(spec.runsFor);
         }
-        return hasProcesses() ? Limits.ofTime(PROCESS_TIME.plus(UPGRADE_TIME.multipliedBy(upgradedNodeCount())))
-                : Limits.DEFAULT;
+        if (!hasProcesses()) {
+            return Limits.DEFAULT;
+        }
+        return Limits.ofTime(PROCESS_TIME.plus(UPGRADE_TIME.multipliedBy(upgradedNodeCount()))).asExtensible();
     }
 
     /** Returns the faults that the system must tolerate. */

@@ -13,6 +13,7 @@ import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.Pool;
 import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.SimulatedProcess;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import scala.concurrent.ExecutionContext;
@@ -84,6 +85,12 @@ final class AkkaTimer extends Timer implements Cancellable {
     @Override
     protected String describe() {
         return plan.job.name().get();
+    }
+
+    @Override
+    protected Optional<String> work() {
+        return Optional.of(kind()).filter(kind -> !kind.equals(TimerKind.ASK_TIMEOUT.label()))
+                .map(kind -> kind.isEmpty() ? "a timer without a name" : kind);
     }
 
     @Override

@@ -62,6 +62,16 @@ public final class CommandMove extends Move {
         return Stream.ofNullable(count == 0 ? null : at(world, rng.nextInt(count), rng)).toList();
     }
 
+    /** Like {@link #next}, but prefers the given node. */
+    public List<Action> nextNear(Node node, World world, Rng rng) {
+        for (int i = 0; i < count(world); i++) {
+            if (addressees(world.nodeSet()).up(i) == node) {
+                return Stream.ofNullable(at(world, i, rng)).toList();
+            }
+        }
+        return next(world, rng);
+    }
+
     @Override
     public int count(World world) {
         return left == 0 ? 0 : addressees(world.nodeSet()).upCount();

@@ -53,7 +53,10 @@ public final class PartitionFault {
             return new Partition(List.of(with, without));
         }
     };
-    private static final Move HEAL = new Move.Repair("heal", 0.005, 0.3) {
+    /** The name of the move that heals links. */
+    public static final String HEAL_MOVE = "heal";
+
+    private static final Move HEAL = new Move.Repair(HEAL_MOVE, 0.005, 0.3) {
         @Override
         public int count(World world) {
             int cuts = healable(world.network());

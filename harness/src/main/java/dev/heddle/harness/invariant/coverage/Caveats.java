@@ -20,8 +20,8 @@ public record Caveats(Set<Remark> remarks) {
     private static final int MAX_NAMED = 3;
 
     /**
-     * Returns a line for each replacement that was used, and at most four more: on containers and blocked calls,
-     * preemption, properties, and the network.
+     * Returns a line for each replacement that was used, and at most five more: on containers and blocked calls,
+     * preemption, properties, timers, and the network.
      */
     public List<String> notCovered() {
         return notCovered(Integer.MAX_VALUE);
@@ -35,10 +35,13 @@ public record Caveats(Set<Remark> remarks) {
                 .filter(clause -> !clause.isEmpty()).toList();
         List<String> unseen = new ArrayList<>(Topic.SOUGHT.textsIn(remarks));
         unseen.removeAll(Topic.SEEN.textsIn(remarks));
+        List<String> unfired = new ArrayList<>(Topic.TIMER_ARMED.textsIn(remarks));
+        unfired.removeAll(Topic.TIMER_FIRED.textsIn(remarks));
         Stream<String> others = Stream.of(String.join("; ", outside),
                 clause("races within %s; to check them fully, add include=PACKAGE to " + ProjectSettings.RESOURCE,
                         Topic.NOT_PREEMPTED.textsIn(remarks), named),
                 clause("%s", unseen, named),
+                clause("timers that never fired: %s; shorten them in the scenario, or raise runsFor", unfired, named),
                 clause("on the network: %s; see docs/reference/network.md", NetworkBehavior.limits(remarks),
                         Integer.MAX_VALUE));
         Stream<String> replaced = Stream.of(Replacement.values()).map(replacement -> describe(replacement, named));

@@ -5,6 +5,7 @@ import dev.heddle.harness.search.interleaving.Turn.Algorithm;
 import dev.heddle.harness.support.random.LogUniform;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.delivery.SimulatedTime;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -88,6 +89,22 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
     /** The distance between rounds that anticipate a first use, and the first of them, which has no focus. */
     private static final int ANTICIPATION_PERIOD = 3 * FOCUS_PERIOD;
     private static final int FIRST_ANTICIPATION = 4;
+
+    /**
+     * The distance between rounds that may have an {@link Overtime}, and the first of them. The distance is prime, so
+     * that these rounds meet all other turns.
+     */
+    private static final int OVERTIME_PERIOD = 17;
+    private static final int FIRST_OVERTIME = 8;
+
+    /** The most steps of a round with overtime, as a multiple of a full round's, and the least such limit. */
+    static final int OVERTIME_FACTOR = 10;
+    static final long MIN_OVERTIME_STEPS = 2_000;
+
+    /** The range of the slowest timer's turns in an overtime, and the longest period that it waits for. */
+    static final int MIN_OVERTIME_TURNS = 2;
+    static final int MAX_OVERTIME_TURNS = 8;
+    static final long MAX_OVERTIME_PERIOD_NANOS = Duration.ofHours(2).toNanos();
 
     /** The most perturbations around one timer or fault, and the most steps between two in quick succession. */
     static final int MAX_BURST = 5;
@@ -177,6 +194,11 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
      */
     boolean anticipatesFirstUse() {
         return number % ANTICIPATION_PERIOD == FIRST_ANTICIPATION;
+    }
+
+    /** Returns true if the round goes on until its slow timers have run, provided that it has any. */
+    boolean allowsOvertime() {
+        return number % OVERTIME_PERIOD == FIRST_OVERTIME;
     }
 
     /** Returns the numbers that apply to an existing test, in one line. */

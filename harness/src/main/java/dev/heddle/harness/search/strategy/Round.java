@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * The search's strategy for one round of a scenario. It starts the nodes, waits until they are ready, perturbs them,
- * and then ends the execution or begins the recovery phase.
+ * and then ends the execution or begins the recovery phase. A few rounds first go into {@link Overtime}.
  *
  * <p>In simulated time, steps happen when they are due, and {@linkplain PerturbationSource sources} add commands and
  * faults to an agenda. In asynchronous time, each step is drawn.
@@ -53,7 +53,10 @@ public final class Round implements Strategy {
         /** The nodes boot, and the system becomes ready. */
         STARTING,
         /** Commands and faults follow the agenda. */
-        PERTURBING
+        PERTURBING,
+        /** The faults are over, but slow timers have yet to run. */
+        OVERTIME,
+        AFTER_OVERTIME
     }
 
     private final FuzzSettings settings;
@@ -82,6 +85,7 @@ public final class Round implements Strategy {
     private Stage stage = Stage.BEFORE_FIRST_CHOICE;
     private RoundInterleaving interleaving;
     private Agenda agenda;
+    private Overtime overtime;
     private long quietUntilNanos;
 
     public Round(FuzzSettings settings, Bounds bounds, Profile profile, Rng rng) {
@@ -141,11 +145,40 @@ public final class Round implements Strategy {
             beginPerturbing(world);
             stage = Stage.PERTURBING;
         }
-        if (world.phases().deliveriesInRound() >= maxDeliveries || world.nowNanos() >= agenda.endNanos()) {
-            return end(world);
+        Action action = stage == Stage.PERTURBING ? perturb(world) : null;
+        if (action == null) {
+            action = overtime(world);
         }
-        Action action = world.simulated() ? nextDue(world) : moves.choose(world);
         return action != null ? action : end(world);
+    }
+
+    /** Returns the next step, command or fault, or null if the perturbations are over. */
+    private Action perturb(World world) {
+        if (world.phases().deliveriesInRound() >= maxDeliveries || world.nowNanos() >= agenda.endNanos()) {
+            return null;
+        }
+        return world.simulated() ? nextDue(world) : moves.choose(world);
+    }
+
+    /** Returns the next action of the overtime, or null if the round has none, or if it is over. */
+    private Action overtime(World world) {
+        if (stage == Stage.PERTURBING && needsOvertime(world)) {
+            overtime = new Overtime(settings, bounds, moves.commands(), optionalRng.fork());
+            stage = Stage.OVERTIME;
+        }
+        if (stage != Stage.OVERTIME) {
+            return null;
+        }
+        Action action = overtime.choose(world);
+        if (action == null) {
+            stage = Stage.AFTER_OVERTIME;
+        }
+        return action;
+    }
+
+    private boolean needsOvertime(World world) {
+        return profile.allowsOvertime() && bounds.limits().extensible() && world.simulated()
+                && !Overtime.targets(world, bounds).isEmpty();
     }
 
     private void beginInterleaving(World world) {

@@ -46,7 +46,7 @@ public final class Deliveries {
     /** Takes a message from the network, or fires a timer. */
     public void arrive(Pending pending) {
         if (pending instanceof Timer timer) {
-            pendingEvents.timers().remove(timer);
+            pendingEvents.timers().fire(timer);
             context.advanceTo(timer.deadlineNanos());
         } else {
             pendingEvents.network().remove((Message) pending);

@@ -100,6 +100,7 @@ public final class PendingEvents {
 
     public void add(Timer timer) {
         timer.join(timer.owner().timers);
+        timer.delayNanos = timer.deadlineNanos - context.nowNanos();
         timer.ofApplication = context.ranApplication() && !timer.isInternal();
         boolean continuesApplicationTimer = context.handled() instanceof Timer earlier && earlier.startedByApplication;
         timer.startedByApplication = timer.ofApplication || continuesApplicationTimer;

@@ -2,10 +2,13 @@ package dev.heddle.harness.world.delivery;
 
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Fire;
+import java.util.Optional;
 
 /** An actor's armed timer. The adapter re-arms a periodic timer each time it fires. */
 public abstract non-sealed class Timer extends Pending {
     long deadlineNanos;
+    /** The time from the arming to the deadline. */
+    long delayNanos;
     int index = -1;
     boolean ofApplication;
     /** True if application code armed this timer, or an earlier firing of the same periodic timer. */
@@ -40,6 +43,18 @@ public abstract non-sealed class Timer extends Pending {
     /** Returns true if the timer is re-armed each time it fires. */
     public boolean isPeriodic() {
         return false;
+    }
+
+    /** Returns the kind of work that the timer starts, or empty if it only limits a wait, or belongs to Heddle. */
+    protected Optional<String> work() {
+        return Optional.empty();
+    }
+
+    final Optional<SlowTimer> asSlow() {
+        if (!SlowTimer.isSlow(delayNanos) || owner().isOnServer()) {
+            return Optional.empty();
+        }
+        return work().map(name -> new SlowTimer(owner(), name, delayNanos, deadlineNanos));
     }
 
     /** Returns true if application code ran in the step that armed the timer. */

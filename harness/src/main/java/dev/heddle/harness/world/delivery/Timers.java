@@ -2,13 +2,18 @@ package dev.heddle.harness.world.delivery;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The armed timers. Their order is the same in every run, but otherwise arbitrary. */
 public final class Timers {
@@ -20,14 +25,44 @@ public final class Timers {
     private final Queue<DelayedTask> delayedTasks =
             new PriorityQueue<>(Comparator.comparingLong(DelayedTask::dueNanos));
 
+    /** The names of the {@linkplain SlowTimer slow timers} that have fired. */
+    private final Set<String> fired = new HashSet<>();
+
     /** A task in a scheduled executor, whose thread has a timer only for the earliest of its tasks. */
-    public record DelayedTask(long dueNanos, BooleanSupplier isPending) {}
+    public record DelayedTask(Endpoint owner, long delayNanos, long dueNanos, BooleanSupplier isPending) {
+        Optional<SlowTimer> asSlow() {
+            if (!SlowTimer.isSlow(delayNanos)) {
+                return Optional.empty();
+            }
+            // Frameworks wrap their tasks, so only the delay tells them apart.
+            long seconds = Math.round((double) delayNanos / TimeUnit.SECONDS.toNanos(1));
+            return Optional.of(new SlowTimer(owner, "a task scheduled in " + seconds + "s", delayNanos, dueNanos));
+        }
+    }
 
     public void addDelayed(DelayedTask task, long nowNanos) {
-        while (!delayedTasks.isEmpty() && delayedTasks.element().dueNanos < nowNanos) {
-            delayedTasks.remove();
-        }
+        removeTasksBefore(nowNanos);
         delayedTasks.add(task);
+    }
+
+    private void removeTasksBefore(long nanos) {
+        while (!delayedTasks.isEmpty() && delayedTasks.element().dueNanos < nanos) {
+            delayedTasks.remove().asSlow().ifPresent(slow -> fired.add(slow.name()));
+        }
+    }
+
+    /** Returns the slow timers and delayed tasks that have yet to fire, in an order that is the same in every run. */
+    public List<SlowTimer> slow(long nowNanos) {
+        Stream<SlowTimer> tasks = delayedTasks.stream()
+                .filter(task -> task.dueNanos >= nowNanos && task.isPending.getAsBoolean())
+                .flatMap(task -> task.asSlow().stream());
+        return Stream.concat(armed.stream().flatMap(timer -> timer.asSlow().stream()), tasks).toList();
+    }
+
+    /** Returns the names of the slow timers and delayed tasks that have fired, in no particular order. */
+    public Set<String> slowFired(long nowNanos) {
+        removeTasksBefore(nowNanos);
+        return Set.copyOf(fired);
     }
 
     /** Returns the time of the application's last timer or delayed task that is due by a limit, or 0. */
@@ -80,6 +115,11 @@ public final class Timers {
         return byDueTime;
     }
 
+    void fire(Timer timer) {
+        remove(timer);
+        timer.asSlow().ifPresent(slow -> fired.add(slow.name()));
+    }
+
     public void remove(Timer timer) {
         assert timer.armed() : "a timer is removed although it is not armed";
         Timer last = armed.remove(armed.size() - 1);
@@ -104,6 +144,7 @@ public final class Timers {
         armed.clear();
         byDueTime.clear();
         delayedTasks.clear();
+        fired.clear();
     }
 
     void assertConsistent() {

@@ -22,6 +22,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,6 +32,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
@@ -270,5 +273,26 @@ final class AfterFaults {
                     }
                     call.getInputStream().close();
                 }).tolerates(Fault.SERVICE);
+    }
+
+    /** A restarted node finds its marker file, and never finishes its start. Its peer goes on serving. */
+    static Scenario oneNodeStaysStuck() {
+        return Scenario.processes(2, () -> {
+            Path marker = Path.of("starting");
+            int status = Files.exists(marker) ? 500 : 200;
+            Files.writeString(marker, "");
+            serve(exchange -> exchange.sendResponseHeaders(status, -1));
+        }).clientsSend(rng -> "GET /").check(Property.staysAvailable(MINUTE)).tolerates(Fault.CRASH);
+    }
+
+    /** A job that runs every five minutes breaks the server in its third run. */
+    static Scenario breaksAtCleanup() {
+        return Scenario.processes(1, () -> {
+            AtomicInteger runs = new AtomicInteger();
+            ScheduledExecutorService jobs = Executors.newSingleThreadScheduledExecutor();
+            jobs.scheduleAtFixedRate(() -> {}, 0, 5, TimeUnit.SECONDS);
+            jobs.scheduleAtFixedRate(runs::incrementAndGet, 0, 5, TimeUnit.MINUTES);
+            serve(exchange -> exchange.sendResponseHeaders(runs.get() < 3 ? 200 : 503, -1));
+        }).clientsSend(rng -> "GET /").check(Property.staysAvailable(MINUTE));
     }
 }

@@ -33,6 +33,8 @@ class AfterFaultsTest {
             losesAPage,    client-assertions, --executions 10
             losesMainThread,     migrated,    --executions 5
             losesItsRoutes,      available,   --executions 1
+            oneNodeStaysStuck,   available,   --executions 10
+            breaksAtCleanup,     available,   --executions 10
             outlivesCluster,     restarted,   --executions 1
             refundsBehindTicker, no-refund,   --executions 1
             """)
