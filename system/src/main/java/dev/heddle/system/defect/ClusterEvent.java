@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 /** Something that a member of a cluster has done. */
 public sealed interface ClusterEvent
         permits ClusterEvent.SecondCluster, ResolverDecision, SingletonStart, ClusterEvent.LeaseRegained,
-        ClusterEvent.ProxyStart {
+        ClusterEvent.ProxyStart, ClusterEvent.PrunedByDelta {
     /** A seed node has formed a cluster, although an older cluster of that name was running. */
     record SecondCluster() implements ClusterEvent {}
 
@@ -18,4 +18,7 @@ public sealed interface ClusterEvent
      * @param hasGivenUpOn returns true if the proxy has lost the singleton with a path, and does not look for it
      */
     record ProxyStart(MemberHistory member, Predicate<String> hasGivenUpOn) implements ClusterEvent {}
+
+    /** A replica of distributed data has learned from a delta that a node was pruned, without the pruned value. */
+    record PrunedByDelta() implements ClusterEvent {}
 }

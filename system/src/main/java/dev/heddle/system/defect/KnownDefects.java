@@ -14,6 +14,7 @@ public final class KnownDefects {
     /** The defects that the user cannot avoid by following Akka's documentation, most specific first. */
     private static final List<Recognizer> UNAVOIDABLE = List.of(
             new HandoverFromWrongNode(),
+            new MarkerOvertakesPrunedData(),
             new PauseOutlastsRemoval(),
             new StaleReportSplitsCluster(),
             new NewMemberSkipsMargin(),

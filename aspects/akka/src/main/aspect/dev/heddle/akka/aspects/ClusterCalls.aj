@@ -48,6 +48,12 @@ public aspect ClusterCalls {
         ProcessAdvice.beforeClusterStops();
     }
 
+    @Advises(value = "akka.cluster.ddata.Replicator$Internal$DataEnvelope", method = "merge", optional = true)
+    before(Object local, Object incoming) :
+            execution(* akka.cluster.ddata..*DataEnvelope.merge(*)) && this(local) && args(incoming) {
+        ProcessAdvice.beforeMerge(local, incoming);
+    }
+
     @Advises(value = "akka.management.cluster.bootstrap.ClusterBootstrap", method = "start")
     void around(Object extension) :
             execution(void akka.management.cluster.bootstrap.ClusterBootstra*.start()) && this(extension) {

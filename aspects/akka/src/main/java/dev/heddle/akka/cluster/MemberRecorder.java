@@ -9,8 +9,11 @@ import akka.cluster.MemberStatus;
 import akka.dispatch.Envelope;
 import com.typesafe.config.Config;
 import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Stall;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.system.cluster.UniqueActor;
 import dev.heddle.system.defect.ClusterEvent;
 import dev.heddle.system.defect.ClusterHistory;
@@ -125,6 +128,14 @@ public final class MemberRecorder implements MemberHistory.Probe {
             case "InitialOldestState" -> new SingletonStart.OldestOnArrival();
             default -> new SingletonStart.OtherReason();
         };
+    }
+
+    /** Records that a replicator is about to merge data into one of its envelopes. */
+    public void merges(Object local, Object incoming) {
+        if (DataEnvelopes.isPrunedByDelta(local, incoming)) {
+            history.add(new ClusterEvent.PrunedByDelta());
+            StepNotes.note(Note.Kind.LOSS, () -> Clause.of("drops the entries of a node that has been pruned"));
+        }
     }
 
     /** Records that the cluster extension is stopping. */

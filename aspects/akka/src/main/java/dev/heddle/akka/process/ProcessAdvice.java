@@ -63,6 +63,11 @@ public final class ProcessAdvice {
         recorder().ifPresent(recorder -> recorder.asksForLease(Activity.current().actor().cell()));
     }
 
+    /** Called before a replicator merges data into one of its envelopes. */
+    public static void beforeMerge(Object local, Object incoming) {
+        recorder().ifPresent(recorder -> recorder.merges(local, incoming));
+    }
+
     /** Called before the cluster extension stops. */
     public static void beforeClusterStops() {
         recorder().ifPresent(MemberRecorder::left);

@@ -28,6 +28,7 @@ record KnownBug(String report, String scenario, String affected, String unaffect
             new KnownBug("akka 30391", "LostMajority", BEFORE_FIXES, NEW, Map.of()),
             new KnownBug("akka 31095", "SlowLeave", NEW, null, Map.of()),
             new KnownBug("akka 31715", "KeptLease", NEW, null, Map.of()),
+            new KnownBug("akka.net 8219", "PrunedEntries", NEW, null, Map.of()),
             new KnownBug("akka 32794", "TwoCrashes", NEW, null, Map.of()),
             new KnownBug("akka 32959", "StaleStoreAnswer", NEW, null, Map.of()),
             new KnownBug("akka.net 7315", "RegainedLease", NEW, null, Map.of()),

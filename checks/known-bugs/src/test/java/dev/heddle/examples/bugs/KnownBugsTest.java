@@ -60,6 +60,12 @@ class KnownBugsTest {
         assertEquals("pekko-lease", end.violation().defect().orElseThrow().id());
     }
 
+    @Test
+    void theLossAtPruningIsRecognized() throws Exception {
+        Outcome.Violated end = assertInstanceOf(Outcome.Violated.class, SEARCH.replay("PrunedEntries", KnownBug.NEW));
+        assertEquals("pekko-pruning", end.violation().defect().orElseThrow().id());
+    }
+
     @ParameterizedTest
     @MethodSource("ofAlpakka")
     @Tag("nightly")
