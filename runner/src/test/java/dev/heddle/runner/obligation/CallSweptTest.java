@@ -49,8 +49,8 @@ class CallSweptTest {
     void trialsThatReachALimitRefuteIt() {
         search.call(Stage.REQUEST, "get", CellStatus.NOT_REACHED, CellStatus.UNDECIDED);
 
-        search.assertRefuted(swept(), "each trial that made the call 'n* -> db: get' fail reached a limit before it was"
-                + " decided; look for endless retries, or make executions longer with runsFor");
+        search.assertRefuted(swept(), "each trial that made the call 'n* -> db: get' fail reached a limit or a known"
+                + " defect before it was decided; look for endless retries, or make executions longer with runsFor");
     }
 
     @Test

@@ -44,7 +44,8 @@ public final class KnownDefects {
         if (defect.isEmpty()) {
             return violation;
         }
-        return adviceOnTimeouts(history).map(remedy -> advised(violation, defect.get().mechanism(), remedy))
+        return adviceOnTimeouts(history).map(raise -> raise + "; if the violation remains, " + defect.get().remedy())
+                .map(remedy -> advised(violation, defect.get().mechanism(), remedy))
                 .orElseGet(() -> violation.causedBy(defect.get()));
     }
 

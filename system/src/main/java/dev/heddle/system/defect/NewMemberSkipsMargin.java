@@ -12,7 +12,7 @@ final class NewMemberSkipsMargin implements Recognizer {
         return new KnownDefect("new-member",
                 "a node came up just as all older ones were downed, and started its singletons without waiting for"
                         + " those nodes to stop",
-                "no setting prevents it; guard what must not happen twice with a check in your database",
+                "guard what must not happen twice with a check in your database",
                 "docs/upstream/pekko-new-member.md");
     }
 

@@ -9,7 +9,7 @@ final class StaleReportDownsMajority implements Recognizer {
         return new KnownDefect("two-crashes",
                 "two nodes failed a few seconds apart, and outdated reachability records made the split-brain"
                         + " resolver shut down the healthy majority",
-                "no setting prevents it; have your platform restart nodes that exit, and store what must survive a"
+                "have your platform restart nodes that exit, and store what must survive a"
                         + " restart of the whole cluster",
                 "docs/upstream/pekko-stale-reachability.md");
     }

@@ -122,7 +122,7 @@ public final class DatabaseCalls {
         private void timeOut() {
             end();
             breaker.failed(nowNanos());
-            request.work().get();
+            Object unusedReply = request.work().get();
             StepNotes.note(Note.Kind.LOSS, () -> Clause.of("gives up on %s, which takes effect all the same",
                     host.texts().normalize(request.text())));
             request.fails().accept(new TimeoutException("Circuit Breaker Timed out."));
