@@ -63,9 +63,16 @@ class ReplacementsTest {
     }
 
     @Test
-    void aLostLeaseExcusesTheRequestsThatItsOwnerWasHandling() throws Exception {
-        assertTrue(run("lease", "", "10s fail-call n1 #1; 20s end").excusesLostWork());
-        assertFalse(run("lease", "", "10s slow-service n1 4s; 20s end").excusesLostWork());
+    void anotherLeaseThanThatOfKubernetesLastsForItsWholeTimeout() throws Exception {
+        assertEquals("n1 acquires at 1; n2 acquires at 137",
+                run("other lease", "", "20s crash n1; 200s end").printed());
+    }
+
+    @Test
+    void aLostLeaseExcusesRequestsOnlyIfAkkaStopsItsOwner() throws Exception {
+        assertTrue(run("leased singleton", "", "10s fail-call n1 #1; 20s end").excusesLostWork());
+        assertFalse(run("leased singleton", "", "10s slow-service n1 4s; 20s end").excusesLostWork());
+        assertFalse(run("lease", "", "10s fail-call n1 #1; 20s end").excusesLostWork());
     }
 
     @Test

@@ -4,10 +4,13 @@ import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
 import akka.actor.ActorSystem;
 import akka.actor.Props;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.cluster.ddata.DistributedData;
 import akka.cluster.ddata.DurableStore.LoadAll$;
 import akka.cluster.ddata.DurableStore.LoadAllCompleted$;
+import akka.cluster.typed.ClusterSingleton;
+import akka.cluster.typed.SingletonActor;
 import akka.coordination.lease.javadsl.Lease;
 import akka.coordination.lease.javadsl.LeaseProvider;
 import akka.persistence.AbstractPersistentActor;
@@ -40,7 +43,13 @@ public final class Replaced {
 
     static Scenario chosen(Setup setup) {
         return switch (setup.option("case", "", "the case to run")) {
-            case "lease" -> Scenario.processes(2, Replaced::competeForLease).config("locks.lease-class = none");
+            case "lease" -> Scenario.processes(2, Replaced::competeForLease)
+                    .config("locks.lease-class = KubernetesLease");
+            case "other lease" -> Scenario.processes(2, Replaced::competeForLease)
+                    .config("locks.lease-class = RedisLease");
+            case "leased singleton" -> Actors.cluster(1,
+                    system -> ClusterSingleton.get(system).init(SingletonActor.of(Behaviors.empty(), "job")))
+                    .config("locks.lease-class = KubernetesLease, akka.cluster.singleton.use-lease = locks");
             case "journal" -> Scenario.processes(1, Replaced::writeEvents).config(CONFIG);
             case "snapshot" -> Scenario.processes(1, () -> tell(ActorSystem.create(), "a", "snapshot")).config(CONFIG);
             case "timer" -> Scenario.processes(1, () -> {

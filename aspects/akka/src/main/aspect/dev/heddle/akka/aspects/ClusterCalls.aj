@@ -38,7 +38,7 @@ public aspect ClusterCalls {
         ProcessAdvice.beforeJoin(address);
     }
 
-    @Advises(value = "akka.cluster.singleton.ClusterSingletonManager", method = "tryAcquireLease")
+    @Advises(value = "akka.cluster.singleton.ClusterSingletonManager", method = "tryAcquireLease", optional = true)
     before() : execution(* akka.cluster.singleton.ClusterSingletonManage*.tryAcquireLease()) {
         ProcessAdvice.beforeSingletonLease();
     }

@@ -1,11 +1,16 @@
 package dev.heddle.akka.cluster;
 
 import akka.cluster.UniqueAddress;
+import akka.cluster.ddata.LWWMap;
+import akka.cluster.ddata.ORMap;
+import akka.cluster.ddata.ORMultiMap;
 import akka.cluster.ddata.ORSet;
+import akka.cluster.ddata.PNCounterMap;
 import akka.cluster.ddata.RemovedNodePruning;
 import akka.cluster.ddata.RequiresCausalDeliveryOfDeltas;
 import akka.cluster.ddata.VersionVector;
 import dev.heddle.system.reflection.Internals;
+import java.util.Optional;
 import scala.collection.Map;
 
 /** A reader of the replicator's envelopes, which hold a value of distributed data and the state of its pruning. */
@@ -36,6 +41,16 @@ final class DataEnvelopes {
             return set.pruningCleanup(pruned).mergeDelta(operation).elementsMap().values()
                     .exists(VersionVector::isEmpty);
         }
-        return true;
+        return keysOf(value).map(keys -> keys.pruningCleanup(pruned).elementsMap().values())
+                .map(dots -> dots.exists(VersionVector::isEmpty)).orElse(true);
+    }
+
+    /** Returns the set of keys of a map, or empty for any other type of data. */
+    private static Optional<ORSet<?>> keysOf(Object value) {
+        if (value instanceof ORMap<?, ?> map) {
+            return Optional.of(map.keys());
+        }
+        boolean wrapsMap = value instanceof LWWMap || value instanceof PNCounterMap || value instanceof ORMultiMap;
+        return wrapsMap ? keysOf(Internals.read(value, "underlying")) : Optional.empty();
     }
 }

@@ -3,6 +3,7 @@ package dev.heddle.akka.cluster;
 import akka.actor.ActorCell;
 import akka.actor.ActorSystem;
 import akka.actor.Address;
+import akka.actor.FSM;
 import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
@@ -105,8 +106,11 @@ public final class MemberRecorder implements MemberHistory.Probe {
 
     /** Records that a singleton's manager asks for its lease in the current handler. */
     public void asksForLease(ActorCell manager) {
-        if (!kindOf(manager.currentMessage()).equals("LeaseRetry$")) {
-            leaseTriggers.put(ActorHost.pathOf(manager), manager.currentMessage());
+        Envelope handled = manager.currentMessage();
+        boolean isRetry = handled != null && handled.message() instanceof FSM.Timer timer
+                && timer.name().equals("lease-retry");
+        if (!isRetry) {
+            leaseTriggers.put(ActorHost.pathOf(manager), handled);
         }
     }
 

@@ -9,6 +9,7 @@ import akka.coordination.lease.scaladsl.Lease;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.error.InjectedException;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.SimulatedProcess;
@@ -36,6 +37,7 @@ final class SimulatedLease extends Lease {
     /** The name by which a fault slows the server of all leases down. */
     static final String PEER = "lease";
 
+    private static final String CLASS = "lease-class";
     private static final Remark USED = Remark.ofUsed(Replacement.LEASE);
     private static final Function1<Option<Throwable>, BoxedUnit> NO_CALLBACK = reason -> BoxedUnit.UNIT;
 
@@ -43,6 +45,8 @@ final class SimulatedLease extends Lease {
     private final ActorSystem system;
     private final TimeoutSettings timeouts;
     private final SimulatedBreaker breaker;
+    /** False if the settings name another implementation, which need only keep the general contract of a lease. */
+    private final boolean isKubernetes;
     /** The operations that have not ended. Only the first has begun, so that none overtakes another. */
     private final Deque<Runnable> operations = new ArrayDeque<>();
     private Function1<Option<Throwable>, BoxedUnit> onLost = NO_CALLBACK;
@@ -58,6 +62,8 @@ final class SimulatedLease extends Lease {
         process = database.process();
         timeouts = settings.timeoutSettings();
         breaker = SimulatedBreaker.neverOpen(timeouts.operationTimeout().toNanos());
+        String implementation = settings.leaseConfig().hasPath(CLASS) ? settings.leaseConfig().getString(CLASS) : "";
+        isKubernetes = implementation.isEmpty() || implementation.contains("Kubernetes");
     }
 
     @Override
@@ -91,8 +97,12 @@ final class SimulatedLease extends Lease {
         forgetCrashedOwner();
         Promise<Object> result = Promise$.MODULE$.apply();
         enqueue(() -> {
-            if (!held) {
+            if (!held && isKubernetes) {
                 end(() -> result.failure(new LeaseException("cannot release " + name() + ": it is not acquired")));
+                return;
+            }
+            if (!held) {
+                end(() -> result.success(false));
                 return;
             }
             held = false;
@@ -147,7 +157,8 @@ final class SimulatedLease extends Lease {
     private void lose(Option<Throwable> reason) {
         held = false;
         StepNotes.note(Note.Kind.LOSS, () -> Clause.of("loses the lease %s", name()));
-        if (onLost != NO_CALLBACK) {
+        // Akka stops a shard or a singleton, with its requests. The application must answer for its own callback.
+        if (onLost.getClass().getName().startsWith("akka.cluster.")) {
             database.ownerMustStop();
         }
         try {
@@ -158,10 +169,10 @@ final class SimulatedLease extends Lease {
         }
     }
 
-    /** Returns the record that the owner writes. It expires as early as that of the Kubernetes lease. */
+    /** Returns the record that the owner writes. That of the Kubernetes lease expires two intervals early. */
     private Leases.Grant newGrant() {
-        Duration valid = Duration.ofNanos(
-                timeouts.heartbeatTimeout().toNanos() - 2 * timeouts.heartbeatInterval().toNanos());
+        long marginNanos = isKubernetes ? 2 * timeouts.heartbeatInterval().toNanos() : 0;
+        Duration valid = Duration.ofNanos(timeouts.heartbeatTimeout().toNanos() - marginNanos);
         SimulatedProcess owner = process;
         return new Leases.Grant(settings().ownerName(), ClockCalls.currentTimeMillis() + valid.toMillis(),
                 database.nowNanos() + valid.toNanos(), () -> held && owner.isAlive());
@@ -185,7 +196,11 @@ final class SimulatedLease extends Lease {
     }
 
     private static Throwable asLeaseFailure(Throwable cause, String request) {
-        return cause instanceof TimeoutException ? new LeaseTimeoutException("timed out trying to " + request) : cause;
+        if (!(cause instanceof TimeoutException)) {
+            return cause;
+        }
+        // Only a fault makes the server slow, so this is no more the application's failure than a lost call is.
+        return new LeaseTimeoutException("timed out trying to " + request).initCause(InjectedException.ofLostCall());
     }
 
     private void enqueue(Runnable operation) {

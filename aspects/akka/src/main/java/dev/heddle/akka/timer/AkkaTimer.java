@@ -89,7 +89,8 @@ final class AkkaTimer extends Timer implements Cancellable {
 
     @Override
     protected Optional<String> work() {
-        return Optional.of(kind()).filter(kind -> !kind.equals(TimerKind.ASK_TIMEOUT.label()))
+        // The name may come from a message's toString.
+        return Optional.of(plan.process.observe(this::kind)).filter(kind -> !kind.equals(TimerKind.ASK_TIMEOUT.label()))
                 .map(kind -> kind.isEmpty() ? "a timer without a name" : kind);
     }
 

@@ -109,7 +109,10 @@ public final class KnownBugs {
 
     /** Replays the saved schedule of a cluster scenario against the given Akka version. */
     Outcome replay(String scenario, String version) throws IOException, ScheduleException {
-        Schedule schedule = ScheduleFormat.read(scheduleOf(scenario), Faults.VOCABULARY);
+        return replay(scenario, version, ScheduleFormat.read(scheduleOf(scenario), Faults.VOCABULARY));
+    }
+
+    Outcome replay(String scenario, String version, Schedule schedule) throws IOException {
         Target target = targets(scenario, version).create(schedule.header());
         try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
             return replayer.strict(schedule, StepListener.NONE).outcome();

@@ -12,6 +12,7 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.runner.ResolvedTarget;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,16 @@ class KnownBugsTest {
     void aProxyThatMissesARegainedLeaseIsAKnownDefect() throws Exception {
         Outcome.Violated end = assertInstanceOf(Outcome.Violated.class, SEARCH.replay("RegainedLease", KnownBug.NEW));
         assertEquals("pekko-lease", end.violation().defect().orElseThrow().id());
+    }
+
+    @Test
+    void soIsALeaseThatIsRegainedOnlyAfterSeveralAttempts() throws Exception {
+        String slow = Files.readString(SEARCH.scheduleOf("RegainedLease"))
+                .replaceFirst("at 10s fail-call .*", "at 10s slow-peer lease by 30s for 30s")
+                .replace("at 20s recovery-phase", "at 60s recovery-phase");
+        Outcome end =
+                SEARCH.replay("RegainedLease", KnownBug.NEW, ScheduleFormat.parse(slow, "slow", Faults.VOCABULARY));
+        assertEquals("pekko-lease", end.defect().orElseThrow().id());
     }
 
     @Test
