@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 public final class Excuses {
     /**
      * The longest time for which elections, hand-offs and backoffs may lose requests after a fault. With Akka's
-     * defaults, downing a node and waiting for its lease takes about three minutes. Most {@link UnstablePeriods} ends sooner.
+     * defaults, downing a node and waiting for its lease takes about three minutes.
+     * Most {@link UnstablePeriods} end sooner.
      */
     private static final long AFTERMATH_NANOS = TimeUnit.MINUTES.toNanos(5);
 

@@ -9,8 +9,7 @@ final class ProxyMissesRegainedLease implements Recognizer {
         return new KnownDefect("pekko-lease",
                 "a singleton lost its lease, regained it and started again on the same node, but its proxies never"
                         + " look for the new instance",
-                "replace a proxy whose requests time out, or use the resolver's lease-majority strategy in place of the"
-                        + " singleton's lease",
+                "use the resolver's lease-majority strategy in place of the singleton's lease",
                 "docs/upstream/pekko-lease.md");
     }
 

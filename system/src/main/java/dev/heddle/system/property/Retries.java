@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The retries of one command in one recovery phase, and what each node has made of them. */
 final class Retries {
     /** Matches the words by which a reply refers to the roles of nodes, as in {@code NotLeader[leader=n2]}. */
-    private static final Pattern ROLE = Pattern.compile("\\b(leader(ship)?|follower|redirect(ed)?|moved|primary(?! key)"
-            + "|secondary|master|standby|passive|read only replica)\\b");
-    private static final Pattern WORD_BOUNDARY = Pattern.compile("[^\\p{Alpha}]+|(?<=\\p{Lower})(?=\\p{Upper})");
+    private static final Pattern ROLE = Pattern.compile("\\b((not|non)?leader(ship)?|follower|redirect\\w*|moved"
+            + "|primary(?! key)|secondary|master|standby|passive|read only replica)\\b");
+    private static final Pattern WORD_BOUNDARY =
+            Pattern.compile("[^a-zA-Z]+|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
 
     private final String command;
     /** The nodes to which clients may send the command. */
@@ -79,7 +79,7 @@ final class Retries {
     }
 
     private boolean leavesItToOthers(Reply reply) {
-        if (isRedirect(reply) || !rolesIn(command).containsAll(rolesIn(reply.text()))) {
+        if (isRedirect(reply) || namesRole(reply)) {
             return true;
         }
         // A follower need not give its reason. But if several nodes serve, then there is no leader to follow.
@@ -87,10 +87,10 @@ final class Retries {
         return isDeliberate && serving.cardinality() == 1;
     }
 
-    /** Returns the roles that a string names. Those of a command do not count, as an error may merely quote them. */
-    private static List<String> rolesIn(String text) {
-        String words = WORD_BOUNDARY.matcher(text).replaceAll(" ").toLowerCase(Locale.ROOT);
-        return ROLE.matcher(words).results().map(MatchResult::group).toList();
+    /** Returns true if a reply names a role, other than by quoting the command. */
+    private boolean namesRole(Reply reply) {
+        String words = WORD_BOUNDARY.matcher(reply.text().replace(command, "")).replaceAll(" ");
+        return ROLE.matcher(words.toLowerCase(Locale.ROOT)).find();
     }
 
     private static boolean isRedirect(Reply reply) {

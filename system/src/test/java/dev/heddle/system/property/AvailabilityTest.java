@@ -144,6 +144,8 @@ class AvailabilityTest {
             ok 500 500                                  | false
             ok AskTimeoutException AskTimeoutException  | false
             ok ok LeaderboardException                  | false
+            ok ok NotALeaderException                   | true
+            ok ok NOTLEADER                             | true
             ok ok NOT_LEADER                            | true
             ok NotLeader -                              | false
             307 NotLeader NotLeader                     | false
@@ -158,7 +160,7 @@ class AvailabilityTest {
     @Test
     void anErrorThatQuotesARoleInTheCommandIsNoRedirect() {
         cluster.send(0, "add follower");
-        retryAll("ok", "ok", "FollowerException");
+        retryAll("ok", "ok", "add follower: TimeoutException");
         assertNotNull(monitor.atEnd(cluster, true));
     }
 

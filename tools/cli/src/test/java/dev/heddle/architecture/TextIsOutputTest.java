@@ -51,6 +51,7 @@ class TextIsOutputTest {
             entry("FailureReports", "the exceptions of Akka"),
             entry("GitChanges", "the user's source code"),
             entry("HttpFileParser", "request files"),
+            entry("Retries", "the application's replies"),
             entry("HttpNotes", "HTTP"),
             entry("IdsAndTimes", "the application's values"),
             entry("LibraryLog", "the log lines of Akka and Kafka"),

@@ -86,6 +86,8 @@ public final class Round implements Strategy {
     private RoundInterleaving interleaving;
     private Agenda agenda;
     private Overtime overtime;
+    /** The part of the user's limit on commands that is kept for the overtime. */
+    private int reservedCommands;
     private long quietUntilNanos;
 
     public Round(FuzzSettings settings, Bounds bounds, Profile profile, Rng rng) {
@@ -163,6 +165,7 @@ public final class Round implements Strategy {
     /** Returns the next action of the overtime, or null if the round has none, or if it is over. */
     private Action overtime(World world) {
         if (stage == Stage.PERTURBING && needsOvertime(world)) {
+            moves.commands().allow(moves.commands().left() + reservedCommands);
             overtime = new Overtime(settings, bounds, moves.commands(), optionalRng.fork());
             stage = Stage.OVERTIME;
         }
@@ -217,6 +220,10 @@ public final class Round implements Strategy {
             return;
         }
         long limitNanos = limits.timed() ? now + limits.nanos() : Long.MAX_VALUE;
+        if (settings.limitsCommands() && needsOvertime(world)) {
+            reservedCommands = moves.commands().left() / 2;
+            moves.commands().allow(moves.commands().left() - reservedCommands);
+        }
         sources.add(new AtGaps(moves, bounds.reaction(), profile, rng.fork()));
         if (settings.allows(CommandMove.NAME)) {
             // As a source, it begins only after the quiet period.

@@ -116,6 +116,15 @@ class OvertimeTest {
         assertTrue(run.play(EXTENSIBLE, WITH_OVERTIME, 1).commandNanos().size() <= 3);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void halfOfAStatedNumberOfCommandsIsKeptForTheOvertime(int seed) {
+        Run run = cluster();
+        run.maxCommands = 4;
+        List<Long> times = run.play(EXTENSIBLE, WITH_OVERTIME, seed).commandNanos();
+        assertTrue(times.stream().filter(nanos -> nanos <= FIXED.nanos()).count() <= 2, times::toString);
+    }
+
     @Test
     void aRoundWithoutSlowTimersIsUnchanged() {
         assertEquals(new Run().every(HEARTBEAT, "Heartbeat").play(FIXED, WITH_OVERTIME, 1).events,
