@@ -21,7 +21,7 @@ final class Endings {
             pinned {
               type = PinnedDispatcher
               executor = thread-pool-executor
-              thread-pool-executor.keep-alive-time = 2s
+              thread-pool-executor.allow-core-timeout = off
             }
             """;
 

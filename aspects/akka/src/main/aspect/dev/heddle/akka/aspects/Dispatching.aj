@@ -36,6 +36,11 @@ public aspect Dispatching {
         dispatcher.threads = new DispatcherThreads(dispatcher, dispatcher.host != null && dispatcher.host.runsTests());
     }
 
+    @Advises(value = "akka.dispatch.Dispatcher", method = "shutdown")
+    after(MessageDispatcher dispatcher) returning : execution(void Dispatcher.shutdown()) && this(dispatcher) {
+        dispatcher.threads.shutDown();
+    }
+
     @Advises(value = "akka.actor.dungeon.Dispatch", method = "dispatch")
     void around(MessageDispatcher dispatcher, ActorCell receiver, Envelope envelope) :
             call(void MessageDispatcher.dispatch(ActorCell, Envelope)) && within(Dispatch)

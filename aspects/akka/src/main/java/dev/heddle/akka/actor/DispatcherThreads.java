@@ -105,6 +105,19 @@ public final class DispatcherThreads {
         return known.executor;
     }
 
+    /** Shuts down the running process's real executor, whose threads would otherwise keep that process alive. */
+    public void shutDown() {
+        for (int node = 0; node < byNode.length; node++) {
+            Threads known = byNode[node];
+            if (known != null && known.process == SimulatedProcess.current()
+                    && known.executor instanceof ExecutorService real) {
+                // As in Akka, a dispatcher that is used again gets a new executor.
+                byNode[node] = null;
+                real.shutdown();
+            }
+        }
+    }
+
     private Executor newExecutor(SimulatedProcess process) {
         if (choice() instanceof SimulatedPool simulated) {
             return new Pool(process, simulated.kind);

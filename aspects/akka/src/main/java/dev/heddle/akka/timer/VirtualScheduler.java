@@ -15,6 +15,8 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.jvm.SimulatedThread;
 import java.io.Closeable;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -39,6 +41,9 @@ public final class VirtualScheduler implements Scheduler, Closeable {
     private final long tickNanos;
     /** The time from which ticks are counted. */
     private final long startNanos;
+    /** True if the system's threads keep a process alive. Those of a test or a shared system end with the execution. */
+    private final boolean decidesExit;
+    private final List<Runnable> onClose = new ArrayList<>();
     private boolean closed;
     private final BooleanSupplier isOpen = () -> !closed;
 
@@ -57,6 +62,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
         // A shared actor system is reused by many executions, so its ticks count from the start of each execution.
         Endpoint owner = SimulatedThread.currentOwner();
         startNanos = owner == null ? World.EPOCH_NANOS : owner.node().clock().monotonicNanos(port.nowNanos());
+        decidesExit = owner != null && !host.runsTests();
     }
 
     /**
@@ -211,10 +217,22 @@ public final class VirtualScheduler implements Scheduler, Closeable {
     @Override
     public Cancellable scheduleOnce(FiniteDuration delay, Runnable body, ExecutionContext executor) {
         if (body instanceof Scheduler.TaskRunOnClose) {
-            // Skip this task: it stops a dispatcher's threads, but simulated threads end with their process.
+            runOnClose(body);
             return Cancellable.alreadyCancelled();
         }
         return once(delay.toNanos(), run(body), executor);
+    }
+
+    /** Keeps a task that stops an idle dispatcher's threads. They matter only when the process is about to exit. */
+    private void runOnClose(Runnable task) {
+        if (!decidesExit) {
+            return;
+        }
+        if (closed) {
+            // Akka then stops the threads at once.
+            throw new IllegalStateException("cannot enqueue after timer shutdown");
+        }
+        onClose.add(task);
     }
 
     @Override
@@ -317,5 +335,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
     @Override
     public void close() {
         closed = true;
+        onClose.forEach(Runnable::run);
+        onClose.clear();
     }
 }
