@@ -8,7 +8,8 @@ final class SeedFormsSecondCluster implements Recognizer {
     public KnownDefect defect() {
         return new KnownDefect("seed-node",
                 "the first seed node started while it could reach no other seed node, and formed a second cluster",
-                "use Cluster Bootstrap in place of seed-nodes",
+                "use Cluster Bootstrap in place of seed-nodes; to search on with Actors.cluster, set"
+                        + " cluster.seed-nodes = []",
                 "docs/reference/clusters.md#what-akka-does-not-promise");
     }
 

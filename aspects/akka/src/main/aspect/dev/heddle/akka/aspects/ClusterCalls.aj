@@ -44,8 +44,8 @@ public aspect ClusterCalls {
     }
 
     @Advises(value = "akka.cluster.Cluster", method = "shutdown")
-    before() : execution(void akka.cluster.Cluster.shutdown()) {
-        ProcessAdvice.beforeClusterStops();
+    before(Object cluster) : execution(void akka.cluster.Cluster.shutdown()) && this(cluster) {
+        ProcessAdvice.beforeClusterStops(cluster);
     }
 
     @Advises(value = "akka.cluster.ddata.Replicator$Internal$DataEnvelope", method = "merge", optional = true)

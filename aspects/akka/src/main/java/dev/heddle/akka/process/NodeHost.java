@@ -41,6 +41,7 @@ import dev.heddle.system.process.ProcessHost;
 import dev.heddle.system.process.ProcessPlugin;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,8 +83,7 @@ final class NodeHost extends RemotingHost
     private final List<Running> actors = new ArrayList<>();
     /** The last decision of the split-brain resolver, or null. */
     private DowningDecision downing;
-    /** The recorders of the clustered systems, oldest first. */
-    private final List<MemberRecorder> recorders = new ArrayList<>();
+    private final Map<ActorSystem, MemberRecorder> recorders = new IdentityHashMap<>();
 
     /**
      * A running actor.
@@ -125,7 +125,8 @@ final class NodeHost extends RemotingHost
         router.connect(new ClientRefs(this, own.provider(), host::client));
         if (own == systems.clustered()) {
             port.contacts().joinsCluster(node());
-            recorders.add(new MemberRecorder(own, node(), environment.history(), other -> nameAt(other.toString())));
+            recorders.put(own,
+                    new MemberRecorder(own, node(), environment.history(), other -> nameAt(other.toString())));
         }
         if (definition.spec.launcher != null && replacesBootstrap(own.settings().config())) {
             bootstrapped.add(own);
@@ -162,9 +163,9 @@ final class NodeHost extends RemotingHost
         environment.discover(this);
     }
 
-    /** Returns the recorder of the latest clustered system, if there is one. */
-    Optional<MemberRecorder> recorder() {
-        return recorders.isEmpty() ? Optional.empty() : Optional.of(recorders.get(recorders.size() - 1));
+    /** Returns the recorder of a system, unless it has no cluster or is still starting. */
+    Optional<MemberRecorder> recorder(ActorSystem system) {
+        return Optional.ofNullable(recorders.get(system));
     }
 
     String name() {
@@ -266,7 +267,7 @@ final class NodeHost extends RemotingHost
     @Override
     public void crashed() {
         environment.ended(this);
-        recorders.forEach(MemberRecorder::exited);
+        recorders.values().forEach(MemberRecorder::exited);
         database.crashed(node());
     }
 
@@ -302,9 +303,9 @@ final class NodeHost extends RemotingHost
         String path = pathOf(cell);
         UniqueActor unique = uniqueActor(type, parentType, path);
         if (unique != null) {
-            recorder().ifPresent(recorder -> recorder.started(unique.kind(), cell, parent));
+            recorder(cell.system()).ifPresent(recorder -> recorder.started(unique.kind(), cell, parent));
         } else if (type.equals(SINGLETON_PROXY)) {
-            recorder().ifPresent(recorder -> recorder.proxyStarted(cell));
+            recorder(cell.system()).ifPresent(recorder -> recorder.proxyStarted(cell));
         }
         boolean application = type.equals(TYPED_ACTOR)
                 ? unique != null || isStartedByApplication(cell, parent, path)

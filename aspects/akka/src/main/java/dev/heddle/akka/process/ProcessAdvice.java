@@ -4,6 +4,7 @@ import akka.actor.ActorSystem;
 import akka.actor.ActorSystemImpl;
 import akka.actor.Address;
 import akka.actor.typed.javadsl.Adapter;
+import akka.cluster.Cluster;
 import akka.cluster.UniqueAddress;
 import com.typesafe.config.Config;
 import dev.heddle.akka.actor.Activity;
@@ -69,12 +70,18 @@ public final class ProcessAdvice {
     }
 
     /** Called before the cluster extension stops. */
-    public static void beforeClusterStops() {
-        recorder().ifPresent(MemberRecorder::left);
+    public static void beforeClusterStops(Object extension) {
+        recorder(((Cluster) extension).system()).ifPresent(MemberRecorder::left);
     }
 
+    /** Returns the recorder for the running actor, as a process may have several clustered systems. */
     private static Optional<MemberRecorder> recorder() {
-        return Optional.ofNullable(NodeHost.running()).flatMap(NodeHost::recorder);
+        return Optional.ofNullable(Activity.current()).map(Activity::actor)
+                .flatMap(actor -> recorder(actor.cell().system()));
+    }
+
+    private static Optional<MemberRecorder> recorder(ActorSystem system) {
+        return Optional.ofNullable(NodeHost.running()).flatMap(host -> host.recorder(system));
     }
 
     /** Returns the configuration cache of the running node, or null. */
