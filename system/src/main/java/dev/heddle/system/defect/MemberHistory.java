@@ -17,7 +17,7 @@ public final class MemberHistory {
     /** For the path of each singleton that has started here, a test of whether it still runs. */
     private final Map<String, BooleanSupplier> singletons = new HashMap<>();
     private long leftNanos = NEVER;
-    private boolean exited;
+    private long exitedNanos = NEVER;
     private boolean hasRunEntity;
     private List<Stall> stallsAtExit = List.of();
 
@@ -53,7 +53,7 @@ public final class MemberHistory {
     public void exited(long nanos) {
         left(nanos);
         stallsAtExit = probe.stalls();
-        exited = true;
+        exitedNanos = nanos;
     }
 
     /** Records the start of a sharded entity. */
@@ -78,6 +78,11 @@ public final class MemberHistory {
         return leftNanos >= nanos;
     }
 
+    /** Returns true if the member's process still ran at a simulated time. Actors outlive the cluster extension. */
+    boolean wasRunningAt(long nanos) {
+        return exitedNanos >= nanos;
+    }
+
     /** Returns true if the member has run a singleton or an entity, which must not run elsewhere at the same time. */
     boolean hasRunUniqueActor() {
         return hasRunEntity || !singletons.isEmpty();
@@ -89,7 +94,7 @@ public final class MemberHistory {
     }
 
     List<Stall> stalls() {
-        return exited ? stallsAtExit : probe.stalls();
+        return exitedNanos == NEVER ? probe.stalls() : stallsAtExit;
     }
 
     void startsSingleton(String path, BooleanSupplier isRunning) {
@@ -97,6 +102,6 @@ public final class MemberHistory {
     }
 
     boolean runsSingleton(String path) {
-        return !exited && singletons.containsKey(path) && singletons.get(path).getAsBoolean();
+        return exitedNanos == NEVER && singletons.containsKey(path) && singletons.get(path).getAsBoolean();
     }
 }

@@ -26,7 +26,7 @@ final class NewMemberSkipsMargin implements Recognizer {
 
     private static boolean isTooSoonAfter(ResolverDecision decision, long startNanos, ClusterHistory history) {
         long sinceNanos = startNanos - decision.nanos();
-        return sinceNanos >= 0 && history.members(decision.downed()).filter(member -> member.wasActiveAt(startNanos))
+        return sinceNanos >= 0 && history.members(decision.downed()).filter(member -> member.wasRunningAt(startNanos))
                 .filter(MemberHistory::hasRunUniqueActor)
                 .anyMatch(member -> sinceNanos < member.timeouts().removalMargin().toNanos());
     }

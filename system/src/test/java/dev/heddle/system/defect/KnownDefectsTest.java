@@ -117,6 +117,8 @@ class KnownDefectsTest {
         startSingleton(1, new SingletonStart.OldestOnArrival());
         pass(30);
         decide(2, true, Set.of(1L, 2L), new Report(1, 2));
+        member(1).life.left(nowNanos);
+        pass(1);
         assertEquals(NONE, defect());
         startSingleton(3, new SingletonStart.OldestOnArrival());
         assertEquals("new-member", defect());

@@ -12,7 +12,6 @@ import dev.heddle.api.EventKind;
 import dev.heddle.api.Fault;
 import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
-import dev.heddle.api.akka.Actors;
 import java.io.File;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -233,8 +232,11 @@ final class Starts {
 
     /** Three nodes that form a cluster only if they all reach each other. */
     Scenario cluster() {
-        return Actors.cluster(3, system -> null).config("akka.cluster.min-nr-of-members = 3")
-                .runsFor(Duration.ofSeconds(40)).tolerates(Fault.PARTITION);
+        return Scenario.processes(3, () -> ActorSystem.create("app", ConfigFactory.parseString("""
+                akka.actor.provider = cluster
+                akka.cluster.min-nr-of-members = 3
+                akka.cluster.seed-nodes = ["akka://app@n1:2551", "akka://app@n2:2551", "akka://app@n3:2551"]
+                """))).runsFor(Duration.ofSeconds(40)).tolerates(Fault.PARTITION);
     }
 
     Scenario acceptsButNeverAnswers() {
