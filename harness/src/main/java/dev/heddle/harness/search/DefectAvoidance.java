@@ -23,34 +23,51 @@ import java.util.TreeMap;
  * earlier periods, and waits for them, so that the number of workers changes nothing.
  */
 final class DefectAvoidance {
-    /** The intended share of discarded executions. It is half of the documented tenth, as it rests on an estimate. */
-    private static final double DISCARDED_SHARE = 0.05;
+    /** The intended share of discarded executions. It is below the documented tenth, as it rests on an estimate. */
+    private static final double DISCARDED_SHARE = 0.07;
     private static final long FIRST_PERIOD = 4;
     /** Separates the random numbers of this class from those of the numbered executions. */
     private static final long SEED_SALT = -2;
 
     private final boolean learns;
-    /** The discards by the first number of their period. */
-    private final NavigableMap<Long, Discards> periods = new TreeMap<>();
+    /** The results by the first number of their period. */
+    private final NavigableMap<Long, Results> periods = new TreeMap<>();
 
     /**
      * The results of some executions.
      *
-     * @param ordinary the number of executions that were not cautious
-     * @param discarded the number of those that ended at a known defect
+     * @param counted the number of executions that were not discarded
+     * @param discarded the number of those that were
+     * @param ordinary the number of executions that were not cautious, and of those among them that were discarded
      * @param faults the ids of the faults that acted in discarded cautious executions
      */
-    private record Discards(long ordinary, long discarded, Set<String> faults) {
-        static final Discards NONE = new Discards(0, 0, Set.of());
+    private record Results(long counted, long discarded, Rate ordinary, Set<String> faults) {
+        static final Results NONE = new Results(0, 0, Rate.NONE, Set.of());
 
-        Discards plus(Discards other) {
+        Results plus(Results other) {
             Set<String> all = new HashSet<>(faults);
             all.addAll(other.faults);
-            return new Discards(ordinary + other.ordinary, discarded + other.discarded, all);
+            return new Results(counted + other.counted, discarded + other.discarded, ordinary.plus(other.ordinary),
+                    all);
         }
 
+        /** Returns the share of the next period that can be ordinary, if the whole search is to keep its limit. */
         double ordinaryShare() {
-            return discarded == 0 ? 1 : Math.min(1, DISCARDED_SHARE * ordinary / discarded);
+            if (ordinary.discarded == 0) {
+                return 1;
+            }
+            // The next period doubles the count. Nothing could have avoided the first sight of a defect.
+            double allowed = DISCARDED_SHARE * 2 * counted - (discarded - 1);
+            double expected = (double) counted * ordinary.discarded / ordinary.executions;
+            return allowed <= 0 ? 0 : Math.min(1, allowed / expected);
+        }
+    }
+
+    private record Rate(long executions, long discarded) {
+        static final Rate NONE = new Rate(0, 0);
+
+        Rate plus(Rate other) {
+            return new Rate(executions + other.executions, discarded + other.discarded);
         }
     }
 
@@ -66,7 +83,7 @@ final class DefectAvoidance {
 
     /** Returns the executions for a number. A later one runs only if the one before it was discarded. */
     List<PlannedExecution> plan(long searchSeed, long number, FuzzSettings settings) {
-        Discards earlier = before(number);
+        Results earlier = before(number);
         long seed = Mix64.mix(searchSeed, SEED_SALT);
         PlannedExecution cautious = new PlannedExecution(new NumberedExecution(seed, number, true),
                 settings.withFaults(kind -> !earlier.faults.contains(kind.id())), "one serious fault");
@@ -81,30 +98,30 @@ final class DefectAvoidance {
 
     /** Records an execution that has not ended at a known defect. */
     void counted(NumberedExecution execution) {
-        if (!execution.cautious()) {
-            add(execution, new Discards(1, 0, Set.of()));
-        }
+        add(execution, new Results(1, 0, execution.cautious() ? Rate.NONE : new Rate(1, 0), Set.of()));
     }
 
     /** Records an execution that has ended at a known defect, with the ids of the faults that acted in it. */
     void discarded(NumberedExecution execution, Set<String> faults) {
-        add(execution, execution.cautious() ? new Discards(0, 0, faults) : new Discards(1, 1, Set.of()));
+        add(execution, execution.cautious()
+                ? new Results(0, 1, Rate.NONE, faults)
+                : new Results(0, 1, new Rate(1, 1), Set.of()));
     }
 
-    private void add(NumberedExecution execution, Discards discards) {
+    private void add(NumberedExecution execution, Results results) {
         if (learns) {
             synchronized (periods) {
-                periods.merge(dependsOnAllBelow(execution.number()), discards, Discards::plus);
+                periods.merge(dependsOnAllBelow(execution.number()), results, Results::plus);
             }
         }
     }
 
-    private Discards before(long number) {
+    private Results before(long number) {
         if (!learns) {
-            return Discards.NONE;
+            return Results.NONE;
         }
         synchronized (periods) {
-            return periods.headMap(dependsOnAllBelow(number)).values().stream().reduce(Discards.NONE, Discards::plus);
+            return periods.headMap(dependsOnAllBelow(number)).values().stream().reduce(Results.NONE, Results::plus);
         }
     }
 }

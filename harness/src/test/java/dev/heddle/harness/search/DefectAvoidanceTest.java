@@ -12,6 +12,7 @@ import dev.heddle.harness.toy.ToyTarget;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,14 @@ class DefectAvoidanceTest {
         int discarded = countDiscarded(planned -> planned.settings().faults().contains(Crash.KIND));
         assertTrue(discarded <= EXECUTIONS / 10, discarded + " were discarded");
         assertTrue(firstFor(EXECUTIONS).settings().faults().size() >= SETTINGS.faults().size() - 1);
+    }
+
+    @Test
+    void aRareDefectThatIsSeenEarlyLeavesMostExecutionsOrdinary() {
+        countDiscarded(planned -> !planned.execution().cautious() && planned.execution().number() % 25 == 1);
+        long cautious =
+                LongStream.range(0, EXECUTIONS).filter(number -> firstFor(number).execution().cautious()).count();
+        assertTrue(cautious <= EXECUTIONS / 10, cautious + " were cautious");
     }
 
     @Test
