@@ -36,11 +36,6 @@ public aspect Dispatching {
         dispatcher.threads = new DispatcherThreads(dispatcher, dispatcher.host != null && dispatcher.host.runsTests());
     }
 
-    @Advises(value = "akka.dispatch.Dispatcher", method = "shutdown")
-    after(MessageDispatcher dispatcher) returning : execution(void Dispatcher.shutdown()) && this(dispatcher) {
-        dispatcher.threads.shutDown();
-    }
-
     @Advises(value = "akka.actor.dungeon.Dispatch", method = "dispatch")
     void around(MessageDispatcher dispatcher, ActorCell receiver, Envelope envelope) :
             call(void MessageDispatcher.dispatch(ActorCell, Envelope)) && within(Dispatch)
@@ -93,5 +88,10 @@ public aspect Dispatching {
         if (!ActorAdvice.tryTakeOver(dispatcher, task)) {
             proceed(dispatcher, task);
         }
+    }
+
+    @Advises(value = "akka.dispatch.Dispatcher", method = "shutdown")
+    after(MessageDispatcher dispatcher) returning : execution(void Dispatcher.shutdown()) && this(dispatcher) {
+        dispatcher.threads.shutDown();
     }
 }
