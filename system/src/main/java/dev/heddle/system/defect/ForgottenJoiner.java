@@ -3,13 +3,16 @@ package dev.heddle.system.defect;
 import dev.heddle.harness.invariant.KnownDefect;
 import java.util.List;
 
-/** The loss of a new member whose admission no running member has heard of. It neither joins again nor shuts down. */
+/**
+ * The loss of a new member whose admission no running member has heard of. It stays {@code Joining}, until it downs
+ * itself or outlives all members that it knows. It then promotes itself, beside the real cluster.
+ */
 final class ForgottenJoiner implements Recognizer {
     @Override
     public KnownDefect defect() {
         return new KnownDefect("stays-joining",
-                "a node failed just after it had admitted another, which stays Joining because no other member"
-                        + " knows it",
+                "a node failed just after it had admitted another, which no other member knows, so that it stays"
+                        + " Joining or becomes a cluster of its own",
                 "have your platform restart a node that is not Up within a few minutes, for example by a startup"
                         + " probe",
                 "docs/reference/clusters.md#what-akka-does-not-promise");
@@ -17,6 +20,16 @@ final class ForgottenJoiner implements Recognizer {
 
     @Override
     public boolean hasOccurred(ClusterHistory history) {
+        return hasPromotedItself(history) || isStillJoining(history);
+    }
+
+    private static boolean hasPromotedItself(ClusterHistory history) {
+        return history.events(SingletonStart.class)
+                .filter(start -> start.reason() instanceof SingletonStart.OldestOnArrival oldest && oldest.admitted())
+                .anyMatch(start -> !start.alsoRunningOn().isEmpty());
+    }
+
+    private static boolean isStillJoining(ClusterHistory history) {
         return history.members().filter(MemberHistory::isActive)
                 .filter(member -> member.state().status() == MemberState.OwnStatus.JOINING)
                 .anyMatch(joiner -> isForgotten(joiner, history));

@@ -114,13 +114,13 @@ class KnownDefectsTest {
     @Test
     void aNewMemberThatDoesNotWaitForTheDownedOnes() {
         start(3, 20);
-        startSingleton(1, new SingletonStart.OldestOnArrival());
+        startSingleton(1, new SingletonStart.OldestOnArrival(true));
         pass(30);
         decide(2, true, Set.of(1L, 2L), new Report(1, 2));
         member(1).life.left(nowNanos);
         pass(1);
         assertEquals(NONE, defect());
-        startSingleton(3, new SingletonStart.OldestOnArrival());
+        startSingleton(3, new SingletonStart.OldestOnArrival(true));
         assertEquals("new-member", defect());
     }
 
@@ -160,6 +160,16 @@ class KnownDefectsTest {
         member(3).state = new MemberState(OwnStatus.JOINING, Set.of(1L, 2L, 3L));
         assertEquals(NONE, defect());
         member(1).life.exited(nowNanos);
+        assertEquals("stays-joining", defect());
+    }
+
+    @Test
+    void anAdmittedMemberThatComesUpAloneBesideItsCluster() {
+        start(3, 20);
+        startSingleton(1, new SingletonStart.OtherReason());
+        startSingleton(2, new SingletonStart.OldestOnArrival(false));
+        assertEquals(NONE, defect());
+        startSingleton(3, new SingletonStart.OldestOnArrival(true));
         assertEquals("stays-joining", defect());
     }
 

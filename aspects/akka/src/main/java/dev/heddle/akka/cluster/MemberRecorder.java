@@ -43,6 +43,8 @@ public final class MemberRecorder implements MemberHistory.Probe {
     private final ClusterHistory history;
     private final Function<Address, String> names;
     private final MemberHistory member;
+    /** True if the member has joined itself, and so was not admitted by another. */
+    private boolean formedCluster;
     /** The message at which each singleton's manager has begun to ask for its lease, by the manager's path. */
     private final Map<String, Envelope> leaseTriggers = new HashMap<>();
 
@@ -77,7 +79,8 @@ public final class MemberRecorder implements MemberHistory.Probe {
     /** Records that the member asks to join the cluster at an address. */
     public void joins(Address address) {
         boolean usesSeedNodes = !cluster.settings().SeedNodes().isEmpty();
-        if (usesSeedNodes && address.equals(cluster.selfAddress())) {
+        formedCluster = address.equals(cluster.selfAddress());
+        if (usesSeedNodes && formedCluster) {
             history.seedFormedCluster(member);
         }
     }
@@ -128,7 +131,7 @@ public final class MemberRecorder implements MemberHistory.Probe {
     private SingletonStart.Reason reasonIn(Envelope handled) {
         return switch (kindOf(handled)) {
             case "HandOverDone$" -> new SingletonStart.HandedOver(names.apply(handled.sender().path().address()));
-            case "InitialOldestState" -> new SingletonStart.OldestOnArrival();
+            case "InitialOldestState" -> new SingletonStart.OldestOnArrival(!formedCluster);
             default -> new SingletonStart.OtherReason();
         };
     }
