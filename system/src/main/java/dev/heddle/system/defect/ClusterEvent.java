@@ -5,9 +5,12 @@ import java.util.function.Predicate;
 /** Something that a member of a cluster has done. */
 public sealed interface ClusterEvent
         permits ClusterEvent.SecondCluster, ResolverDecision, SingletonStart, ClusterEvent.LeaseRegained,
-        ClusterEvent.ProxyStart, ClusterEvent.PrunedByDelta {
+        ClusterEvent.ProxyStart, ClusterEvent.PrunedByDelta, ClusterEvent.JoinerCameUpAlone {
     /** A seed node has formed a cluster, although an older cluster of that name was running. */
     record SecondCluster() implements ClusterEvent {}
+
+    /** An admitted member has moved itself to {@code Up}, beside a member that is up and does not know it. */
+    record JoinerCameUpAlone() implements ClusterEvent {}
 
     /** A manager has started the singleton with the given path again, after it had lost its lease. */
     record LeaseRegained(String singleton) implements ClusterEvent {}

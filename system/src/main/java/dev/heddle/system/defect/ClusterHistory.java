@@ -42,6 +42,16 @@ public final class ClusterHistory {
         }
     }
 
+    /** Records that a member which another has admitted is the leader, and moves itself to {@code Up}. */
+    public void joinerPromotedItself(MemberHistory joiner) {
+        boolean isUnknownToCluster = peersOf(joiner).filter(MemberHistory::isActive).map(MemberHistory::state)
+                .filter(other -> other.status() == MemberState.OwnStatus.UP)
+                .anyMatch(other -> !other.known().contains(joiner.identity().uid()));
+        if (isUnknownToCluster) {
+            events.add(new ClusterEvent.JoinerCameUpAlone());
+        }
+    }
+
     private Stream<MemberHistory> peersOf(MemberHistory member) {
         return members().filter(other -> other != member)
                 .filter(other -> other.identity().cluster().equals(member.identity().cluster()));

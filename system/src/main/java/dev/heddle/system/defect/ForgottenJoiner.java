@@ -20,13 +20,7 @@ final class ForgottenJoiner implements Recognizer {
 
     @Override
     public boolean hasOccurred(ClusterHistory history) {
-        return hasPromotedItself(history) || isStillJoining(history);
-    }
-
-    private static boolean hasPromotedItself(ClusterHistory history) {
-        return history.events(SingletonStart.class)
-                .filter(start -> start.reason() instanceof SingletonStart.OldestOnArrival oldest && oldest.admitted())
-                .anyMatch(start -> !start.alsoRunningOn().isEmpty());
+        return history.events(ClusterEvent.JoinerCameUpAlone.class).findAny().isPresent() || isStillJoining(history);
     }
 
     private static boolean isStillJoining(ClusterHistory history) {

@@ -12,7 +12,7 @@ public record MemberState(OwnStatus status, Set<Long> known) {
     public enum OwnStatus {
         /** No cluster has admitted the member yet. */
         OUTSIDE,
-        /** The member has been admitted, and waits for the leader to promote it. */
+        /** The member has been admitted, and waits for the leader to promote it. It may be weakly up. */
         JOINING,
         UP,
         /** The member is leaving, or knows that it has been downed. */

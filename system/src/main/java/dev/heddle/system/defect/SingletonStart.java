@@ -15,12 +15,8 @@ public record SingletonStart(long nanos, Reason reason, List<String> alsoRunning
     /** The given node has confirmed that it does not run the singleton. */
     public record HandedOver(String by) implements Reason {}
 
-    /**
-     * The member has just become {@code Up}, and knows no older member.
-     *
-     * @param admitted false if it has formed its cluster by joining itself
-     */
-    public record OldestOnArrival(boolean admitted) implements Reason {}
+    /** The member has just become {@code Up}, and knows no older member. */
+    public record OldestOnArrival() implements Reason {}
 
     /** Any other reason, such as the end of a removal margin or a lease that was lost. */
     public record OtherReason() implements Reason {}

@@ -114,13 +114,13 @@ class KnownDefectsTest {
     @Test
     void aNewMemberThatDoesNotWaitForTheDownedOnes() {
         start(3, 20);
-        startSingleton(1, new SingletonStart.OldestOnArrival(true));
+        startSingleton(1, new SingletonStart.OldestOnArrival());
         pass(30);
         decide(2, true, Set.of(1L, 2L), new Report(1, 2));
         member(1).life.left(nowNanos);
         pass(1);
         assertEquals(NONE, defect());
-        startSingleton(3, new SingletonStart.OldestOnArrival(true));
+        startSingleton(3, new SingletonStart.OldestOnArrival());
         assertEquals("new-member", defect());
     }
 
@@ -166,10 +166,10 @@ class KnownDefectsTest {
     @Test
     void anAdmittedMemberThatComesUpAloneBesideItsCluster() {
         start(3, 20);
-        startSingleton(1, new SingletonStart.OtherReason());
-        startSingleton(2, new SingletonStart.OldestOnArrival(false));
+        history.joinerPromotedItself(member(3).life);
         assertEquals(NONE, defect());
-        startSingleton(3, new SingletonStart.OldestOnArrival(true));
+        member(2).state = new MemberState(OwnStatus.UP, Set.of(1L, 2L));
+        history.joinerPromotedItself(member(3).life);
         assertEquals("stays-joining", defect());
     }
 

@@ -38,6 +38,11 @@ public aspect ClusterCalls {
         ProcessAdvice.beforeJoin(address);
     }
 
+    @Advises(value = "akka.cluster.Member", method = "copyUp")
+    before(Object member) : execution(* akka.cluster.Member.copyUp(int)) && this(member) {
+        ProcessAdvice.beforePromotion(member);
+    }
+
     @Advises(value = "akka.cluster.singleton.ClusterSingletonManager", method = "tryAcquireLease", optional = true)
     before() : execution(* akka.cluster.singleton.ClusterSingletonManage*.tryAcquireLease()) {
         ProcessAdvice.beforeSingletonLease();

@@ -85,6 +85,13 @@ public final class MemberRecorder implements MemberHistory.Probe {
         }
     }
 
+    /** Records that the member, as the leader, moves a {@link Member} to {@code Up}. */
+    public void promotes(Object promoted) {
+        if (!formedCluster && ((Member) promoted).uniqueAddress().longUid() == uid()) {
+            history.joinerPromotedItself(member);
+        }
+    }
+
     /** Records a singleton or an entity, which its parent is creating in the current handler. */
     public void started(UniqueActor.Kind kind, ActorCell actor, ActorCell parent) {
         if (kind == UniqueActor.Kind.ENTITY) {
@@ -131,7 +138,7 @@ public final class MemberRecorder implements MemberHistory.Probe {
     private SingletonStart.Reason reasonIn(Envelope handled) {
         return switch (kindOf(handled)) {
             case "HandOverDone$" -> new SingletonStart.HandedOver(names.apply(handled.sender().path().address()));
-            case "InitialOldestState" -> new SingletonStart.OldestOnArrival(!formedCluster);
+            case "InitialOldestState" -> new SingletonStart.OldestOnArrival();
             default -> new SingletonStart.OtherReason();
         };
     }
@@ -168,11 +175,10 @@ public final class MemberRecorder implements MemberHistory.Probe {
     }
 
     private static MemberState.OwnStatus ownStatus(MemberStatus status) {
-        if (status == MemberStatus.joining()) {
+        if (status == MemberStatus.joining() || status == MemberStatus.weaklyUp()) {
             return MemberState.OwnStatus.JOINING;
         }
-        boolean isUp = status == MemberStatus.up() || status == MemberStatus.weaklyUp();
-        return isUp ? MemberState.OwnStatus.UP : MemberState.OwnStatus.LEAVING;
+        return status == MemberStatus.up() ? MemberState.OwnStatus.UP : MemberState.OwnStatus.LEAVING;
     }
 
     @Override

@@ -59,6 +59,11 @@ public final class ProcessAdvice {
         recorder().ifPresent(recorder -> recorder.joins(address));
     }
 
+    /** Called before the leader moves a member to {@code Up}. */
+    public static void beforePromotion(Object member) {
+        recorder().ifPresent(recorder -> recorder.promotes(member));
+    }
+
     /** Called before the running manager of a singleton asks for its lease. */
     public static void beforeSingletonLease() {
         recorder().ifPresent(recorder -> recorder.asksForLease(Activity.current().actor().cell()));
