@@ -10,6 +10,7 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.world.delivery.Stall;
 import dev.heddle.system.codec.Addresses;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.property.PropertyCompiler;
@@ -29,6 +30,7 @@ public final class ScriptedCluster implements Cluster {
     private final Set<Integer> unready = new HashSet<>();
     private boolean faultFree = true;
     private boolean inRecoveryPhase;
+    private Stall pause = new Stall(0, 0);
     private long nowNanos;
     private int operations;
 
@@ -57,6 +59,22 @@ public final class ScriptedCluster implements Cluster {
     /** Makes a node fail its readiness probe. */
     public void withdraw(int node) {
         unready.add(node);
+    }
+
+    /** Makes a node pass its readiness probe again. */
+    public void admit(int node) {
+        unready.remove(node);
+    }
+
+    /** Lets time pass while a node is paused. */
+    public void pause(Duration time) {
+        pause = new Stall(nowNanos, nowNanos + time.toNanos());
+        advance(time);
+    }
+
+    @Override
+    public long stalledNanosSince(long nanos) {
+        return pause.nanosBetween(nanos, nowNanos);
     }
 
     /** Cuts the link between two nodes in both directions. */

@@ -72,9 +72,9 @@ public interface Cluster {
         return 0;
     }
 
-    /** Returns true if a node has been paused since its last start. */
-    default boolean hasPausedAnyNode() {
-        return false;
+    /** Returns the nanoseconds of the longest pause or delay by a fault, counted from a simulated time. */
+    default long stalledNanosSince(long nanos) {
+        return 0;
     }
 
     /** Returns false if the last step ran no application actor, task or thread. */

@@ -151,8 +151,9 @@ public final class WorldView implements MonitoredSystem.MonitorView {
     }
 
     @Override
-    public boolean hasPausedAnyNode() {
-        return world.nodes().stream().anyMatch(Node::wasPaused);
+    public long stalledNanosSince(long nanos) {
+        return world.nodes().stream().flatMap(node -> node.stalls().stream())
+                .mapToLong(stall -> stall.nanosBetween(nanos, world.nowNanos())).max().orElse(0);
     }
 
     @Override

@@ -66,7 +66,7 @@ record Availability(Definition scenario, Duration limit,
         private final List<String> servedSessions = new ArrayList<>();
         /** The retries that were sent, by operation. If a scenario names its operations, several have the same. */
         private final Map<Integer, List<ClientEvent>> sent = new HashMap<>();
-        /** The nodes that must serve: those that have been ready since this round's first queries. */
+        /** The nodes that must serve: those that are ready, and became so in time. */
         private final BitSet required = new BitSet();
         /** The time at which each singleton was last seen running. */
         private final Map<String, Long> singletons = new TreeMap<>();
@@ -77,6 +77,8 @@ record Availability(Definition scenario, Duration limit,
         private long calmSinceNanos;
         private long checkedNanos;
         private boolean retrying;
+        /** The time in this round after which a node that becomes ready has too little time left to serve. */
+        private long latestArrivalNanos;
         private int seen;
 
         /** Checks the nodes and the singletons once per second. */
@@ -87,7 +89,7 @@ record Availability(Definition scenario, Duration limit,
                 return null;
             }
             checkedNanos = now;
-            excuseAbsentNodes(cluster);
+            updateRequiredNodes(cluster);
             List<ProcessView> views = IntStream.range(0, cluster.size()).mapToObj(cluster::view)
                     .map(ProcessView.class::cast).toList();
             views.stream().filter(Objects::nonNull).flatMap(view -> view.singletons().stream())
@@ -235,7 +237,7 @@ record Availability(Definition scenario, Duration limit,
         @Override
         public void nextRound(Cluster cluster) {
             readNewEvents(cluster);
-            retries.replaceAll((text, old) -> new Retries(text, old.receivers));
+            retries.replaceAll((text, old) -> old.forNextRound());
             sent.clear();
             required.clear();
             retrying = false;
@@ -256,10 +258,10 @@ record Availability(Definition scenario, Duration limit,
                 forgetOldSessions();
             }
             if (!retrying) {
-                required.set(0, cluster.size());
+                latestArrivalNanos = cluster.nowNanos() + limit.toNanos() / 2;
                 retrying = true;
             }
-            excuseAbsentNodes(cluster);
+            updateRequiredNodes(cluster);
             // A retry could mask a lost write, so all acknowledged commands are read back first.
             List<Query> reads = reader == null ? List.of() : reader.queries(cluster);
             if (!reads.isEmpty()) {
@@ -285,11 +287,22 @@ record Availability(Definition scenario, Duration limit,
                     .toList();
         }
 
-        /** Excuses a node for the rest of the round, because it may not have the time to serve after its return. */
-        private void excuseAbsentNodes(Cluster cluster) {
-            for (int node : required.stream().toArray()) {
-                required.set(node, cluster.isReady(node) && !isRemoved(node, cluster));
+        private void updateRequiredNodes(Cluster cluster) {
+            boolean isInTime = acceptsArrivals(cluster);
+            for (int node = 0; node < cluster.size(); node++) {
+                if (isInTime || required.get(node)) {
+                    required.set(node, cluster.isReady(node) && !isRemoved(node, cluster));
+                }
             }
+        }
+
+        private boolean acceptsArrivals(Cluster cluster) {
+            return retrying && cluster.nowNanos() <= latestArrivalNanos;
+        }
+
+        private boolean awaitsArrival(Retries ofCommand, Cluster cluster) {
+            return acceptsArrivals(cluster) && ofCommand.receivers.stream()
+                    .anyMatch(node -> !required.get(node) && !ofCommand.isSatisfiedWith(node));
         }
 
         /** Returns true if a node takes itself for a member, but none of the other members does. */
@@ -311,7 +324,8 @@ record Availability(Definition scenario, Duration limit,
                 return false;
             }
             readNewEvents(cluster);
-            return retries.values().stream().anyMatch(open -> !open.isServed() || !pendingNodes(open).isEmpty());
+            return retries.values().stream().anyMatch(
+                    open -> !open.isServed() || !pendingNodes(open).isEmpty() || awaitsArrival(open, cluster));
         }
 
         /** Returns true, because this property sends further commands itself. */
@@ -323,7 +337,7 @@ record Availability(Definition scenario, Duration limit,
         @Override
         public Violation unmet(Cluster cluster) {
             readNewEvents(cluster);
-            excuseAbsentNodes(cluster);
+            updateRequiredNodes(cluster);
             for (ClientEvent command : commands.values()) {
                 Retries ofCommand = retries.get(command.text());
                 if (ofCommand.wasSent() && !ofCommand.isServed()) {

@@ -8,7 +8,6 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.system.command.SessionEnd;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,14 +29,23 @@ record ClientAssertions() implements Invariant {
         return new SessionMonitor();
     }
 
+    private static boolean isMost(long part, long whole) {
+        return part * 2 > whole;
+    }
+
+    /** The start of a session, at a simulated time. */
+    private record Start(String client, long nanos) {
+        boolean wasMostlyStalled(Cluster cluster) {
+            return isMost(cluster.stalledNanosSince(nanos), cluster.nowNanos() - nanos);
+        }
+    }
+
     private static final class SessionMonitor implements EventMonitor {
         /** The number of counted sessions that each client has started. */
         private final Map<String, Integer> started = new TreeMap<>();
 
-        /** The number of counted sessions that each client has finished. */
-        private final Map<String, Integer> finished = new TreeMap<>();
-        /** The operations that are counted. Sessions in a recovery phase are queries issued by other properties. */
-        private final BitSet counted = new BitSet();
+        /** The counted sessions that still run, by operation. Those of a recovery phase are only queries. */
+        private final Map<Integer, Start> running = new TreeMap<>();
         private int seen;
         private boolean completed;
 
@@ -46,13 +54,11 @@ record ClientAssertions() implements Invariant {
             for (List<ClientEvent> events = cluster.clients(); seen < events.size(); seen++) {
                 ClientEvent event = events.get(seen);
                 if (event.begins(ClientEvent.Role.SESSION) && !cluster.isInRecoveryPhase()) {
-                    counted.set(event.operation());
+                    running.put(event.operation(), new Start(cluster.name(event.node()), cluster.nowNanos()));
                     started.merge(cluster.name(event.node()), 1, Integer::sum);
                 } else if (event instanceof ClientEvent.Replied response
                         && response.reply().value() instanceof SessionEnd end) {
-                    if (counted.get(event.operation())) {
-                        finished.merge(cluster.name(event.node()), 1, Integer::sum);
-                    }
+                    running.remove(event.operation());
                     completed |= end.thrown() == null;
                     if (end.violation() != null) {
                         return end.violation();
@@ -64,11 +70,13 @@ record ClientAssertions() implements Invariant {
 
         @Override
         public Violation atEnd(Cluster cluster, boolean afterRecovery) {
-            Remark.Topic topic =
-                    cluster.hasPausedAnyNode() ? Remark.Topic.UNFINISHED_AFTER_PAUSE : Remark.Topic.UNFINISHED;
             started.forEach((client, startedCount) -> {
-                boolean mostAreUnfinished = finished.getOrDefault(client, 0) * 2 < startedCount;
-                if (mostAreUnfinished) {
+                List<Start> unfinished =
+                        running.values().stream().filter(start -> start.client.equals(client)).toList();
+                if (isMost(unfinished.size(), startedCount)) {
+                    long stuck = unfinished.stream().filter(start -> !start.wasMostlyStalled(cluster)).count();
+                    Remark.Topic topic = isMost(stuck, startedCount) ? Remark.Topic.UNFINISHED
+                            : Remark.Topic.UNFINISHED_AFTER_PAUSE;
                     cluster.remark(new Remark(topic, client, ""));
                 }
             });

@@ -26,10 +26,19 @@ final class Retries {
     /** The last reply of each node that did not count as serving. */
     private final Map<Integer, Reply> refusals = new HashMap<>();
     private Optional<Reply> lastRefusal = Optional.empty();
+    /** True if all receivers have served the command in an earlier recovery phase. */
+    private boolean hasEqualReceivers;
 
     Retries(String command, List<Integer> receivers) {
         this.command = command;
         this.receivers = receivers;
+    }
+
+    /** Returns the retries of the same command in the next recovery phase. */
+    Retries forNextRound() {
+        Retries next = new Retries(command, receivers);
+        next.hasEqualReceivers = hasEqualReceivers || (refusals.isEmpty() && receivers.stream().allMatch(serving::get));
+        return next;
     }
 
     void sentTo(int node) {
@@ -84,7 +93,7 @@ final class Retries {
         }
         // A follower need not give its reason. But if several nodes serve, then there is no leader to follow.
         boolean isDeliberate = !reply.error() || reply.status() == HttpURLConnection.HTTP_UNAVAILABLE;
-        return isDeliberate && serving.cardinality() == 1;
+        return isDeliberate && serving.cardinality() == 1 && !hasEqualReceivers;
     }
 
     /** Returns true if a reply names a role, other than by quoting the command. */

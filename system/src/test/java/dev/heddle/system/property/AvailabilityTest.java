@@ -170,7 +170,33 @@ class AvailabilityTest {
         cluster.withdraw(1);
         assertEquals(List.of("n1", "n3"), askedNodes());
         retryAll("ok", "-", "ok");
+        assertNull(after(6));
         assertFalse(monitor.awaits(cluster));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, false", "6, true"})
+    void aNodeThatBecomesReadyLaterMustServeIfItHasTheTime(int seconds, boolean holds) {
+        cluster.send(0, "buy");
+        cluster.withdraw(1);
+        retryAll("ok", "-", "ok");
+        assertTrue(monitor.awaits(cluster));
+
+        cluster.admit(1);
+        assertNull(after(seconds));
+        retryAll("ok", "-", "ok");
+
+        assertEquals(holds, monitor.atEnd(cluster, true) == null);
+    }
+
+    @Test
+    void aNodeThatHasServedAlongsideAllOthersIsNoFollower() {
+        cluster.send(0, "buy");
+        retryAll("ok", "ok", "ok");
+        monitor.awaits(cluster);
+        monitor.nextRound(cluster);
+        retryAll("ok", "503", "503");
+        assertNotNull(monitor.atEnd(cluster, true));
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.system.ScriptedCluster;
 import dev.heddle.system.command.SessionEnd;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -67,6 +68,16 @@ class ClientAssertionsTest {
         start(BOB);
         start(BOB);
         assertEquals(List.of("bob"), unfinishedClients());
+    }
+
+    @Test
+    void aPauseExcusesOnlyTheSessionsWhoseTimeItHasTaken() {
+        start(ANN);
+        cluster.advance(Duration.ofSeconds(30));
+        start(BOB);
+        cluster.pause(Duration.ofSeconds(5));
+        cluster.advance(Duration.ofSeconds(1));
+        assertEquals(List.of("ann"), unfinishedClients());
     }
 
     @Test
