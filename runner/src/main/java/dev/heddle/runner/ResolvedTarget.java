@@ -177,8 +177,8 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
             return HangGuard.replaying(schedule, () -> {
                 try (Replayer withBugs = replayer(ofSize(nodes));
                         Replayer bugFree = withoutBugs(nodes).map(this::replayer).orElse(null)) {
-                    Replays fixed = bugFree == null ? null : new TargetReplays(bugFree.coordinator(), heartbeat);
-                    Replays failing = new TargetReplays(withBugs.coordinator(), heartbeat);
+                    Replays fixed = bugFree == null ? null : new TargetReplays(bugFree.checker(), heartbeat);
+                    Replays failing = new TargetReplays(withBugs.checker(), heartbeat);
                     return Narrator.tell(failing, fixed, schedule, violation, passed, requester);
                 }
             }, heartbeat);

@@ -38,42 +38,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         DATABASE,
         /** The name of a database to which a client has logged in. */
         LOGGED_IN,
-        /** The sweep has listed the calls that it can make fail, which may be none. The text is empty. */
-        SURVEYED,
-        /** A kind of request that succeeded in a survey, so that the sweep knows its calls. */
-        SURVEYED_REQUEST,
-        /** The number of a batch of the sweep that has trials which a pass needs. */
-        OWED_BATCH,
-        /** The number of an {@link #OWED_BATCH} in which those trials have run. */
-        SWEPT_BATCH,
-        /** The listed requests have been surveyed. The text names the reset between their trials. */
-        LIST_SURVEYED,
-        /** A pair of listed requests, or the restart, whose outcome a pass needs to have compared. */
-        OWED_COMPARISON,
-        /** An {@link #OWED_COMPARISON} that has been made, or another comparison. */
-        COMPARED,
-        /** The reason why the serial runs are no specification for the subject, or for anything if that is empty. */
-        NOT_COMPARABLE,
-        /** The effect of a listed request that no comparison could see. */
-        NOT_COMPARED,
-        /** A field that differs between equal serial runs, and so is not compared. */
-        MASK,
-        /** The number of a batch of the listed requests' trials that a default search waits for. */
-        AWAITED_LIST_BATCH,
-        /** The number of an {@link #AWAITED_LIST_BATCH} that has run. */
-        DONE_LIST_BATCH,
-        /** The load has run without faults, in whatever way. The text is empty. */
-        LOAD_SURVEYED,
-        /** The load has run without faults, and the system has kept up. The text describes the load. */
-        LOAD_SUSTAINED,
         /** The reason why the load is too high even without faults, with a suggested fix. */
         OVERLOADED,
-        /** The faults of a trial under load that a pass needs. The subject is the trial's number. */
-        OWED_LOAD_TRIAL,
-        /** The faults of a trial under load that has had a result. */
-        DONE_LOAD_TRIAL,
-        /** The faults of a trial under load that has reached a limit first. */
-        UNDECIDED_LOAD_TRIAL,
         /** The kind of a replayed command that the scenario no longer sends, and that the system did not accept. */
         OBSOLETE_COMMAND,
         /** The name of a fault that took effect. */
@@ -137,10 +103,6 @@ public record Remark(Topic topic, String subject, String text) implements Compar
     /** Returns the remark that a replacement was used for the plugin with the given name. */
     public static Remark ofUsed(Replacement replacement, String plugin) {
         return new Remark(Topic.REPLACED, replacement.id(), plugin);
-    }
-
-    public static Remark ofBatch(Topic topic, long number) {
-        return new Remark(topic, Long.toString(number));
     }
 
     @Override

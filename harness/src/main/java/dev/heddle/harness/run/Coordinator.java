@@ -44,7 +44,6 @@ public final class Coordinator implements AutoCloseable {
     private final Monitors monitors;
     private final PhaseDriver driver;
     private final List<Invariant> invariants;
-    private final SelfCheckRunner selfChecks;
     private final StepCounter stepCounter;
 
     /** The coordinator that runs references, once one has been needed. */
@@ -88,13 +87,12 @@ public final class Coordinator implements AutoCloseable {
         options.real().forEach(world.port()::turnOff);
         world.operator().secrets().sampleBy(() -> WorkloadSample.of(target.workload()));
         world.port().calls().classifyBy(command -> target.workload().catalog().kindOf(command));
-        world.census().enable(invariants.stream().map(Invariant::id).anyMatch(Census.INVARIANT::equals));
+        world.census().enable(checks(Census.INVARIANT));
         monitors = new Monitors(invariants.stream().filter(invariant -> !(invariant instanceof SelfCheck)).toList(),
                 new MonitoredWorld(world));
-        selfChecks = new SelfCheckRunner(this, invariants);
         driver = new PhaseDriver(target, options, world, monitors);
         world.load().sendBy(new LoadRequests(world, target.workload()));
-        if (selfChecks.isEnabled(SelfCheck.RECOVERS_UNDER_LOAD.id())) {
+        if (checks(SelfCheck.RECOVERS_UNDER_LOAD.id())) {
             driver.checkLoad();
         }
         open();
@@ -126,7 +124,7 @@ public final class Coordinator implements AutoCloseable {
                 return new Outcome.Unsupported(world.uncontrolled());
             }
             prepare(seed, position);
-            script = strategy instanceof ScriptStrategy scripted ? scripted.script() : Optional.empty();
+            script = strategy instanceof Strategy.Scripted scripted ? Optional.of(scripted.script()) : Optional.empty();
             world.log().record(listener.recordsLog());
             listener.begins(world);
             driver.begin(system, strategy);
@@ -211,7 +209,7 @@ public final class Coordinator implements AutoCloseable {
 
         /** Returns the first step that shows whether an exception keeps recurring, or null if the execution is over. */
         private Action beginWatch() {
-            if (!selfChecks.isEnabled(SelfCheck.NO_RECURRING_EXCEPTION.id()) || !driver.hasRecovered()) {
+            if (!checks(SelfCheck.NO_RECURRING_EXCEPTION.id()) || !driver.hasRecovered()) {
                 return null;
             }
             recurrenceWatch = Optional.of(new RecurrenceWatch(world));
@@ -268,13 +266,13 @@ public final class Coordinator implements AutoCloseable {
         }
     }
 
-    /** Returns the runner for scripts, replays, and the checks that follow an execution. */
-    public SelfCheckRunner selfChecks() {
-        return selfChecks;
+    /** Returns true if the invariant with the given id is among those to check. */
+    public boolean checks(String invariant) {
+        return invariants.stream().map(Invariant::id).anyMatch(invariant::equals);
     }
 
-    /** Returns a coordinator of the same target with a world of its own. */
-    Coordinator forReferences() {
+    /** Returns a coordinator of the same target with a world of its own. It is closed with this one. */
+    public Coordinator forReferences() {
         if (referenceCoordinator.isEmpty()) {
             referenceCoordinator = Optional
                     .of(new Coordinator(target, invariants, options.withMaxDeliveries(Long.MAX_VALUE), stepCounter));
@@ -289,7 +287,7 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Returns the exceptions that were still recurring when the last execution ended. */
-    List<LoggedExceptions.Logged> recurringExceptions() {
+    public List<LoggedExceptions.Logged> recurringExceptions() {
         return recurrenceWatch.map(RecurrenceWatch::recurring).orElse(List.of());
     }
 
@@ -356,7 +354,7 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Returns a violation of the current execution, with its {@linkplain TargetSystem#attribute cause}. */
-    Violation attribute(Violation violation) {
+    public Violation attribute(Violation violation) {
         return system.attribute(violation);
     }
 

@@ -1,5 +1,6 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;
 
@@ -10,4 +11,9 @@ public interface Strategy {
 
     /** A strategy that ends its execution itself, so that the limits of a round do not apply. */
     interface WithOwnLimits extends Strategy {}
+
+    /** A strategy that plays a script, which then is the schedule of its execution. */
+    interface Scripted extends WithOwnLimits {
+        Script script();
+    }
 }

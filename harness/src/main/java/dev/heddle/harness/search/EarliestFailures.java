@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
-/** The first failure of each kind, in the order of {@linkplain Job jobs} and not of real time. Thread-safe. */
+/** The first failure of each kind, in the order of {@linkplain BatchId batches} and not of real time. Thread-safe. */
 final class EarliestFailures {
 
     private static final String ANY_VIOLATION = "";
 
-    private record InJob(Job job, FailingExecution failing) {}
+    private record InBatch(BatchId batch, FailingExecution failing) {}
 
     private final SearchOptions options;
-    private final Map<String, InJob> byKind = new TreeMap<>();
-    /** The first job whose failure ends the search. */
-    private volatile Job last = Job.AFTER_ALL;
+    private final Map<String, InBatch> byKind = new TreeMap<>();
+    /** The first batch whose failure ends the search. */
+    private volatile BatchId last = BatchId.AFTER_ALL;
     /** True if a violation leaves the search running, as a finding does. Only the first one is kept even so. */
     private boolean outlastsViolations;
 
@@ -30,14 +30,14 @@ final class EarliestFailures {
         outlastsViolations = true;
     }
 
-    synchronized void add(Job job, FailingExecution failing) {
-        if (supersede(job)) {
+    synchronized void add(BatchId batch, FailingExecution failing) {
+        if (supersede(batch)) {
             return;
         }
         String kind = isOutlasted(failing) ? ANY_VIOLATION : options.kindOf(failing);
-        byKind.merge(kind, new InJob(job, failing), BinaryOperator.minBy(Comparator.comparing(InJob::job)));
+        byKind.merge(kind, new InBatch(batch, failing), BinaryOperator.minBy(Comparator.comparing(InBatch::batch)));
         if (endsSearch(failing)) {
-            last = job;
+            last = batch;
         }
     }
 
@@ -55,18 +55,18 @@ final class EarliestFailures {
 
     /** Returns true if there is a finding, or a violation that is treated like one. */
     synchronized boolean hasFinding() {
-        return byKind.values().stream().map(InJob::failing)
+        return byKind.values().stream().map(InBatch::failing)
                 .anyMatch(failing -> failing.standing() == FailingExecution.Standing.FINDING || isOutlasted(failing));
     }
 
-    /** Returns true if the search has ended in the given job, or before it. */
-    boolean supersede(Job job) {
-        return job.compareTo(last) >= 0;
+    /** Returns true if the search has ended in the given batch, or before it. */
+    boolean supersede(BatchId batch) {
+        return batch.compareTo(last) >= 0;
     }
 
-    /** Returns true if a job's results count, because the search has not ended before it. */
-    boolean counts(Job job) {
-        return job.compareTo(last) <= 0;
+    /** Returns true if a batch's results count, because the search has not ended before it. */
+    boolean counts(BatchId batch) {
+        return batch.compareTo(last) <= 0;
     }
 
     /**
@@ -74,8 +74,8 @@ final class EarliestFailures {
      * depend on the number of workers.
      */
     synchronized List<FailingExecution> list() {
-        return byKind.values().stream().filter(one -> counts(one.job))
-                .sorted(Comparator.comparing((InJob one) -> one.failing.standing()).thenComparing(InJob::job))
-                .map(InJob::failing).toList();
+        return byKind.values().stream().filter(one -> counts(one.batch))
+                .sorted(Comparator.comparing((InBatch one) -> one.failing.standing()).thenComparing(InBatch::batch))
+                .map(InBatch::failing).toList();
     }
 }

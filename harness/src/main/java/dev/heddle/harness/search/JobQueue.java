@@ -1,64 +1,68 @@
 package dev.heddle.harness.search;
 
-import dev.heddle.harness.search.Job.JobKind;
-import dev.heddle.harness.search.load.SharedLoadPlan;
-import dev.heddle.harness.search.serial.SharedListPlan;
-import dev.heddle.harness.search.sweep.SharedSweep;
+import dev.heddle.harness.search.trial.Batch;
+import dev.heddle.harness.search.trial.Planner;
+import dev.heddle.harness.search.trial.Prerequisite;
+import dev.heddle.harness.search.trial.Priority;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The jobs of one or more workers. If a job needs the result of a running one, a worker takes a later job instead of
- * waiting, or of computing that result again. Thread-safe.
+ * The batches of one or more workers. If a batch needs the result of a running one, a worker takes a later batch
+ * instead of waiting, or of computing that result again. Thread-safe.
  */
 final class JobQueue {
-    /** The number of surveys, which are the first kinds of job. */
-    private static final int SURVEYS = JobKind.LOAD_SURVEY.ordinal() + 1;
-
     private final LongSupplier numbers;
-    private final SharedSweep sweep;
-    private final SharedListPlan list;
-    private final SharedLoadPlan load;
-    private final boolean owedTrialsFirst;
-    /** The jobs that have not begun. Those of one kind become ready in order. */
-    private final Map<JobKind, Deque<Job>> waiting = new EnumMap<>(JobKind.class);
-    private final NavigableSet<Job> unfinished = new TreeSet<>();
+    private final Supplier<List<Planner>> planners;
+    private final boolean urgentFirst;
+
+    /** The batches that have not begun, by their planner. Those of one planner become ready in order. */
+    private final Map<Integer, Deque<BatchId>> waiting = new TreeMap<>();
+
+    private final NavigableSet<BatchId> unfinished = new TreeSet<>();
+    /** For a waiting batch, the last prerequisite that was repeated for its sake. */
+    private final Map<BatchId, BatchId> repeated = new HashMap<>();
+
     private long lastNumber = -1;
     private boolean exhausted;
 
     /**
      * @param numbers returns the next execution number, or a negative one at the end
-     * @param owedTrialsFirst true if random executions wait for all trials that a pass needs
+     * @param planners returns the planners, which are known once a worker has opened its target
+     * @param urgentFirst true if {@linkplain Priority#isUrgent urgent} batches overtake all others
      */
-    JobQueue(LongSupplier numbers, SharedPlans plans, boolean owedTrialsFirst) {
+    JobQueue(LongSupplier numbers, Supplier<List<Planner>> planners, boolean urgentFirst) {
         this.numbers = numbers;
-        sweep = plans.sweep();
-        list = plans.list();
-        load = plans.load();
-        this.owedTrialsFirst = owedTrialsFirst;
+        this.planners = planners;
+        this.urgentFirst = urgentFirst;
     }
 
-    /** Returns the next job, or empty if none is left. Blocks while all remaining jobs depend on running ones. */
+    /** Returns the next job, or empty if none is left. Blocks while all remaining ones depend on running ones. */
     synchronized Optional<Job> take() throws InterruptedException {
         while (true) {
-            while (!exhausted && hasUrgentJob(lastNumber + 1)) {
+            while (!exhausted && batchesOf(lastNumber + 1).anyMatch(this::isUrgent)) {
                 addNextNumber();
             }
-            Optional<Job> next = firstReady();
-            if (next.isPresent()) {
-                return Optional.of(waiting.get(next.get().kind()).remove());
-            }
-            if (exhausted && firstOfEachKind().isEmpty()) {
+            Optional<BatchId> ready = firstReady();
+            if (ready.isPresent()) {
+                Optional<Job> job = begin(ready.get());
+                if (job.isPresent()) {
+                    return job;
+                }
+            } else if (exhausted && firstOfEachPlanner().isEmpty()) {
                 return Optional.empty();
-            }
-            if (exhausted) {
+            } else if (exhausted || areLaterNumbersHeldUp()) {
                 wait();
             } else {
                 addNextNumber();
@@ -66,23 +70,15 @@ final class JobQueue {
         }
     }
 
-    /** Records that a job has ended, in whatever way. */
-    synchronized void finish(Job job) {
-        unfinished.remove(job);
+    /** Records that a batch has ended, in whatever way. */
+    synchronized void finish(BatchId batch) {
+        unfinished.remove(batch);
         notifyAll();
     }
 
-    /** Blocks until the random executions below a number have ended. Workers have taken them, as they go in order. */
-    synchronized void awaitExecutionsBelow(long number) throws InterruptedException {
-        Job bound = new Job(number, JobKind.RANDOM_EXECUTION);
-        while (unfinished.headSet(bound).stream().anyMatch(job -> job.kind() == JobKind.RANDOM_EXECUTION)) {
-            wait();
-        }
-    }
-
-    /** Returns true if the given job has overtaken one that has still not begun. */
-    synchronized boolean hasWaitingBefore(Job job) {
-        return firstOfEachKind().stream().anyMatch(other -> other.compareTo(job) < 0);
+    /** Returns true if the given batch has overtaken one that has still not begun. */
+    synchronized boolean hasWaitingBefore(BatchId batch) {
+        return firstOfEachPlanner().stream().anyMatch(other -> other.compareTo(batch) < 0);
     }
 
     private void addNextNumber() {
@@ -91,68 +87,106 @@ final class JobQueue {
             exhausted = true;
             return;
         }
-        boolean isFirst = number == 0 || lastNumber < 0;
-        for (JobKind kind : JobKind.values()) {
-            boolean belongs = switch (kind) {
-                case LIST_SURVEY -> list.hasList() && isFirst;
-                case SURVEY -> isFirst;
-                case LOAD_SURVEY -> load.hasLoad() && isFirst;
-                case LOAD_TRIAL -> load.hasLoad();
-                case CONCURRENT_REQUESTS, OWED_EXECUTIONS -> number == 0;
-                case LIST_TRIALS -> list.hasList();
-                case TRIALS, RANDOM_EXECUTION -> true;
-            };
-            if (belongs) {
-                waiting.computeIfAbsent(kind, absent -> new ArrayDeque<>()).add(new Job(number, kind));
-                unfinished.add(new Job(number, kind));
-            }
-        }
+        batchesOf(number).filter(this::mayExist).forEach(batch -> {
+            waiting.computeIfAbsent(batch.planner(), first -> new ArrayDeque<>()).add(batch);
+            unfinished.add(batch);
+        });
         lastNumber = number;
     }
 
-    private List<Job> firstOfEachKind() {
-        return waiting.values().stream().filter(jobs -> !jobs.isEmpty()).map(Deque::getFirst).sorted().toList();
+    private Stream<BatchId> batchesOf(long number) {
+        return IntStream.range(0, planners.get().size()).mapToObj(planner -> new BatchId(number, planner));
     }
 
-    private Optional<Job> firstReady() {
-        List<Job> ready = firstOfEachKind().stream().filter(this::isReady).toList();
+    private boolean mayExist(BatchId batch) {
+        return prerequisiteOf(batch).isPresent() || plannerOf(batch).batch(batch.number()).isPresent();
+    }
+
+    private List<BatchId> firstOfEachPlanner() {
+        return waiting.values().stream().filter(batches -> !batches.isEmpty()).map(Deque::getFirst).sorted().toList();
+    }
+
+    private Optional<BatchId> firstReady() {
+        List<BatchId> ready = firstOfEachPlanner().stream().filter(this::isReady).toList();
         return ready.stream().filter(this::isUrgent).findFirst().or(() -> ready.stream().findFirst());
     }
 
-    private boolean isUrgent(Job job) {
-        long urgentBatches = switch (job.kind()) {
-            case LIST_TRIALS -> list.awaitedBatches();
-            case LOAD_SURVEY -> Long.MAX_VALUE;
-            case LOAD_TRIAL -> load.owedTrials();
-            case LIST_SURVEY, SURVEY, CONCURRENT_REQUESTS, TRIALS -> sweep.owedBatches();
-            case RANDOM_EXECUTION, OWED_EXECUTIONS -> 0;
-        };
-        return owedTrialsFirst && job.number() < urgentBatches;
+    private boolean isUrgent(BatchId batch) {
+        return urgentFirst && priorityOf(batch).isUrgent();
     }
 
-    private boolean hasUrgentJob(long number) {
-        return isUrgent(new Job(number, JobKind.TRIALS)) || isUrgent(new Job(number, JobKind.LIST_TRIALS))
-                || isUrgent(new Job(number, JobKind.LOAD_TRIAL));
+    /** Returns true if a random execution is waiting. Further numbers would only bring more that have to wait. */
+    private boolean areLaterNumbersHeldUp() {
+        return firstOfEachPlanner().stream().anyMatch(batch -> priorityOf(batch) == Priority.COUNTED);
     }
 
-    /** Returns true if the survey of the given kind has ended. */
-    private boolean hasEnded(JobKind survey) {
-        return unfinished.stream().limit(SURVEYS).noneMatch(job -> job.kind() == survey);
+    /** Returns true if a batch needs nothing that is waiting or running in this queue. */
+    private boolean isReady(BatchId batch) {
+        Optional<Prerequisite> prerequisite = prerequisiteOf(batch);
+        if (prerequisite.isEmpty()) {
+            return true;
+        }
+        if (prerequisite.get() instanceof Prerequisite.AllEarlierBatches) {
+            return unfinished.headSet(batch).isEmpty();
+        }
+        if (prerequisite.get() instanceof Prerequisite.OwnBatchesBelow below) {
+            return unfinished.headSet(new BatchId(below.number(), batch.planner())).stream()
+                    .noneMatch(earlier -> earlier.planner() == batch.planner());
+        }
+        return missingInputOf(batch).filter(unfinished::contains).isEmpty();
     }
 
-    private boolean isReady(Job job) {
-        return switch (job.kind()) {
-            case LIST_SURVEY, SURVEY, LOAD_SURVEY, CONCURRENT_REQUESTS, RANDOM_EXECUTION -> true;
-            case LOAD_TRIAL -> hasEnded(JobKind.LOAD_SURVEY);
-            case LIST_TRIALS -> hasEnded(JobKind.LIST_SURVEY);
-            case TRIALS -> hasEnded(JobKind.SURVEY) && !awaitsFirstFaults(job);
-            case OWED_EXECUTIONS -> unfinished.first().equals(job);
-        };
+    /** Returns the single batch whose result the given one still lacks, if there is one. */
+    private Optional<BatchId> missingInputOf(BatchId batch) {
+        Prerequisite prerequisite = prerequisiteOf(batch).orElse(null);
+        if (prerequisite instanceof Prerequisite.FirstBatchOf first) {
+            return Optional.of(new BatchId(0, planners.get().indexOf(first.planner())));
+        }
+        if (prerequisite instanceof Prerequisite.OwnBatch own) {
+            return Optional.of(new BatchId(own.number(), batch.planner()));
+        }
+        return Optional.empty();
     }
 
-    private boolean awaitsFirstFaults(Job batch) {
-        Job firstWithSecondFaults = new Job(sweep.singleFaultBatches(), JobKind.TRIALS);
-        return batch.number() >= firstWithSecondFaults.number()
-                && unfinished.headSet(firstWithSecondFaults).stream().anyMatch(job -> job.kind() == JobKind.TRIALS);
+    /** Returns the job for a ready batch, or for its missing input. Returns empty if the batch is not to run. */
+    private Optional<Job> begin(BatchId batch) {
+        Optional<BatchId> input = missingInputOf(batch);
+        if (input.isPresent() && unfinished.contains(input.get())) {
+            // A running batch has just supplied one input, and the next is under way too.
+            return Optional.empty();
+        }
+        if (input.isPresent() && !input.get().equals(repeated.get(batch))) {
+            repeated.put(batch, input.get());
+            unfinished.add(input.get());
+            return jobFor(input.get(), batch);
+        }
+        waiting.get(batch.planner()).remove();
+        repeated.remove(batch);
+        if (input.isPresent()) {
+            // The search has ended while the input was being repeated.
+            finish(batch);
+            return Optional.empty();
+        }
+        return jobFor(batch, batch);
+    }
+
+    private Optional<Job> jobFor(BatchId id, BatchId neededBy) {
+        Optional<Batch<?>> batch = plannerOf(id).batch(id.number());
+        if (batch.isEmpty()) {
+            finish(id);
+        }
+        return batch.map(trials -> new Job(id, neededBy, trials, priorityOf(id)));
+    }
+
+    private Optional<Prerequisite> prerequisiteOf(BatchId batch) {
+        return plannerOf(batch).prerequisite(batch.number());
+    }
+
+    private Priority priorityOf(BatchId batch) {
+        return plannerOf(batch).priority(batch.number());
+    }
+
+    private Planner plannerOf(BatchId batch) {
+        return planners.get().get(batch.planner());
     }
 }

@@ -1,17 +1,14 @@
 package dev.heddle.harness.search;
 
-import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.search.SearchClock.BudgetStage;
-import dev.heddle.harness.search.SearchProgress.SearchPhase;
-import dev.heddle.harness.search.load.LoadSweep;
-import dev.heddle.harness.search.load.SharedLoadPlan;
-import dev.heddle.harness.search.serial.ListSweep;
-import dev.heddle.harness.search.serial.SharedListPlan;
-import dev.heddle.harness.search.sweep.Matrix;
-import dev.heddle.harness.search.sweep.SharedSweep;
-import dev.heddle.harness.search.sweep.Sweep;
+import dev.heddle.harness.search.plan.PlanOptions;
+import dev.heddle.harness.search.plan.Planners;
+import dev.heddle.harness.search.plan.random.MissingEvidence;
+import dev.heddle.harness.search.trial.Planner;
+import dev.heddle.harness.search.trial.Priority;
+import dev.heddle.harness.search.trial.SearchPhase;
 import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.search.watchdog.ThreadSample;
 import dev.heddle.harness.search.watchdog.WallClock;
@@ -28,14 +25,12 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Runs executions 0, 1, 2, … on several workers until a violation is found or the budget is used up.
  *
- * <p>The work consists of {@linkplain Job jobs}. The reported failure is that of the first job, and workers finish all
- * jobs before it, so the result does not depend on the number of workers. Batch <i>i</i> of the {@link Sweep} comes
- * just before execution <i>i</i>, and its failures have that number.
+ * <p>The work consists of the {@linkplain Planners planners'} numbered batches. The reported failure is that of the
+ * first batch, and workers finish all batches before it, so the result does not depend on the number of workers.
  */
 public final class Search {
     private final Supplier<Target> targets;
@@ -46,17 +41,18 @@ public final class Search {
     private final AtomicLong upcoming = new AtomicLong();
     private final EarliestFailures failures;
     private final SearchClock clock;
-    /** All results but those of comparisons and of later random executions, which each worker sums up itself. */
+    /** The results of all batches but the awaited ones. */
     private final AtomicReference<Tally> commonTally = new AtomicReference<>(Tally.NONE);
-    /** The results of the awaited batches of comparisons. They are dropped with their findings, if those are. */
-    private final Map<Job, Tally> comparisons = new ConcurrentSkipListMap<>();
-    /** The results of the jobs with the number 0, from which the {@link OwedExecutions} follow. */
+    /** The results of each {@linkplain Priority#AWAITED awaited} batch. */
+    private final Map<BatchId, Tally> awaitedTallies = new ConcurrentSkipListMap<>();
+    /** The results of the batches with the number 0, which do not depend on the number of workers. */
     private final AtomicReference<Tally> firstTally = new AtomicReference<>(Tally.NONE);
+
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final Function<Thread, ThreadSample> sampler;
-    private final SharedSweep sweep = new SharedSweep();
-    private final SharedListPlan list;
-    private final SharedPlans plans;
+    /** The planners; empty until a worker has its target. */
+    private volatile List<Planner> planners = List.of();
+
     private Predicate<String> accepted = signature -> false;
     private Function<Tally, MissingEvidence> missing = tally -> MissingEvidence.NONE;
     private Predicate<Tally> mayFindMore = tally -> true;
@@ -85,11 +81,6 @@ public final class Search {
         this.options = options;
         this.queue = queue;
         this.sampler = sampler;
-        list = new SharedListPlan(ListSweep.appliesTo(options.settings()), options.dependsOnTime());
-        // Executions without a time limit are too short to wait for, and a joined search does not know them all.
-        boolean learnsDefects = options.run().limits().timed() && queue.isLocal();
-        plans = new SharedPlans(sweep, list, new SharedLoadPlan(LoadSweep.appliesTo(options.settings())),
-                new DefectAvoidance(learnsDefects));
         pool = new SearchWorkers(queue::stop);
         failures = new EarliestFailures(options);
         clock = new SearchClock(budget());
@@ -105,11 +96,11 @@ public final class Search {
     }
 
     /**
-     * Makes the search run {@link OwedExecutions}, and use its whole budget if needed. Call this before {@link #run}.
+     * Makes the search look for missing evidence, and use its whole budget if needed. Call this before {@link #run}.
      *
      * @param evidence returns the evidence that a pass needs beyond a tally
      */
-    public Search owing(Function<Tally, MissingEvidence> evidence) {
+    public Search requiring(Function<Tally, MissingEvidence> evidence) {
         missing = evidence;
         return this;
     }
@@ -150,7 +141,7 @@ public final class Search {
     /** Runs the search and blocks until it finishes. Rethrows unexpected exceptions from workers. */
     public SearchResult run(Runnable tick) {
         startNanos = realNanos.getAsLong();
-        JobQueue common = new JobQueue(this::take, plans, options.time().isLimited());
+        JobQueue common = new JobQueue(this::take, () -> planners, options.time().isLimited());
         try {
             pool.run(options.jobs(),
                     () -> work(queue.isLocal() ? common : newQueueForOneWorker()),
@@ -167,8 +158,16 @@ public final class Search {
 
     /** Returns a queue for a search in several processes, which hands out its numbers to individual workers. */
     private JobQueue newQueueForOneWorker() {
-        boolean owedTrialsFirst = false;
-        return new JobQueue(this::take, plans, owedTrialsFirst);
+        boolean urgentFirst = false;
+        return new JobQueue(this::take, () -> planners, urgentFirst);
+    }
+
+    private synchronized void planFor(Target target) {
+        if (planners.isEmpty()) {
+            PlanOptions.Conditions conditions = new PlanOptions.Conditions(queue.isLocal(), options.dependsOnTime());
+            PlanOptions plan = new PlanOptions(options.settings(), options.run(), options.header().seed(), conditions);
+            planners = Planners.of(target, plan, () -> missing.apply(firstTally.get()));
+        }
     }
 
     /** Returns the time of this search. One process of several cannot know what a pass still needs. */
@@ -210,13 +209,15 @@ public final class Search {
 
     /** Runs jobs. Returns true if one had to be abandoned, so that a new worker must take over. */
     private boolean runWorker(JobQueue jobs) {
-        Worker worker = new Worker(options, profiler, plans, new SearchSupervisor());
+        Worker worker = new Worker(options, profiler, new SearchSupervisor());
         workers.add(worker);
         String name = Thread.currentThread().getName();
         Callable<Worker> executions = () -> {
             // A queue shared by several processes identifies workers by name.
             Thread.currentThread().setName(name);
-            worker.run(targets.get(), jobs);
+            Target target = targets.get();
+            planFor(target);
+            worker.run(target, jobs);
             return worker;
         };
         try {
@@ -228,7 +229,7 @@ public final class Search {
             }
             return survivesHang(worker, worker.hung(e.behavior(), upcoming.get()), jobs);
         } finally {
-            worker.job().ifPresent(jobs::finish);
+            worker.job().map(Job::id).ifPresent(jobs::finish);
         }
     }
 
@@ -236,7 +237,7 @@ public final class Search {
     private boolean survivesHang(Worker worker, FailingExecution hang, JobQueue jobs) {
         if (worker.job().isEmpty()) {
             // The target hung during startup in this process. Other processes in the search may still succeed.
-            failures.add(new Job(hang.execution(), Job.JobKind.SURVEY), hang);
+            failures.add(new BatchId(hang.execution(), 0), hang);
             queue.stop();
             return false;
         }
@@ -245,9 +246,9 @@ public final class Search {
             return true;
         }
         Job job = worker.job().get();
-        worker.countHung();
+        count(job, new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0));
         found(job, hang);
-        return jobs.hasWaitingBefore(job);
+        return jobs.hasWaitingBefore(job.id());
     }
 
     /** Returns the number of the next execution, or -1 if there is none to run. */
@@ -273,65 +274,38 @@ public final class Search {
 
     /** Returns the running totals of all workers. */
     public Tally tally() {
-        Stream<Tally> compared = comparisons.keySet().stream().filter(failures::counts).map(comparisons::get);
-        return Stream.concat(workers.stream().map(Worker::tally), compared).reduce(commonTally.get(), Tally::plus)
-                .lasting(realNanos.getAsLong() - startNanos);
+        return awaitedTallies.keySet().stream().filter(failures::counts).map(awaitedTallies::get)
+                .reduce(commonTally.get(), Tally::plus).lasting(realNanos.getAsLong() - startNanos);
     }
 
     public SearchProgress progress() {
-        SearchPhase phase = workers.stream().flatMap(worker -> worker.runningJob().stream()).map(this::phaseOf)
-                .min(Comparator.naturalOrder())
+        SearchPhase phase = workers.stream().flatMap(worker -> worker.runningJob().stream())
+                .map(job -> job.batch().phase()).min(Comparator.naturalOrder())
                 .orElse(upcoming.get() == 0 ? SearchPhase.STARTING : SearchPhase.EXPLORING);
-        if (phase == SearchPhase.COMPARING && !isTimeUp()) {
-            return new SearchProgress(phase, list.awaitedBatchesDone(), list.awaitedBatches());
-        }
-        if (phase == SearchPhase.OWED_TRIALS && !isTimeUp()) {
-            return new SearchProgress(phase, sweep.owedTrialsDone(), sweep.owedTrials());
-        }
-        if (phase == SearchPhase.UNDER_LOAD && !isTimeUp()) {
-            int done = commonTally.get().statistics().texts(Remark.Topic.DONE_LOAD_TRIAL).size();
-            return new SearchProgress(phase, Math.min(done, plans.load().owedTrials()), plans.load().owedTrials());
-        }
-        Matrix matrix = commonTally.get().statistics().sweep();
-        long planned = matrix.cells().size() - matrix.count(Matrix.CellStatus.EXCLUDED);
-        return new SearchProgress(isTimeUp() ? SearchPhase.FINISHING : phase, sweep.trialsDone(), planned);
+        return SearchProgress.of(isTimeUp() ? SearchPhase.FINISHING : phase, tally().ledger());
     }
 
-    private SearchPhase phaseOf(Job job) {
-        return switch (job.kind()) {
-            case LIST_SURVEY, SURVEY, LOAD_SURVEY, CONCURRENT_REQUESTS -> SearchPhase.WITHOUT_FAULTS;
-            case LOAD_TRIAL ->
-                job.number() < plans.load().owedTrials() ? SearchPhase.UNDER_LOAD : SearchPhase.EXPLORING;
-            case LIST_TRIALS -> job.number() < list.awaitedBatches() ? SearchPhase.COMPARING : SearchPhase.EXPLORING;
-            case TRIALS -> job.number() < sweep.owedBatches() && sweep.owedTrialsDone() < sweep.owedTrials()
-                    ? SearchPhase.OWED_TRIALS : SearchPhase.EXPLORING;
-            case RANDOM_EXECUTION, OWED_EXECUTIONS -> SearchPhase.EXPLORING;
-        };
-    }
-
-    private final class SearchSupervisor implements Worker.Supervisor {
-
+    private final class SearchSupervisor implements Supervisor {
         @Override
         public boolean needs(Job job) {
             if (cancels(job)) {
                 return false;
             }
-            if (!isTimeUp() && queue.needs(job.number())) {
+            if (!isTimeUp() && queue.needs(job.neededBy().number())) {
                 return true;
             }
-            // A search cannot pass without a random execution, so the overrun may be used for one.
-            return job.kind() == Job.JobKind.RANDOM_EXECUTION && tally().executions() == 0;
+            return job.priority() == Priority.COUNTED && tally().executions() == 0;
         }
 
         @Override
         public boolean cancels(Job job) {
-            if (pool.isStopped() || failures.supersede(job)) {
+            if (pool.isStopped() || failures.supersede(job.neededBy())) {
                 return true;
             }
             if (!clock.hasReached(BudgetStage.CANCELLING)) {
                 return false;
             }
-            return isTimeUp() || !queue.needs(job.number());
+            return isTimeUp() || !queue.needs(job.neededBy().number());
         }
 
         @Override
@@ -340,20 +314,8 @@ public final class Search {
         }
 
         @Override
-        public MissingEvidence missing() {
-            return missing.apply(firstTally.get());
-        }
-
-        @Override
         public void count(Job job, Tally results) {
-            if (job.number() == 0) {
-                firstTally.accumulateAndGet(results, Tally::plus);
-            }
-            if (job.kind() == Job.JobKind.LIST_TRIALS && job.number() < list.awaitedBatches()) {
-                comparisons.merge(job, results, Tally::plus);
-            } else {
-                commonTally.accumulateAndGet(results, Tally::plus);
-            }
+            Search.this.count(job, results);
         }
 
         @Override
@@ -362,13 +324,24 @@ public final class Search {
         }
     }
 
+    private void count(Job job, Tally results) {
+        if (job.id().number() == 0) {
+            firstTally.accumulateAndGet(results, Tally::plus);
+        }
+        if (job.priority() == Priority.AWAITED) {
+            awaitedTallies.merge(job.id(), results, Tally::plus);
+        } else {
+            commonTally.accumulateAndGet(results, Tally::plus);
+        }
+    }
+
     /** Records a failure, unless it is accepted or superseded. Returns true if it ends the search. */
     private boolean found(Job job, FailingExecution failing) {
         boolean isAccepted = failing.outcome() instanceof Outcome.Violated && accepted.test(failing.signature());
-        if (isAccepted || failures.supersede(job)) {
+        if (isAccepted || failures.supersede(job.id())) {
             return false;
         }
-        failures.add(job, failing);
+        failures.add(job.id(), failing);
         queue.found(failing, failures.endsSearch(failing));
         return failures.endsSearch(failing);
     }

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /**
  * The things that have happened at least once in a search. Unlike its counts, they include the surveys, the trials and
- * the {@link OwedExecutions}, which would distort the share of the random executions that have some outcome.
+ * the executions that fill gaps, which would distort the share of the random executions that have some outcome.
  */
 public record SearchCoverage(Set<Remark> remarks, RequestResults requests) {
     public static final SearchCoverage NONE = new SearchCoverage(Set.of(), RequestResults.NONE);

@@ -5,7 +5,7 @@ import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionEnd;
-import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.World;
@@ -26,19 +26,19 @@ import java.util.stream.Collectors;
  * @param withFaults the number of executions in which a fault took effect
  * @param remarks the number of executions with each remark
  * @param signatures the number of executions that ended in a failure, by failure signature
- * @param sweep the results of the sweep, whose executions count only here, in the signatures and in the coverage
+ * @param ledger the planned trials, whose executions count only here, in the signatures and in the coverage
  */
 public record SearchStatistics(
         long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
-        SortedMap<Remark, Long> remarks, SortedMap<String, Long> signatures, Matrix sweep,
+        SortedMap<Remark, Long> remarks, SortedMap<String, Long> signatures, Ledger ledger,
         SearchCoverage coverage) {
     /** Empty statistics. */
-    public static final SearchStatistics NONE = uncounted(Matrix.EMPTY, Map.of(), SearchCoverage.NONE);
+    public static final SearchStatistics NONE = uncounted(Ledger.EMPTY, Map.of(), SearchCoverage.NONE);
 
     /** Returns the statistics for an execution that is not one of the numbered, random executions. */
-    static SearchStatistics uncounted(Matrix cells, Map<String, Long> signatures, SearchCoverage coverage) {
+    static SearchStatistics uncounted(Ledger entries, Map<String, Long> signatures, SearchCoverage coverage) {
         return new SearchStatistics(
-                0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>(signatures), cells, coverage);
+                0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>(signatures), entries, coverage);
     }
 
     /**
@@ -54,7 +54,7 @@ public record SearchStatistics(
         long withFaults = Remark.Topic.FAULT.textsIn(remarks.keySet()).isEmpty() ? 0 : 1;
         Map<String, Long> signatures = signature.isEmpty() ? Map.of() : Map.of(signature, 1L);
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)), withFaults,
-                remarks, new TreeMap<>(signatures), Matrix.EMPTY, coverage);
+                remarks, new TreeMap<>(signatures), Ledger.EMPTY, coverage);
     }
 
     /** Returns the statistics for an execution that blocked on an unsimulated lock. */
@@ -64,7 +64,7 @@ public record SearchStatistics(
                 Remark.Topic.SOUGHT,
                 "executions in which a thread blocked on a JDK lock that Heddle does not simulate");
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(ExecutionEnd.ABANDONED, 1L)), 0,
-                new TreeMap<>(), new TreeMap<>(), Matrix.EMPTY,
+                new TreeMap<>(), new TreeMap<>(), Ledger.EMPTY,
                 new SearchCoverage(Set.of(caveat), RequestResults.NONE));
     }
 
@@ -72,7 +72,7 @@ public record SearchStatistics(
     static SearchStatistics ofDiscarded(KnownDefect defect, Map<String, Long> signatures) {
         Remark discarded = new Remark(Remark.Topic.KNOWN_DEFECT, defect.id());
         return new SearchStatistics(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(Map.of(discarded, 1L)),
-                new TreeMap<>(signatures), Matrix.EMPTY, SearchCoverage.NONE);
+                new TreeMap<>(signatures), Ledger.EMPTY, SearchCoverage.NONE);
     }
 
     SearchStatistics plus(SearchStatistics other) {
@@ -82,7 +82,7 @@ public record SearchStatistics(
         return new SearchStatistics(totalMillis + other.totalMillis, shortestMillisWith(other),
                 Math.max(longestMillis, other.longestMillis), sum(ends, other.ends), withFaults + other.withFaults,
                 withOneReason(sum(remarks, other.remarks)), sum(signatures, other.signatures),
-                sweep.plus(other.sweep), coverage.plus(other.coverage));
+                ledger.plus(other.ledger), coverage.plus(other.coverage));
     }
 
     /** Returns the shorter minimum. Statistics without executions have none, although their field is 0. */

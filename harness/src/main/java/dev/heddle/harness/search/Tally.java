@@ -1,5 +1,7 @@
 package dev.heddle.harness.search;
 
+import dev.heddle.harness.search.ledger.Ledger;
+
 /**
  * Execution totals for all or part of a search.
  *
@@ -14,6 +16,15 @@ public record Tally(long executions, long deliveries, long commands, long replie
         long nanos) {
     /** An empty tally. */
     public static final Tally NONE = new Tally(0, 0, 0, 0, SearchStatistics.NONE, 0);
+
+    /** Returns a tally without executions. */
+    static Tally uncounted(SearchStatistics statistics) {
+        return new Tally(0, 0, 0, 0, statistics, 0);
+    }
+
+    public Ledger ledger() {
+        return statistics.ledger();
+    }
 
     /** Returns the sum of both tallies. */
     public Tally plus(Tally other) {

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
-import dev.heddle.harness.search.serial.SharedListPlan;
-import dev.heddle.harness.search.sweep.SharedSweep;
+import dev.heddle.harness.search.plan.random.RandomPlanner;
+import dev.heddle.harness.search.trial.Planner;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyTarget;
 import java.util.ArrayList;
@@ -86,9 +86,10 @@ class ExecutionProfilerTest {
                 profiler.sample();
             }
         });
-        SharedPlans plans = new SharedPlans(new SharedSweep());
-        Worker worker = new Worker(SearchSetup.of(Bug.NONE, 2).options(), profiler, plans, new PatientSupervisor());
-        JobQueue jobs = new JobQueue(LongStream.of(0, 1, -1).iterator()::nextLong, plans, false);
+        SearchOptions options = SearchSetup.of(Bug.NONE, 2).options();
+        List<Planner> planners = List.of(new RandomPlanner(options.settings(), options.header().seed(), false));
+        Worker worker = new Worker(options, profiler, new PatientSupervisor());
+        JobQueue jobs = new JobQueue(LongStream.of(0, 1, -1).iterator()::nextLong, () -> planners, false);
         assertDoesNotThrow(() -> worker.run(target, jobs));
     }
 

@@ -1,7 +1,7 @@
 package dev.heddle.harness.search;
 
 /** A search that never ends early, and ignores all results. */
-final class PatientSupervisor implements Worker.Supervisor {
+final class PatientSupervisor implements Supervisor {
 
     @Override
     public boolean needs(Job job) {
@@ -16,11 +16,6 @@ final class PatientSupervisor implements Worker.Supervisor {
     @Override
     public boolean accepts(String signature) {
         return false;
-    }
-
-    @Override
-    public MissingEvidence missing() {
-        return MissingEvidence.NONE;
     }
 
     @Override

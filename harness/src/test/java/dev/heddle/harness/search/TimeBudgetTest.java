@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.search.SearchClock.BudgetStage;
+import dev.heddle.harness.search.ledger.TrialStatus;
+import dev.heddle.harness.search.plan.random.MissingEvidence;
 import dev.heddle.harness.search.strategy.SweepLimits;
-import dev.heddle.harness.search.sweep.Matrix.CellStatus;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -72,10 +73,10 @@ class TimeBudgetTest {
     @Test
     void aSearchGoesOnAfterItsMinuteUntilItHasItsEvidence() {
         atStart(1, () -> jumpTo(100));
-        Search search = search(1).owing(tally -> tally.executions() < 3 ? UNMET : MissingEvidence.NONE);
+        Search search = search(1).requiring(tally -> tally.executions() < 3 ? UNMET : MissingEvidence.NONE);
         Tally tally = search.run(ticks::release).tally();
         assertTrue(tally.executions() >= 3);
-        assertEquals(4, tally.statistics().sweep().count(CellStatus.PASSED));
+        assertEquals(4, tally.ledger().matrix().count(TrialStatus.PASSED));
     }
 
     @Test
@@ -91,7 +92,7 @@ class TimeBudgetTest {
             now.set(600 * SECOND);
             step.acquireUninterruptibly();
         });
-        SearchResult result = search(0).owing(tally -> UNMET).run(ticks::release);
+        SearchResult result = search(0).requiring(tally -> UNMET).run(ticks::release);
         step.release();
         assertEquals(List.of(), result.failures());
         assertEquals(0, result.tally().executions());
@@ -110,6 +111,6 @@ class TimeBudgetTest {
         Search search = search(1);
         atStart(4, search::stop);
         assertEquals("4 calls, failing in 1 way: 2 trials passed, 2 not tried yet",
-                search.run(ticks::release).tally().statistics().sweep().summary());
+                search.run(ticks::release).tally().ledger().matrix().summary());
     }
 }

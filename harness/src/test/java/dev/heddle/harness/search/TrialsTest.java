@@ -6,26 +6,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.run.Coordinator;
-import dev.heddle.harness.run.Outcome;
-import dev.heddle.harness.search.Job.JobKind;
-import dev.heddle.harness.search.serial.SharedListPlan;
+import dev.heddle.harness.run.check.Checker;
+import dev.heddle.harness.search.ledger.Matrix;
+import dev.heddle.harness.search.ledger.Matrix.Stage;
+import dev.heddle.harness.search.ledger.TrialStatus;
+import dev.heddle.harness.search.plan.sweep.CallSurvey;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.search.strategy.SweepLimits;
-import dev.heddle.harness.search.sweep.Matrix;
-import dev.heddle.harness.search.sweep.Matrix.CellStatus;
-import dev.heddle.harness.search.sweep.Matrix.Stage;
-import dev.heddle.harness.search.sweep.SharedSweep;
-import dev.heddle.harness.search.sweep.Sweep;
-import dev.heddle.harness.search.sweep.SweepContext;
+import dev.heddle.harness.search.trial.BatchRunner;
+import dev.heddle.harness.search.trial.RecordingReporter;
+import dev.heddle.harness.search.trial.TrialContext;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -34,40 +31,12 @@ import org.junit.jupiter.api.Test;
 class TrialsTest {
 
     private final Forwarder target = new Forwarder();
-    private final SharedSweep shared = new SharedSweep();
+    private final RecordingReporter reporter = new RecordingReporter();
+    private final List<String> failures = reporter.reported;
+    /** The cells with a result, in the order in which they were recorded. */
     private final List<Matrix.Cell> results = new ArrayList<>();
+
     private final Set<Stage> plannedStages = new HashSet<>();
-    private final List<String> failures = new ArrayList<>();
-
-    private final class Recorder implements Sweep.Listener {
-
-        @Override
-        public void passed(long batch, String trial) {}
-
-        @Override
-        public boolean wantsMore() {
-            return true;
-        }
-
-        @Override
-        public Sweep.Capture capture(long batch, Outcome outcome, String trial) {
-            return new Sweep.Capture() {
-                @Override
-                public void report() {
-                    failures.add(trial);
-                }
-
-                @Override
-                public void dismiss() {}
-            };
-        }
-
-        @Override
-        public void executed(Matrix matrix) {
-            matrix.cells().forEach(cell -> plannedStages.add(cell.row().stage()));
-            matrix.cells().stream().filter(cell -> cell.status() != CellStatus.NOT_TRIED).forEach(results::add);
-        }
-    }
 
     private void runFirstBatch(int trials, String... moves) {
         SearchOptions options =
@@ -77,20 +46,22 @@ class TrialsTest {
         FuzzSettings settings = new FuzzSettings(
                 target.workload(), 1, -1, faults, Map.of(), FuzzSettings.ROLLOUT_GAP, options.settings().sweep());
         try (Coordinator coordinator = new Coordinator(target, target.invariants(), options.run())) {
-            Sweep sweep = new Sweep(new SweepContext(coordinator, settings, 1), shared, new Recorder());
-            sweep.survey();
-            sweep.run(0);
+            TrialContext context = new TrialContext(new Checker(coordinator), settings, 1, reporter);
+            BatchRunner.run(CallSurvey.run(context).orElseThrow().batch(0).orElseThrow(), context);
         }
+        List<Matrix.Cell> cells = reporter.recorded.stream().flatMap(entries -> entries.matrix().cells().stream()).toList();
+        cells.forEach(cell -> plannedStages.add(cell.row().stage()));
+        cells.stream().filter(cell -> cell.status() != TrialStatus.NOT_TRIED).forEach(results::add);
     }
 
-    private List<CellStatus> statuses() {
+    private List<TrialStatus> statuses() {
         return results.stream().map(Matrix.Cell::status).toList();
     }
 
     @Test
     void oneSurveyIsEnoughAndTrialsShareAStartAndARecoveryPhase() {
         runFirstBatch(100, "drop");
-        assertEquals(Collections.nCopies(4, CellStatus.PASSED), statuses());
+        assertEquals(Collections.nCopies(4, TrialStatus.PASSED), statuses());
         assertEquals(List.of(2, 2), List.of(target.starts, target.recoveries));
     }
 
@@ -108,7 +79,7 @@ class TrialsTest {
         target.failsLate = true;
         runFirstBatch(100, "drop");
         assertEquals(List.of("'lost before' at n* -> n*: Debit for Pay"), failures);
-        assertEquals(List.of(CellStatus.PASSED, CellStatus.PASSED, CellStatus.PASSED, CellStatus.FAILED),
+        assertEquals(List.of(TrialStatus.PASSED, TrialStatus.PASSED, TrialStatus.PASSED, TrialStatus.FAILED),
                 statuses().stream().sorted().toList());
     }
 
@@ -116,14 +87,14 @@ class TrialsTest {
     void aCallThatOnlyTheFirstRequestMakesGetsAFreshStart() {
         target.forwards = number -> number == 1;
         runFirstBatch(100, "drop");
-        assertEquals(Collections.nCopies(4, CellStatus.PASSED), statuses());
+        assertEquals(Collections.nCopies(4, TrialStatus.PASSED), statuses());
     }
 
     @Test
     void anotherFaultReplacesOneThatMisses() {
         target.forwards = number -> target.starts != 2;
         runFirstBatch(1, "drop", "crash");
-        assertEquals(List.of(CellStatus.NOT_REACHED, CellStatus.PASSED), statuses());
+        assertEquals(List.of(TrialStatus.NOT_REACHED, TrialStatus.PASSED), statuses());
     }
 
     @Test
@@ -142,31 +113,6 @@ class TrialsTest {
         runFirstBatch(100, "drop");
         assertEquals(List.of("MigrateA", "MigrateI", "MigrateQ", "MigrateZ"), results.stream().map(Matrix.Cell::row)
                 .filter(row -> row.stage() == Stage.STARTUP).map(row -> row.site().id().route().purpose()).toList());
-    }
-
-    @Test
-    void randomExecutionsWaitForTheOwedTrials() throws InterruptedException {
-        runFirstBatch(2, "drop");
-        JobQueue jobs = new JobQueue(new AtomicLong()::getAndIncrement, new SharedPlans(shared), true);
-        List<String> order = new ArrayList<>();
-        while (order.size() < 8) {
-            Job job = jobs.take().orElseThrow();
-            order.add(job.kind() + " " + job.number());
-            jobs.finish(job);
-        }
-        assertEquals(List.of("SURVEY 0", "CONCURRENT_REQUESTS 0", "TRIALS 0", "TRIALS 1", "RANDOM_EXECUTION 0",
-                "OWED_EXECUTIONS 0", "RANDOM_EXECUTION 1", "TRIALS 2"), order);
-    }
-
-    @Test
-    void otherWorkersNeitherWaitForTheSurveyNorRepeatIt() throws InterruptedException {
-        JobQueue jobs = new JobQueue(new AtomicLong()::getAndIncrement, new SharedPlans(shared), true);
-        Job survey = jobs.take().orElseThrow();
-        assertEquals(Optional.of(new Job(0, JobKind.CONCURRENT_REQUESTS)), jobs.take());
-        assertEquals(Optional.of(new Job(0, JobKind.RANDOM_EXECUTION)), jobs.take());
-        assertEquals(Optional.of(new Job(1, JobKind.RANDOM_EXECUTION)), jobs.take());
-        jobs.finish(survey);
-        assertEquals(Optional.of(new Job(0, JobKind.TRIALS)), jobs.take());
     }
 
     @Test
@@ -194,7 +140,7 @@ class TrialsTest {
     void aRetryThatComesAfterItsTrialStillGetsASecondFault() {
         retryAfterMinutes("Debit");
         runFirstBatch(100, "drop");
-        assertEquals(Collections.nCopies(4, CellStatus.PASSED), statuses());
+        assertEquals(Collections.nCopies(4, TrialStatus.PASSED), statuses());
         assertTrue(plannedStages.contains(Stage.RETRY), plannedStages::toString);
     }
 

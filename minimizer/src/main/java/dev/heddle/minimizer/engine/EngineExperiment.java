@@ -9,6 +9,7 @@ import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.run.check.Checker;
 import dev.heddle.harness.run.replay.ReplayCost;
 import dev.heddle.harness.run.replay.Retiming;
 import dev.heddle.harness.run.replay.ScheduleReplay;
@@ -52,6 +53,8 @@ public final class EngineExperiment implements Experiment {
     private final RunOptions options;
     /** The coordinator for each number of nodes that has been tried; empty if the target does not support it. */
     private final Map<Integer, Optional<Coordinator>> coordinators = new HashMap<>();
+    /** The checker of each coordinator, which keeps the references that have run. */
+    private final Map<Coordinator, Checker> checkers = new HashMap<>();
     private final Causes causes = new Causes();
     private final RecoveryPhases recoveryPhases = new RecoveryPhases();
     private final Heartbeat heartbeat = new Heartbeat();
@@ -225,7 +228,7 @@ public final class EngineExperiment implements Experiment {
     private Execution execute(Coordinator coordinator, Schedule schedule, Strategy strategy) {
         causes.clear();
         try {
-            Outcome outcome = coordinator.selfChecks().replay(schedule, strategy, causes);
+            Outcome outcome = checkers.computeIfAbsent(coordinator, Checker::new).replay(schedule, strategy, causes);
             if (outcome instanceof Outcome.Unsupported unsupported) {
                 throw new UncontrolledException(unsupported.uncontrolled());
             }

@@ -9,8 +9,8 @@ import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
-import dev.heddle.harness.run.SelfCheckRunner;
 import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.check.Checker;
 import dev.heddle.harness.run.load.LoadWatch;
 import dev.heddle.harness.run.replay.ScheduleReplay;
 import dev.heddle.harness.schedule.Schedule;
@@ -25,11 +25,15 @@ import java.util.Optional;
  * A runner that replays schedules on a target. A variant must not pass only because it ends early, or skips a command
  * or a fault.
  */
-public record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implements Replays {
+public record TargetReplays(Checker checker, Heartbeat heartbeat) implements Replays {
     /** The maximum number of pending messages delivered after an untimed schedule ends. */
     private static final int MAX_ARRIVALS = 200;
     /** The extra simulated time that a variant runs for, in case the violation is merely delayed. */
     private static final long OVERTIME_NANOS = 30_000_000_000L;
+
+    private Coordinator coordinator() {
+        return checker.coordinator();
+    }
 
     @Override
     public Outcome run(Schedule schedule, StepListener listener) {
@@ -44,35 +48,35 @@ public record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implem
         if (!Script.isScript(schedule.events()) || !SelfCheck.isId(violation.invariant())) {
             return run(schedule, listener);
         }
-        heartbeat.of(coordinator);
+        heartbeat.of(coordinator());
         Outcome outcome =
-                coordinator.selfChecks().play(schedule.header().seed(), SelfCheckRunner.scriptOf(schedule), listener);
+                checker.scripts().play(schedule.header().seed(), Checker.scriptOf(schedule), listener);
         return outcome instanceof Outcome.Passed ? Outcome.Violated.ofLiveness(violation) : outcome;
     }
 
     private Outcome repeatUnderLoad(Schedule schedule, Violation violation, StepListener listener) {
-        heartbeat.of(coordinator);
+        heartbeat.of(coordinator());
         Outcome outcome =
-                coordinator.run(schedule.header().seed(), ScheduleReplay.lenient(schedule.events()), listener);
+                coordinator().run(schedule.header().seed(), ScheduleReplay.lenient(schedule.events()), listener);
         boolean repeats =
-                coordinator.loadWatch().filter(watch -> watch.result() == LoadWatch.Result.NOT_RECOVERED).isPresent();
+                coordinator().loadWatch().filter(watch -> watch.result() == LoadWatch.Result.NOT_RECOVERED).isPresent();
         return repeats ? Outcome.Violated.ofLiveness(violation) : outcome;
     }
 
     @Override
     public Optional<RecoveryGoal> recoveryGoal() {
-        return coordinator.target().workload().load().map(StatedLoad::goal);
+        return coordinator().target().workload().load().map(StatedLoad::goal);
     }
 
     @Override
     public Optional<Long> loadDeadlineNanos() {
-        return coordinator.loadWatch().flatMap(LoadWatch::deadline);
+        return coordinator().loadWatch().flatMap(LoadWatch::deadline);
     }
 
     private Outcome run(Schedule schedule, ScheduleReplay replay, StepListener listener) {
-        heartbeat.of(coordinator);
+        heartbeat.of(coordinator());
         int[] arrivals = {0};
-        return coordinator.selfChecks().replay(schedule, world -> {
+        return checker.replay(schedule, world -> {
             Action next = replay.choose(world);
             if (next != null || world.simulated()) {
                 return next;
@@ -88,7 +92,7 @@ public record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implem
                 event -> At.plain(event) instanceof End ? new At(event.atNanos() + OVERTIME_NANOS, new End()) : event)
                 .toList());
         try {
-            return run(schedule, replay, listener) instanceof Outcome.Passed && replay.passed(coordinator);
+            return run(schedule, replay, listener) instanceof Outcome.Passed && replay.passed(coordinator());
         } catch (HookError failed) {
             return false;
         }
@@ -96,6 +100,6 @@ public record TargetReplays(Coordinator coordinator, Heartbeat heartbeat) implem
 
     @Override
     public Monitor monitor(String invariant) {
-        return coordinator.target().invariants(List.of(invariant)).get(0).newMonitor();
+        return coordinator().target().invariants(List.of(invariant)).get(0).newMonitor();
     }
 }

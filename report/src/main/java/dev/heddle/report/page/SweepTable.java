@@ -3,11 +3,11 @@ package dev.heddle.report.page;
 import static dev.heddle.report.page.Document.escaped;
 
 import dev.heddle.harness.inject.fault.CallFault;
-import dev.heddle.harness.search.sweep.Matrix;
-import dev.heddle.harness.search.sweep.Matrix.Cell;
-import dev.heddle.harness.search.sweep.Matrix.CellStatus;
-import dev.heddle.harness.search.sweep.Matrix.Row;
-import dev.heddle.harness.search.sweep.Matrix.Stage;
+import dev.heddle.harness.search.ledger.Matrix;
+import dev.heddle.harness.search.ledger.Matrix.Cell;
+import dev.heddle.harness.search.ledger.Matrix.Row;
+import dev.heddle.harness.search.ledger.Matrix.Stage;
+import dev.heddle.harness.search.ledger.TrialStatus;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -23,7 +23,7 @@ public record SweepTable(Matrix matrix) implements Section {
     @Override
     public String body() {
         StringBuilder html = new StringBuilder("<p>" + escaped(matrix.summary()) + ".</p><p class=\"sweep quiet\">");
-        Stream.of(CellStatus.values()).filter(status -> matrix.count(status) > 0)
+        TrialStatus.REPORTED.stream().filter(status -> matrix.count(status) > 0)
                 .forEach(status -> html.append(mark(status, "")).append(' ').append(status.words()).append(" &emsp;"));
         html.append("An empty cell means that no tolerated fault makes the call fail this way.</p>");
         html.append("<div class=\"wide\"><table class=\"sweep\">");
@@ -43,7 +43,7 @@ public record SweepTable(Matrix matrix) implements Section {
     private String row(Row row) {
         // Of several trials with the same fault, a failure is shown first, and a pass last.
         Map<CallFault, String> marks = matrix.cells().stream().filter(cell -> cell.row().equals(row))
-                .sorted(Comparator.comparing((Cell cell) -> cell.status() != CellStatus.FAILED)
+                .sorted(Comparator.comparing((Cell cell) -> cell.status() != TrialStatus.FAILED)
                         .thenComparing(Cell::status))
                 .collect(Collectors.toMap(Cell::fault, cell -> mark(cell.status(), cell.events()), (a, b) -> a));
         return "<tr><th scope=\"row\">" + escaped(row.site().words()) + "</th><td class=\"quiet\">"
@@ -61,9 +61,9 @@ public record SweepTable(Matrix matrix) implements Section {
                 .map(Row::source).filter(source -> !source.isEmpty()).findFirst().orElse("a library");
     }
 
-    private static String mark(CellStatus status, String events) {
+    private static String mark(TrialStatus status, String events) {
         String symbol = switch (status) {
-            case NOT_TRIED -> "&hellip;";
+            case NOT_TRIED, UNCHECKED -> "&hellip;";
             case EXCLUDED -> "&ndash;";
             case NOT_REACHED -> "&empty;";
             case NO_EFFECT -> "=";

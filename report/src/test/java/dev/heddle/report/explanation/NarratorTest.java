@@ -75,7 +75,7 @@ class NarratorTest {
     }
 
     private static Replays replays(Replayer replayer) {
-        return new TargetReplays(replayer.coordinator(), new Heartbeat());
+        return new TargetReplays(replayer.checker(), new Heartbeat());
     }
 
     /** Asserts that each pattern is found in a line of the explanation. */

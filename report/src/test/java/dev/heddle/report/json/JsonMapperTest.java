@@ -12,12 +12,17 @@ import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.search.SearchCoverage;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
-import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Ledger;
+import dev.heddle.harness.search.ledger.LedgerEntry;
+import dev.heddle.harness.search.ledger.Matrix;
+import dev.heddle.harness.search.ledger.TrialStatus;
 import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.call.CallSite;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -37,8 +42,10 @@ class JsonMapperTest {
         SearchStatistics extent = new SearchStatistics(3, 1, 2, new TreeMap<>(Map.of(ExecutionEnd.values()[0], 2L)), 1,
                 new TreeMap<>(Map.of(new Remark(Remark.Topic.NOT_UP, "n1", "a\tb"), 2L)),
                 new TreeMap<>(Map.of("a cause", 1L)),
-                new Matrix(List.of(new Matrix.Cell(new Matrix.CellId(row, CallFault.SLOW, ""),
-                        Matrix.CellStatus.PASSED, "pause n1 3s"))),
+                Ledger.of(new Claim.CallFails(row, CallFault.SLOW, ""),
+                        new LedgerEntry(TrialStatus.PASSED, "pause n1 3s", Optional.of(2L), Optional.empty()))
+                        .plus(Ledger.of(new Claim.Restarted(), LedgerEntry.obstructedBy("the ids differ")))
+                        .plus(Ledger.ofMaskedFields(List.of("orders.token"))),
                 new SearchCoverage(Set.of(new Remark(Remark.Topic.FAULT, "pause")), new RequestResults(new TreeMap<>(),
                         new TreeMap<>(
                                 Map.of("GET /",

@@ -1,11 +1,15 @@
 package dev.heddle.runner.obligation;
 
-import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.search.ledger.Claim;
 import java.util.List;
 import java.util.Optional;
 
-/** The obligation that the sweep listed the calls. Without that list, no {@link CallSwept} would be missed. */
-record CallsSurveyed(List<String> commands) implements Obligation {
+/**
+ * The obligation that the sweep listed the calls. Without that list, no {@link CallSwept} would be missed.
+ *
+ * @param hasSweep false if the settings leave the sweep nothing to do
+ */
+record CallsSurveyed(List<String> commands, boolean hasSweep) implements Obligation {
     @Override
     public ObligationType type() {
         return ObligationType.SWEPT;
@@ -13,7 +17,7 @@ record CallsSurveyed(List<String> commands) implements Obligation {
 
     @Override
     public Assessment assess(Observed observed) {
-        if (!observed.has(new Remark(Remark.Topic.SURVEYED, ""))) {
+        if (hasSweep && !observed.ledger().isDecided(new Claim.CallsListed())) {
             return Assessment.missing(this, "the time ran out before the sweep had listed the calls that requests"
                     + " cause; increase the time limit");
         }

@@ -1,7 +1,6 @@
 package dev.heddle.runner.obligation;
 
-import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.search.serial.ListSweep;
+import dev.heddle.harness.search.ledger.Claim;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
 import java.util.ArrayList;
@@ -22,20 +21,20 @@ public record EvidenceLines(SearchEvidence evidence) {
         subjects(all, ObligationType.SESSIONS).ifPresent(names -> clauses.add(names + " completed sessions"));
         subjects(all, ObligationType.SERVED).ifPresent(names -> clauses.add(names + " succeeded"));
         subjects(all, ObligationType.DECIDED).ifPresent(names -> clauses.add(names + " held"));
-        comparisons(all).ifPresent(clauses::add);
+        Observed observed = new Observed(evidence.tally());
+        comparisons(observed).ifPresent(clauses::add);
         List<Assessment> calls = ofType(all, ObligationType.SWEPT).toList();
         if (!calls.isEmpty()) {
             long swept = calls.stream().filter(call -> call.state() == Assessment.State.MET).count();
             clauses.add(swept + " of " + Quantity.of(calls.size(), "call") + " from requests got a fault");
         }
 
-        Observed observed = new Observed(evidence.tally());
         load(observed).ifPresent(clauses::add);
         List<String> lines = new ArrayList<>();
         if (!clauses.isEmpty()) {
             lines.add("evidence: " + String.join("; ", clauses));
         }
-        list(observed.texts(Remark.Topic.MASK).stream()).ifPresent(fields -> lines
+        list(observed.ledger().maskedFields().stream()).ifPresent(fields -> lines
                 .add("masked besides ids and times, because they differ between serial runs: " + fields));
         list(observed.unsurveyedRequests()).ifPresent(kinds -> lines
                 .add("not swept: any calls of " + kinds + ", which succeeded only in random executions"));
@@ -49,21 +48,27 @@ public record EvidenceLines(SearchEvidence evidence) {
     }
 
     private static Optional<String> load(Observed observed) {
-        String faults = list(observed.texts(Remark.Topic.DONE_LOAD_TRIAL).stream())
+        String faults = list(TriedUnderLoad.decided(observed))
                 .map(trials -> ", also after faults (" + trials + ")").orElse(", but no lasting fault was tried");
-        return observed.texts(Remark.Topic.LOAD_SUSTAINED).stream().findFirst()
-                .map(rate -> "the system served " + rate + faults);
+        String rate = observed.ledger().entry(new Claim.LoadWithoutFaults()).details();
+        return rate.isEmpty() ? Optional.empty() : Optional.of("the system served " + rate + faults);
     }
 
-    private static Optional<String> comparisons(List<Assessment> all) {
-        List<String> met = ofType(all, ObligationType.COMPARED).filter(one -> one.state() == Assessment.State.MET)
-                .map(Assessment::subject).toList();
-        long pairs = met.stream().filter(subject -> !subject.equals(ListSweep.RESTART)).count();
-        String restart = pairs < met.size() ? " and a restart" : "";
-        return met.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Quantity.of(pairs, "pair") + " of overlapping requests" + restart
-                        + " were compared with serial runs");
+    private static Optional<String> comparisons(Observed observed) {
+        List<Claim> met = Compared.required(observed.ledger()).filter(observed.ledger()::isDecided).toList();
+        if (met.isEmpty()) {
+            return Optional.empty();
+        }
+        long pairs = met.stream().filter(Claim.Overlapped.class::isInstance).count();
+        List<String> parts = new ArrayList<>();
+        if (pairs > 0) {
+            parts.add(Quantity.of(pairs, "pair") + " of overlapping requests");
+        }
+        if (pairs < met.size()) {
+            parts.add("a restart");
+        }
+        return Optional.of(String.join(" and ", parts) + (met.size() == 1 ? " was" : " were")
+                + " compared with serial runs");
     }
 
     /** Returns a sentence for each unmet obligation, and one that says how to waive them. */

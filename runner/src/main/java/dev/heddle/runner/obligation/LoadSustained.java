@@ -1,7 +1,7 @@
 package dev.heddle.runner.obligation;
 
-import dev.heddle.harness.invariant.Remark;
-import java.util.Optional;
+import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.LedgerEntry;
 
 /** The obligation that the system keeps up with its load without faults. Otherwise no fault can be blamed. */
 record LoadSustained() implements Obligation {
@@ -12,11 +12,11 @@ record LoadSustained() implements Obligation {
 
     @Override
     public Assessment assess(Observed observed) {
-        Optional<String> overload = observed.texts(Remark.Topic.OVERLOADED).stream().findFirst();
-        if (overload.isPresent()) {
-            return Assessment.refuted(this, overload.get());
+        LedgerEntry survey = observed.ledger().entry(new Claim.LoadWithoutFaults());
+        if (survey.obstacle().isPresent()) {
+            return Assessment.refuted(this, survey.obstacle().get());
         }
-        if (!observed.has(new Remark(Remark.Topic.LOAD_SURVEYED, ""))) {
+        if (!survey.hasRun()) {
             return Assessment.missing(this,
                     "the time ran out before the load had run without faults; increase the time limit");
         }

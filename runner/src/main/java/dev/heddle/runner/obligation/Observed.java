@@ -4,12 +4,13 @@ import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Ledger;
+import dev.heddle.harness.search.ledger.LedgerEntry;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.support.text.RequestKinds;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongPredicate;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The results of a search, as obligations read them. */
@@ -54,15 +55,13 @@ record Observed(Tally tally) {
                 .sorted().findFirst();
     }
 
-    Stream<String> subjects(Remark.Topic topic) {
-        return tally.statistics().coverage().remarks().stream().filter(remark -> remark.topic() == topic)
-                .map(Remark::subject).sorted();
+    Ledger ledger() {
+        return tally.ledger();
     }
 
-    /** Returns true if each of some planned batches is done. */
-    boolean hasRunAll(Remark.Topic planned, Remark.Topic done, LongPredicate batches) {
-        return LongStream.range(0, texts(planned).size()).filter(batches)
-                .allMatch(batch -> has(Remark.ofBatch(done, batch)));
+    /** Returns the entries of the batches of comparisons that a default search waits for. */
+    List<LedgerEntry> awaitedBatches() {
+        return ledger().required(Claim.ComparisonBatch.class).map(ledger()::entry).toList();
     }
 
     /** Returns one remark for each process that has failed to start. */
@@ -77,8 +76,8 @@ record Observed(Tally tally) {
 
     /** Returns the kinds of request that have succeeded, but not in a survey. Empty if there were no surveys. */
     Stream<String> unsurveyedRequests() {
-        List<String> surveyed = texts(Remark.Topic.SURVEYED_REQUEST);
-        if (surveyed.isEmpty() && tally.statistics().sweep().cells().isEmpty()) {
+        List<String> surveyed = ledger().claims(Claim.Served.class).map(Claim::subject).toList();
+        if (surveyed.isEmpty() && ledger().claims(Claim.CallFails.class).findAny().isEmpty()) {
             return Stream.empty();
         }
         return requests().byKind().keySet().stream().filter(requests()::hasSucceeded)

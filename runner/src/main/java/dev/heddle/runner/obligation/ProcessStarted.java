@@ -1,6 +1,7 @@
 package dev.heddle.runner.obligation;
 
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.search.ledger.Claim;
 import java.util.Optional;
 
 /** The obligation that a process came up, and did so more often than it failed to. */
@@ -19,7 +20,7 @@ record ProcessStarted(String subject) implements Obligation {
             // Another execution has shown that the symptom is harmless, such as a main method that awaits a shutdown.
             return Assessment.met(this);
         }
-        if (observed.has(cameUp) && !observed.texts(Remark.Topic.LIST_SURVEYED).isEmpty()) {
+        if (observed.has(cameUp) && observed.ledger().isDecided(new Claim.SerialRuns())) {
             // The comparisons are the evidence, and each begins with a start that no fault disturbs.
             return Assessment.met(this);
         }

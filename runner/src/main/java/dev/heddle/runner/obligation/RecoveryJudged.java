@@ -26,7 +26,7 @@ record RecoveryJudged() implements Obligation {
             return Assessment.refuted(this, subject() + " was never checked, because it needs a fault that lasts;"
                     + " tolerate CRASH, or SLOW_SERVICE with a service that the requests call");
         }
-        if (observed.texts(Remark.Topic.DONE_LOAD_TRIAL).isEmpty()) {
+        if (TriedUnderLoad.decided(observed).findAny().isEmpty()) {
             return Assessment.missing(this, subject() + " was never checked, because no trial under load has ended;"
                     + " increase the time limit");
         }

@@ -7,8 +7,9 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Declarations;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.search.SearchOptions;
-import dev.heddle.harness.search.load.LoadSweep;
-import dev.heddle.harness.search.serial.ListSweep;
+import dev.heddle.harness.search.plan.load.LoadExecution;
+import dev.heddle.harness.search.plan.serial.ListSurveyor;
+import dev.heddle.harness.search.plan.sweep.CallSurvey;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param selected the invariants that were to be checked
  */
-public record ScenarioFacts(List<Check> selected, Demands demands, Activity activity, Waivers waivers) {
+public record ScenarioFacts(List<Check> selected, Demands demands, Activity activity, SearchTerms search) {
     /**
      * The facts about an {@link Invariant}, whose methods describe them.
      *
@@ -57,10 +58,10 @@ public record ScenarioFacts(List<Check> selected, Demands demands, Activity acti
 
         private static Set<TrialKind> trialsOf(FuzzSettings settings) {
             Set<TrialKind> kinds = EnumSet.noneOf(TrialKind.class);
-            if (ListSweep.appliesTo(settings)) {
+            if (ListSurveyor.appliesTo(settings)) {
                 kinds.add(TrialKind.LIST);
             }
-            if (LoadSweep.appliesTo(settings)) {
+            if (LoadExecution.appliesTo(settings)) {
                 kinds.add(TrialKind.LOAD);
                 if (settings.workload().load().orElseThrow().goal().isExplicit()) {
                     kinds.add(TrialKind.OWN_RECOVERY_GOAL);
@@ -85,6 +86,14 @@ public record ScenarioFacts(List<Check> selected, Demands demands, Activity acti
      */
     public record Activity(int nodes, boolean hasWorkload, boolean needsCommands, boolean hasProperties) {}
 
+    /**
+     * The facts about the search itself.
+     *
+     * @param executions the most random executions, in all shards together
+     * @param hasSweep true if a survey is to list the calls that faults can hit
+     */
+    public record SearchTerms(long executions, boolean hasSweep, Waivers waivers) {}
+
     public static ScenarioFacts of(Target target, SearchOptions options, Waivers waivers) {
         boolean hasProperties = Stream.concat(target.invariants().stream(), target.optionalInvariants().stream())
                 .anyMatch(invariant -> !invariant.builtIn());
@@ -93,7 +102,9 @@ public record ScenarioFacts(List<Check> selected, Demands demands, Activity acti
                 target.invariants(options.invariants()).stream().map(one -> Check.of(one, alwaysRecovers)).toList();
         Activity activity = new Activity(
                 target.nodes().size(), target.workload() != Workload.NONE, !target.needsNoCommands(), hasProperties);
-        return new ScenarioFacts(selected, Demands.of(target.declarations(), options.settings()), activity, waivers);
+        boolean hasSweep = CallSurvey.appliesTo(target, options.settings(), options.run());
+        return new ScenarioFacts(selected, Demands.of(target.declarations(), options.settings()), activity,
+                new SearchTerms(options.executions(), hasSweep, waivers));
     }
 
     /** Returns the scenario's own invariants, excluding {@code sometimes} conditions. */

@@ -1,9 +1,10 @@
 package dev.heddle.runner.obligation;
 
 import dev.heddle.harness.invariant.Remark;
-import dev.heddle.harness.search.MissingEvidence;
 import dev.heddle.harness.search.Tally;
-import dev.heddle.harness.search.serial.ListSweep;
+import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.LedgerEntry;
+import dev.heddle.harness.search.plan.random.MissingEvidence;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.obligation.ScenarioFacts.TrialKind;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         }
         if (!demands.faults().isEmpty()) {
             all.add(new FaultActed(demands.faults()));
-            all.add(new CallsSurveyed(demands.requests()));
+            all.add(new CallsSurveyed(demands.requests(), scenario.search().hasSweep()));
             all.addAll(CallSwept.allOf(observed));
         }
         if (demands.trials().contains(TrialKind.LOAD)) {
@@ -83,44 +84,36 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
 
     private Assessment assess(Obligation obligation, Observed observed) {
         Assessment found = obligation.assess(observed);
-        if (found.preventsPass() && scenario.waivers().cover(found.type(), found.subject())) {
+        if (found.preventsPass() && scenario.search().waivers().cover(found.type(), found.subject())) {
             return found.in(Assessment.State.WAIVED);
         }
-        if (found.state() == Assessment.State.MISSING && !owes(obligation)) {
+        if (found.state() == Assessment.State.MISSING && !isOwnShare(obligation, observed)) {
             return found.in(Assessment.State.DEFERRED);
         }
         return found;
     }
 
-    /** Returns true if the evidence is to come from this shard. Only the first runs executions for its sake. */
-    private boolean owes(Obligation obligation) {
-        if (completeness.shards > 1 && obligation instanceof CallSwept) {
-            return !ranOwnBatches(Remark.Topic.OWED_BATCH, Remark.Topic.SWEPT_BATCH);
-        }
-        if (completeness.shards > 1 && obligation instanceof Compared && !obligation.subject().isEmpty()) {
-            return !ranOwnBatches(Remark.Topic.AWAITED_LIST_BATCH, Remark.Topic.DONE_LIST_BATCH);
-        }
-        if (obligation instanceof TriedUnderLoad trial) {
-            return isOwnTurn(trial.number());
-        }
-        if (obligation instanceof SearchCompleted && endedBeforeItsFirstExecution()) {
+    /** Returns true if missing evidence is to come from this shard. */
+    private boolean isOwnShare(Obligation obligation, Observed observed) {
+        if (completeness.shards == 1) {
             return true;
         }
-        return completeness.shard == 1 || obligation instanceof CallsSurveyed;
+        List<LedgerEntry> trials = obligation.trials(observed);
+        if (!trials.isEmpty()) {
+            return hasOwnWorkIn(trials);
+        }
+        if (obligation instanceof SearchCompleted || obligation instanceof CallsSurveyed) {
+            // With fewer executions than shards, the last shards have nothing to do.
+            return completeness.shard <= scenario.search().executions();
+        }
+        // The first shard has execution 0, and so it is the one that runs further executions to fill gaps.
+        return completeness.shard == 1;
     }
 
-    /** Returns false for a shard that was given no execution, since it runs no survey either. */
-    private boolean endedBeforeItsFirstExecution() {
-        return tally.executions() == 0 && new Observed(tally).has(new Remark(Remark.Topic.SURVEYED, ""));
-    }
-
-    /** Trials come in batches that the shards take in turn. */
-    private boolean ranOwnBatches(Remark.Topic planned, Remark.Topic done) {
-        return new Observed(tally).hasRunAll(planned, done, this::isOwnTurn);
-    }
-
-    private boolean isOwnTurn(long number) {
-        return number % completeness.shards == completeness.shard - 1;
+    /** Returns true if one of this shard's batches has yet to decide one of some entries. Shards take turns. */
+    private boolean hasOwnWorkIn(List<LedgerEntry> entries) {
+        return entries.stream().filter(entry -> !entry.status().isDecided()).flatMap(entry -> entry.requiredIn().stream())
+                .anyMatch(batch -> batch % completeness.shards == completeness.shard - 1);
     }
 
     /** Returns true if the listed requests have trials left that are likely to show a bug, and time for them. */
@@ -130,7 +123,7 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
             return false;
         }
         boolean isPlanned = Compared.SERIAL_RUNS.assess(observed).state() == Assessment.State.MET;
-        return !isPlanned || !ranOwnBatches(Remark.Topic.AWAITED_LIST_BATCH, Remark.Topic.DONE_LIST_BATCH);
+        return !isPlanned || hasOwnWorkIn(observed.awaitedBatches());
     }
 
     /** Returns true if listed requests are the scenario's only specification. */
@@ -202,27 +195,22 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
     public Optional<String> uncompared() {
         Observed observed = new Observed(tally);
         // Waivers are ignored, because a number of executions implies them.
-        List<String> subjects = Compared.allOf(observed, scenario)
-                .filter(one -> scenario.demands().hasList() && owes(one))
-                .filter(one -> one.assess(observed).state() == Assessment.State.MISSING).map(Compared::subject)
-                .toList();
-        if (subjects.contains("")) {
+        List<Claim> left = Compared.allOf(observed, scenario)
+                .filter(one -> scenario.demands().hasList() && isOwnShare(one, observed))
+                .filter(one -> one.assess(observed).state() == Assessment.State.MISSING).map(Compared::claim).toList();
+        if (left.contains(new Claim.SerialRuns())) {
             return Optional.of("all pairs of requests");
         }
         List<String> parts = new ArrayList<>();
-        long pairs = pairsAmong(subjects);
+        long pairs = left.stream().filter(Claim.Overlapped.class::isInstance).count();
         if (pairs > 0) {
-            long planned = pairsAmong(observed.texts(Remark.Topic.OWED_COMPARISON));
+            long planned = observed.ledger().required(Claim.Overlapped.class).count();
             parts.add(Quantity.of(pairs) + " of " + Quantity.of(planned, "pair") + " of requests");
         }
-        if (subjects.contains(ListSweep.RESTART)) {
+        if (left.contains(new Claim.Restarted())) {
             parts.add("the restart");
         }
         return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(" and ", parts));
-    }
-
-    private static long pairsAmong(List<String> subjects) {
-        return subjects.stream().filter(subject -> !subject.equals(ListSweep.RESTART)).count();
     }
 
     /** Returns a clause describing each property and each behavior that the search never exercised. */

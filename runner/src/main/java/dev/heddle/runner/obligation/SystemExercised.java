@@ -1,6 +1,5 @@
 package dev.heddle.runner.obligation;
 
-import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.support.text.Quantity;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ record SystemExercised(ScenarioFacts scenario) implements Obligation {
         }
         checks(observed).filter(checks -> checks.neverRan() && !checks.property().needs().isEmpty())
                 .map(PropertyChecks::whyNever).sorted().forEach(clauses::add);
-        clauses.addAll(observed.texts(Remark.Topic.NOT_COMPARED));
+        clauses.addAll(observed.ledger().uncompared());
         checks(observed).filter(PropertyChecks::seldomRan).map(PropertyChecks::howSeldom).forEach(clauses::add);
         return clauses;
     }

@@ -79,7 +79,7 @@ public record SearchPage(SearchSummary result, ReachedCode code, boolean interru
             sections.add(new UnreachedCode(code.summary(), sources));
         }
         Stream.of(new Section.Notes("Not covered", result.notCovered()),
-                new Section.Notes("Masked fields", tally.statistics().texts(Remark.Topic.MASK)),
+                new Section.Notes("Masked fields", List.copyOf(tally.ledger().maskedFields())),
                 new Section.Notes("Data races that may be intended", result.caveats().races()))
                 .filter(notes -> !notes.lines().isEmpty()).forEach(sections::add);
         sections.add(new Section.Table("Properties", List.of("property", "executions that tested it"),

@@ -3,7 +3,7 @@ package dev.heddle.runner.result;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
 import dev.heddle.harness.search.Tally;
-import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.search.ledger.Matrix;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.obligation.EvidenceLines;
@@ -156,7 +156,7 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         }
         // The other gaps may only mean that the search has ended early.
         List<String> gaps =
-                exit() == ExitCode.OK ? evidence.gaps() : tally().statistics().texts(Remark.Topic.NOT_COMPARED);
+                exit() == ExitCode.OK ? evidence.gaps() : List.copyOf(tally().ledger().uncompared());
         if (!gaps.isEmpty()) {
             lines.add("not checked: " + String.join("; ", gaps));
         }
@@ -194,7 +194,7 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
 
     /** Returns the results of the sweep, or empty if it had no trials, or the scenario has a mistake. */
     public Optional<Matrix> sweep() {
-        Matrix matrix = tally().statistics().sweep();
+        Matrix matrix = tally().ledger().matrix();
         if (matrix.cells().isEmpty() || exit() == ExitCode.USAGE) {
             return Optional.empty();
         }

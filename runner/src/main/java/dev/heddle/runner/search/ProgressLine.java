@@ -1,10 +1,10 @@
 package dev.heddle.runner.search;
 
-import dev.heddle.harness.search.MissingEvidence;
 import dev.heddle.harness.search.SearchProgress;
-import dev.heddle.harness.search.SearchProgress.SearchPhase;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.TimeBudget;
+import dev.heddle.harness.search.plan.random.MissingEvidence;
+import dev.heddle.harness.search.trial.SearchPhase;
 import dev.heddle.harness.support.text.Quantity;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ final class ProgressLine {
             case STARTING -> "starting";
             case WITHOUT_FAULTS -> "running without faults";
             case COMPARING -> "comparing with serial runs";
-            case OWED_TRIALS -> "one fault at each call";
+            case REQUIRED_FAULTS -> "one fault at each call";
             case UNDER_LOAD -> "faults under load";
             case EXPLORING -> "searching";
             case FINISHING -> "finishing";
@@ -82,8 +82,8 @@ final class ProgressLine {
         if (awaited.isEmpty()) {
             return Optional.of(duration(leastNanos) + " left");
         }
-        boolean isOwed = progress.phase() == SearchPhase.OWED_TRIALS || progress.phase() == SearchPhase.COMPARING;
-        if (isOwed && progress.done() > 1) {
+        boolean isRequired = progress.phase() == SearchPhase.REQUIRED_FAULTS || progress.phase() == SearchPhase.COMPARING;
+        if (isRequired && progress.done() > 1) {
             long neededNanos = extrapolate(tally.nanos() - trialsBeginNanos, progress.done(), progress.planned());
             return Optional.of(about(Math.max(leastNanos, Math.min(neededNanos, mostNanos))));
         }

@@ -3,11 +3,11 @@ package dev.heddle.runner.search;
 import dev.heddle.harness.invariant.coverage.CodeUnderTest;
 import dev.heddle.harness.search.ExecutionProfiler;
 import dev.heddle.harness.search.FailingExecution;
-import dev.heddle.harness.search.MissingEvidence;
 import dev.heddle.harness.search.Search;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.SearchResult;
 import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.search.plan.random.MissingEvidence;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.runner.ResolvedTarget;
@@ -67,7 +67,7 @@ public final class ScenarioSearch {
     public Result run(SearchOptions options, Predicate<String> accepted, Function<Tally, SearchEvidence> evidence) {
         Function<Tally, MissingEvidence> missing = evidence.andThen(SearchEvidence::missing);
         Search search = new Search(target::forWorker, options, distribution.queue(options)).accepting(accepted)
-                .owing(missing).continuingAfterFindingsWhile(tally -> evidence.apply(tally).mayFindMore())
+                .requiring(missing).continuingAfterFindingsWhile(tally -> evidence.apply(tally).mayFindMore())
                 .profiledBy(new ExecutionProfiler(context.listener()::note));
         if (evidence.apply(Tally.NONE).restsOnComparisons()) {
             search.continuingAfterViolations();

@@ -2,8 +2,8 @@ package dev.heddle.runner.obligation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.search.sweep.Matrix.CellStatus;
-import dev.heddle.harness.search.sweep.Matrix.Stage;
+import dev.heddle.harness.search.ledger.Matrix.Stage;
+import dev.heddle.harness.search.ledger.TrialStatus;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -20,15 +20,15 @@ class CallSweptTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PASSED", "WARNED", "FAILED"})
-    void oneDecidedTrialIsEnough(CellStatus decided) {
-        search.call(Stage.REQUEST, "get", CellStatus.NOT_TRIED, CellStatus.UNDECIDED, decided);
+    void oneDecidedTrialIsEnough(TrialStatus decided) {
+        search.call(Stage.REQUEST, "get", TrialStatus.NOT_TRIED, TrialStatus.UNDECIDED, decided);
 
         search.assertMet(swept());
     }
 
     @Test
     void itIsMissingWhileATrialIsLeft() {
-        search.call(Stage.REQUEST, "get", CellStatus.UNDECIDED, CellStatus.NOT_TRIED);
+        search.call(Stage.REQUEST, "get", TrialStatus.UNDECIDED, TrialStatus.NOT_TRIED);
 
         search.assertMissing(
                 swept(), "the time ran out before a fault was tried at 'n* -> db: get'; increase the time limit");
@@ -37,9 +37,9 @@ class CallSweptTest {
     @Test
     void theTimeForAllCallsIsExtrapolated() {
         search.nanos = TimeUnit.SECONDS.toNanos(10);
-        search.call(Stage.REQUEST, "get", CellStatus.NOT_TRIED);
-        search.call(Stage.REQUEST, "put", CellStatus.PASSED);
-        search.call(Stage.REQUEST, "delete", CellStatus.NOT_TRIED);
+        search.call(Stage.REQUEST, "get", TrialStatus.NOT_TRIED);
+        search.call(Stage.REQUEST, "put", TrialStatus.PASSED);
+        search.call(Stage.REQUEST, "delete", TrialStatus.NOT_TRIED);
 
         search.assertMissing(swept(), "the time ran out before a fault was tried at 'n* -> db: get'; increase the time"
                 + " limit to about 31s (1 of 3 calls are done)");
@@ -47,7 +47,7 @@ class CallSweptTest {
 
     @Test
     void trialsThatReachALimitRefuteIt() {
-        search.call(Stage.REQUEST, "get", CellStatus.NOT_REACHED, CellStatus.UNDECIDED);
+        search.call(Stage.REQUEST, "get", TrialStatus.NOT_REACHED, TrialStatus.UNDECIDED);
 
         search.assertRefuted(swept(), "each trial that made the call 'n* -> db: get' fail reached a limit or a known"
                 + " defect before it was decided; look for endless retries, or make executions longer with runsFor");
@@ -55,17 +55,17 @@ class CallSweptTest {
 
     @Test
     void aCallThatDoesNotComeAgainRefutesIt() {
-        search.call(Stage.REQUEST, "get", CellStatus.NOT_REACHED, CellStatus.NO_EFFECT);
+        search.call(Stage.REQUEST, "get", TrialStatus.NOT_REACHED, TrialStatus.NO_EFFECT);
 
         search.assertRefuted(swept(), "the call 'n* -> db: get' did not happen again when a trial was to make it fail;"
                 + " run 'heddle audit' to look for state that outlives an execution");
     }
 
     @Test
-    void onlyACallOfARequestThatAFaultCanHitIsOwed() {
-        search.call(Stage.POLL, "poll", CellStatus.NOT_TRIED);
-        search.call(Stage.REQUEST, "get", CellStatus.NO_EFFECT, CellStatus.EXCLUDED);
-        search.call(Stage.REQUEST, "put", CellStatus.NO_EFFECT, CellStatus.NOT_TRIED);
+    void onlyACallOfARequestThatAFaultCanHitIsRequired() {
+        search.call(Stage.POLL, "poll", TrialStatus.NOT_TRIED);
+        search.call(Stage.REQUEST, "get", TrialStatus.NO_EFFECT, TrialStatus.EXCLUDED);
+        search.call(Stage.REQUEST, "put", TrialStatus.NO_EFFECT, TrialStatus.NOT_TRIED);
 
         assertEquals(
                 List.of("n* -> db: put"), CallSwept.allOf(search.observed()).stream().map(CallSwept::subject).toList());

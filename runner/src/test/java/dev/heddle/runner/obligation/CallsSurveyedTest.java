@@ -1,13 +1,13 @@
 package dev.heddle.runner.obligation;
 
 import dev.heddle.harness.inject.command.RequestResults.RequestOutcome;
-import dev.heddle.harness.invariant.Remark.Topic;
+import dev.heddle.harness.search.ledger.Claim;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CallsSurveyedTest {
     private final FakeSearch search = new FakeSearch();
-    private final Obligation surveyed = new CallsSurveyed(List.of("GET /health", "POST /orders"));
+    private final Obligation surveyed = new CallsSurveyed(List.of("GET /health", "POST /orders"), true);
 
     @Test
     void theSweepMustListTheCallsEvenIfThereAreNone() {
@@ -15,14 +15,19 @@ class CallsSurveyedTest {
                 + " increase the time limit");
 
         search.request("POST /orders", RequestOutcome.SUCCEEDED);
-        search.remark(Topic.SURVEYED, "");
+        search.pass(new Claim.CallsListed());
         search.assertMet(surveyed);
     }
 
     @Test
+    void aSearchWithoutASweepNeedsNoList() {
+        search.assertMet(new CallsSurveyed(List.of(), false));
+    }
+
+    @Test
     void aCommandThatSucceedsMustHaveDoneSoInASurvey() {
-        search.remark(Topic.SURVEYED, "");
-        search.remark(Topic.SURVEYED_REQUEST, "GET /health");
+        search.pass(new Claim.CallsListed());
+        search.pass(new Claim.Served("GET /health"));
         search.request("POST /orders", RequestOutcome.REJECTED);
         search.assertMet(surveyed);
 
@@ -30,14 +35,14 @@ class CallsSurveyedTest {
         search.assertRefuted(surveyed, "the sweep does not know the calls of 'POST /orders', which succeeded only in"
                 + " random executions; make it succeed more often, for example with fewer ids");
 
-        search.remark(Topic.SURVEYED_REQUEST, "POST /orders");
+        search.pass(new Claim.Served("POST /orders"));
         search.assertMet(surveyed);
     }
 
     @Test
     void theRequestOfASessionNeedsNoSurvey() {
-        search.remark(Topic.SURVEYED, "");
-        search.remark(Topic.SURVEYED_REQUEST, "GET /health");
+        search.pass(new Claim.CallsListed());
+        search.pass(new Claim.Served("GET /health"));
         search.request("POST /refunds", RequestOutcome.SUCCEEDED);
 
         search.assertMet(surveyed);

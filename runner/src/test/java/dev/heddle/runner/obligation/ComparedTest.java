@@ -2,39 +2,39 @@ package dev.heddle.runner.obligation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.invariant.Remark.Topic;
 import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.search.ledger.Claim;
 import dev.heddle.runner.obligation.Assessment.State;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ComparedTest {
     private final FakeSearch search = new FakeSearch();
-    private final Obligation restart = new Compared("restart", false);
-    private final Obligation serialRunsWithWrites = new Compared("", true);
+    private final Obligation restart = new Compared(new Claim.Restarted(), false);
+    private final Obligation serialRunsWithWrites = new Compared(new Claim.SerialRuns(), true);
 
     @Test
     void theSerialRunsComeFirst() {
         search.assertMissing(Compared.SERIAL_RUNS,
                 "the time ran out during the serial runs of the requests; increase the time limit");
 
-        search.remark(Topic.LIST_SURVEYED, "starting again");
+        search.pass(new Claim.SerialRuns());
         search.assertMet(Compared.SERIAL_RUNS);
     }
 
     @Test
     void requestsThatOnlyReadCheckNothing() {
-        search.remark(Topic.LIST_SURVEYED, "starting again");
+        search.pass(new Claim.SerialRuns());
         search.assertRefuted(serialRunsWithWrites,
                 "the search checked nothing: no listed request changes anything; add the requests that write");
 
-        search.remark(Topic.OWED_COMPARISON, "restart");
+        search.require(new Claim.Restarted(), 0);
         search.assertMet(serialRunsWithWrites);
     }
 
     @Test
     void writesAreNeededOnlyIfIsolationIsAllThatIsChecked() {
-        search.remark(Topic.OWED_COMPARISON, "restart");
+        search.require(new Claim.Restarted(), 0);
         assertEquals(List.of(Compared.SERIAL_RUNS, restart), obligations());
 
         search.checks.add(FakeSearch.builtInCheck(SelfCheck.ISOLATION.id()));
@@ -50,23 +50,23 @@ class ComparedTest {
 
     @Test
     void aComparisonIsMissingUntilAllBatchesHaveRun() {
-        search.remark(Topic.AWAITED_LIST_BATCH, "0");
-        search.remark(Topic.AWAITED_LIST_BATCH, "1");
-        search.remark(Topic.DONE_LIST_BATCH, "0");
+        search.require(new Claim.ComparisonBatch(0), 0);
+        search.require(new Claim.ComparisonBatch(1), 1);
+        search.pass(new Claim.ComparisonBatch(0));
         search.assertMissing(
                 restart, "the time ran out before 'restart' was compared with serial runs; increase the time limit");
 
-        search.remark(Topic.DONE_LIST_BATCH, "1");
+        search.pass(new Claim.ComparisonBatch(1));
         search.assertRefuted(restart, "no trial of 'restart' ran to its end; run 'heddle audit' to look for state that"
                 + " outlives an execution");
 
-        search.remark(Topic.COMPARED, "restart");
+        search.pass(new Claim.Restarted());
         search.assertMet(restart);
     }
 
     @Test
     void aMissingSpecificationIsLeftToRepeatable() {
-        search.remark(Topic.NOT_COMPARABLE, "restart", "the ids differ");
+        search.obstruct(new Claim.Restarted(), "the ids differ");
 
         search.assertMet(restart);
     }
@@ -74,11 +74,11 @@ class ComparedTest {
     @Test
     void aShardThatHasRunItsBatchesDefersTheComparison() {
         search.trials.add(ScenarioFacts.TrialKind.LIST);
-        search.remark(Topic.LIST_SURVEYED, "starting again");
-        search.remark(Topic.OWED_COMPARISON, "restart");
-        search.remark(Topic.AWAITED_LIST_BATCH, "0");
-        search.remark(Topic.AWAITED_LIST_BATCH, "1");
-        search.remark(Topic.DONE_LIST_BATCH, "0");
+        search.pass(new Claim.SerialRuns());
+        search.require(new Claim.Restarted(), 0);
+        search.require(new Claim.ComparisonBatch(0), 0);
+        search.require(new Claim.ComparisonBatch(1), 1);
+        search.pass(new Claim.ComparisonBatch(0));
 
         assertEquals(State.DEFERRED, stateOfRestartInShard(1));
         assertEquals(State.MISSING, stateOfRestartInShard(2));

@@ -21,7 +21,7 @@ class DatabaseConnectedTest {
     }
 
     @Test
-    void eachDatabaseOfTheScenarioIsOwed() {
+    void eachDatabaseOfTheScenarioIsRequired() {
         search.checks.add(FakeSearch.builtInCheck("no-crash"));
         search.remark(Topic.CHECKED, "no-crash");
         search.remark(Topic.DATABASE, "orders");

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.command.RequestResults.RequestOutcome;
 import dev.heddle.harness.invariant.Remark.Topic;
-import dev.heddle.harness.search.sweep.Matrix.CellStatus;
-import dev.heddle.harness.search.sweep.Matrix.Stage;
+import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Ledger;
+import dev.heddle.harness.search.ledger.Matrix.Stage;
+import dev.heddle.harness.search.ledger.TrialStatus;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,14 +43,14 @@ class EvidenceLinesTest {
     private void sweep() {
         search.faults.add("crash");
         search.remark(Topic.FAULT, "crash");
-        search.remark(Topic.SURVEYED, "");
+        search.pass(new Claim.CallsListed());
     }
 
-    private void compare(String subject) {
+    private void compare(Claim claim) {
         search.trials.add(ScenarioFacts.TrialKind.LIST);
-        search.remark(Topic.LIST_SURVEYED, "starting again");
-        search.remark(Topic.OWED_COMPARISON, subject);
-        search.remark(Topic.COMPARED, subject);
+        search.pass(new Claim.SerialRuns());
+        search.require(claim, 0);
+        search.pass(claim);
     }
 
     @Test
@@ -79,18 +81,20 @@ class EvidenceLinesTest {
 
     @Test
     void theRestartIsNotCountedAsAPair() {
-        compare("pay with pay");
-        compare("pay with refund");
+        compare(new Claim.Overlapped("pay", "pay"));
+        assertEquals(List.of("evidence: 1 pair of overlapping requests was compared with serial runs"), ofPass());
+
+        compare(new Claim.Overlapped("pay", "refund"));
         assertEquals(List.of("evidence: 2 pairs of overlapping requests were compared with serial runs"), ofPass());
 
-        compare("restart");
+        compare(new Claim.Restarted());
         assertEquals(List.of("evidence: 2 pairs of overlapping requests and a restart were compared with serial runs"),
                 ofPass());
     }
 
     @Test
     void maskedFieldsAreNamed() {
-        search.remark(Topic.MASK, "orders.token");
+        search.record(Ledger.ofMaskedFields(List.of("orders.token")));
 
         assertEquals(List.of("masked besides ids and times, because they differ between serial runs: orders.token"),
                 ofPass());
@@ -98,7 +102,7 @@ class EvidenceLinesTest {
 
     @Test
     void aRequestThatNoSurveyHasServedIsNamed() {
-        search.remark(Topic.SURVEYED_REQUEST, "GET /health");
+        search.pass(new Claim.Served("GET /health"));
         search.request("POST /refunds", RequestOutcome.SUCCEEDED);
 
         assertEquals(List.of("evidence: POST /refunds succeeded",
@@ -117,9 +121,9 @@ class EvidenceLinesTest {
     @Test
     void waivedCallsAreCountedAndGoByTheirType() {
         sweep();
-        search.call(Stage.REQUEST, "get", CellStatus.PASSED);
-        search.call(Stage.REQUEST, "put", CellStatus.NOT_TRIED);
-        search.call(Stage.REQUEST, "delete", CellStatus.NOT_TRIED);
+        search.call(Stage.REQUEST, "get", TrialStatus.PASSED);
+        search.call(Stage.REQUEST, "put", TrialStatus.NOT_TRIED);
+        search.call(Stage.REQUEST, "delete", TrialStatus.NOT_TRIED);
         search.waivers = new Waivers(List.of("swept"));
 
         assertEquals(List.of("evidence: 1 of 3 calls from requests got a fault",
@@ -138,7 +142,7 @@ class EvidenceLinesTest {
     void onlyThreeReasonsOfATypeAreShownButAllAreWaived() {
         List.of("A", "B", "C", "D", "E").forEach(kind -> search.request(kind, RequestOutcome.SENT));
         search.faults.add("crash");
-        search.remark(Topic.SURVEYED, "");
+        search.pass(new Claim.CallsListed());
 
         List<String> lines = ofInconclusive();
         assertEquals(6, lines.size(), lines::toString);
@@ -152,8 +156,8 @@ class EvidenceLinesTest {
     @Test
     void aRefutedCallIsWaivedByNameAndOneThatLacksTimeByType() {
         sweep();
-        search.call(Stage.REQUEST, "get", CellStatus.UNDECIDED);
-        search.call(Stage.REQUEST, "put", CellStatus.NOT_TRIED);
+        search.call(Stage.REQUEST, "get", TrialStatus.UNDECIDED);
+        search.call(Stage.REQUEST, "put", TrialStatus.NOT_TRIED);
 
         assertEquals(Waivers.advice(List.of("swept:n* -> db: get", "swept")), ofInconclusive().get(2));
     }

@@ -13,7 +13,11 @@ import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.search.SearchCoverage;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
-import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Ledger;
+import dev.heddle.harness.search.ledger.LedgerEntry;
+import dev.heddle.harness.search.ledger.Matrix;
+import dev.heddle.harness.search.ledger.TrialStatus;
 import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.call.CallSite;
 import dev.heddle.runner.obligation.Assessment.State;
@@ -50,7 +54,7 @@ final class FakeSearch {
     private final SortedMap<Remark, Long> counts = new TreeMap<>();
     private final Set<Remark> remarks = new TreeSet<>();
     private final SortedMap<String, Best> requests = new TreeMap<>();
-    private final List<Matrix.Cell> cells = new ArrayList<>();
+    private Ledger ledger = Ledger.EMPTY;
 
     /** Returns a property that an execution checks only if it has a crash. */
     static ScenarioFacts.Check occasionalProperty(String id) {
@@ -105,12 +109,37 @@ final class FakeSearch {
     }
 
     /** Adds a call to the database, named {@code n* -> db: PURPOSE}, with a trial for each status. */
-    void call(Matrix.Stage stage, String purpose, Matrix.CellStatus... statuses) {
+    void call(Matrix.Stage stage, String purpose, TrialStatus... statuses) {
         CallId call = new CallId(new CallId.Route("n*", "db", purpose), 1, "", List.of());
-        Matrix.Row row = new Matrix.Row(stage, 1, new CallSite(call, CallPurpose.Consequence.NONE, "A.java:1", 0), "");
+        Matrix.Row row = new Matrix.Row(stage, ledger.entries().size(), new CallSite(call, CallPurpose.Consequence.NONE, "A.java:1", 0), "");
         for (int i = 0; i < statuses.length; i++) {
-            cells.add(new Matrix.Cell(new Matrix.CellId(row, CallFault.values()[i], ""), statuses[i], ""));
+            record(new Claim.CallFails(row, CallFault.values()[i], ""), statuses[i]);
         }
+        if (row.causedByRequest()) {
+            require(new Claim.CallFails(row, CallFault.values()[0], ""), 0);
+        }
+    }
+
+    void record(Ledger entries) {
+        ledger = ledger.plus(entries);
+    }
+
+    void record(Claim claim, TrialStatus status) {
+        record(Ledger.of(claim, status));
+    }
+
+    /** Adds a claim that a trial has shown. */
+    void pass(Claim claim) {
+        record(claim, TrialStatus.PASSED);
+    }
+
+    /** Adds a claim that the batch with the given number is to decide. */
+    void require(Claim claim, long batch) {
+        record(Ledger.of(claim, LedgerEntry.requiredIn(batch)));
+    }
+
+    void obstruct(Claim claim, String reason) {
+        record(Ledger.of(claim, LedgerEntry.obstructedBy(reason)));
     }
 
     void beShard(int shard, int shards) {
@@ -123,13 +152,13 @@ final class FakeSearch {
         ScenarioFacts.Demands demands =
                 new ScenarioFacts.Demands(nodes, List.copyOf(requests.keySet()), faults, trials);
         ScenarioFacts.Activity activity = new ScenarioFacts.Activity(1, hasWorkload, needsCommands, hasProperties);
-        return new ScenarioFacts(checks, demands, activity, waivers);
+        return new ScenarioFacts(checks, demands, activity, new ScenarioFacts.SearchTerms(EXECUTIONS, true, waivers));
     }
 
     Observed observed() {
         SearchCoverage coverage = new SearchCoverage(remarks, new RequestResults(requests, new TreeMap<>()));
         SearchStatistics statistics =
-                new SearchStatistics(0, 0, 0, ends, 0, counts, new TreeMap<>(), new Matrix(cells), coverage);
+                new SearchStatistics(0, 0, 0, ends, 0, counts, new TreeMap<>(), ledger, coverage);
         return new Observed(new Tally(executions, deliveries, commands, replies, statistics, nanos));
     }
 

@@ -4,6 +4,7 @@ import static dev.heddle.runner.obligation.FakeSearch.EXECUTIONS;
 
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Remark.Topic;
+import dev.heddle.harness.search.ledger.Claim;
 import org.junit.jupiter.api.Test;
 
 class ProcessStartedTest {
@@ -75,7 +76,7 @@ class ProcessStartedTest {
     @Test
     void serialRunsOutweighFailedStartsOnlyIfTheProcessHasComeUp() {
         failToStart("n1", EXECUTIONS);
-        search.remark(Topic.LIST_SURVEYED, "starting again");
+        search.pass(new Claim.SerialRuns());
         search.assertRefuted(started, "n1 did not come up in 10 of 10 executions: it exited");
 
         search.remark(Topic.CAME_UP, "n1", "");

@@ -2,7 +2,7 @@ package dev.heddle.runner.obligation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.invariant.Remark.Topic;
+import dev.heddle.harness.search.ledger.Claim;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,28 +11,28 @@ class RepeatableTest {
 
     @Test
     void serialRunsThatDifferRefuteIt() {
-        search.assertMet(new Repeatable(""));
+        search.assertMet(new Repeatable(new Claim.SerialRuns()));
 
-        search.remark(Topic.NOT_COMPARABLE, "they end differently");
+        search.obstruct(new Claim.SerialRuns(), "they end differently");
         search.assertRefuted(
-                new Repeatable(""), "the requests cannot be compared with serial runs: they end differently");
+                new Repeatable(new Claim.SerialRuns()), "the requests cannot be compared with serial runs: they end differently");
     }
 
     @Test
     void oneComparisonMayLackItsSpecification() {
-        search.remark(Topic.NOT_COMPARABLE, "restart", "the ids differ");
+        search.obstruct(new Claim.Restarted(), "the ids differ");
 
         assertEquals(
-                List.of(new Repeatable(""), new Repeatable("restart")), Repeatable.allOf(search.observed()).toList());
-        search.assertMet(new Repeatable(""));
+                List.of(new Repeatable(new Claim.SerialRuns()), new Repeatable(new Claim.Restarted())), Repeatable.allOf(search.observed()).toList());
+        search.assertMet(new Repeatable(new Claim.SerialRuns()));
         search.assertRefuted(
-                new Repeatable("restart"), "'restart' cannot be compared with serial runs: the ids differ");
+                new Repeatable(new Claim.Restarted()), "'restart' cannot be compared with serial runs: the ids differ");
     }
 
     @Test
     void aSearchDoesNotWaitForIt() {
         search.trials.add(ScenarioFacts.TrialKind.LIST);
-        search.remark(Topic.NOT_COMPARABLE, "they end differently");
+        search.obstruct(new Claim.SerialRuns(), "they end differently");
 
         assertEquals(List.of("repeatable"), search.evidence().unmet().stream().map(Assessment::name).toList());
         assertEquals(List.of(), search.evidence().missing().awaited());

@@ -3,8 +3,8 @@ package dev.heddle.runner.obligation;
 import static dev.heddle.runner.obligation.FakeSearch.EXECUTIONS;
 
 import dev.heddle.harness.run.ExecutionEnd;
-import dev.heddle.harness.search.sweep.Matrix.CellStatus;
-import dev.heddle.harness.search.sweep.Matrix.Stage;
+import dev.heddle.harness.search.ledger.Matrix.Stage;
+import dev.heddle.harness.search.ledger.TrialStatus;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -32,8 +32,8 @@ class SearchCompletedTest {
         search.assertMissing(completed, reason);
 
         search.nanos = TimeUnit.SECONDS.toNanos(10);
-        search.call(Stage.REQUEST, "get", CellStatus.PASSED);
-        search.call(Stage.REQUEST, "put", CellStatus.NOT_TRIED);
+        search.call(Stage.REQUEST, "get", TrialStatus.PASSED);
+        search.call(Stage.REQUEST, "put", TrialStatus.NOT_TRIED);
         search.assertMissing(completed, reason + " to about 21s (1 of 2 calls are done)");
     }
 

@@ -10,13 +10,18 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Declarations;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.schedule.event.CallId;
-import dev.heddle.harness.search.MissingEvidence;
 import dev.heddle.harness.search.SearchCoverage;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
-import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Ledger;
+import dev.heddle.harness.search.ledger.LedgerEntry;
+import dev.heddle.harness.search.ledger.Matrix;
+import dev.heddle.harness.search.ledger.TrialStatus;
+import dev.heddle.harness.search.plan.random.MissingEvidence;
 import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.call.CallSite;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,49 +37,58 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SearchEvidenceTest {
     private static final long EXECUTIONS = 10;
     private static final String TRANSFER = "POST /transfers";
+    private static final LedgerEntry PASSED = LedgerEntry.of(TrialStatus.PASSED, "");
 
     private final SortedMap<Remark, Long> remarks = new TreeMap<>(Map.of(
             new Remark(Remark.Topic.CAME_UP, "n1", ""), EXECUTIONS,
             new Remark(Remark.Topic.CHECKED, "balanced"), EXECUTIONS,
-            new Remark(Remark.Topic.FAULT, "crash"), 1L,
-            new Remark(Remark.Topic.SURVEYED_REQUEST, "GET /health"), 1L,
-            new Remark(Remark.Topic.SURVEYED_REQUEST, TRANSFER), 1L,
-            Remark.ofBatch(Remark.Topic.OWED_BATCH, 0), 1L,
-            new Remark(Remark.Topic.SURVEYED, ""), 1L));
+            new Remark(Remark.Topic.FAULT, "crash"), 1L));
+    private final Map<Claim, LedgerEntry> entries = new HashMap<>(Map.of(
+            new Claim.Served("GET /health"), PASSED, new Claim.Served(TRANSFER), PASSED, new Claim.CallsListed(), PASSED));
     private RequestResults.RequestOutcome transfer = RequestResults.RequestOutcome.SUCCEEDED;
-    private Matrix.CellStatus trial = Matrix.CellStatus.PASSED;
+    private TrialStatus trial = TrialStatus.PASSED;
     private List<String> faults = List.of("crash");
     private List<String> upgraded = List.of();
     private Waivers waivers = Waivers.NONE;
     private Set<ScenarioFacts.TrialKind> trials = Set.of();
     private int shard = 1;
     private long executions = EXECUTIONS;
+    private long budget = EXECUTIONS;
 
     private SearchEvidence evidence() {
         ScenarioFacts scenario = new ScenarioFacts(
                 List.of(new ScenarioFacts.Check("balanced", "a recovery phase", false, false, false, true)),
                 new ScenarioFacts.Demands(new Declarations(List.of("n1"), upgraded, List.of(), List.of()),
                         List.of("GET /health", TRANSFER), faults, trials),
-                new ScenarioFacts.Activity(1, true, true, true), waivers);
+                new ScenarioFacts.Activity(1, true, true, true),
+                new ScenarioFacts.SearchTerms(budget, true, waivers));
         RequestResults requests = new RequestResults(new TreeMap<>(Map.of(
                 "GET /health", new RequestResults.Best(RequestResults.RequestOutcome.SUCCEEDED, ""),
                 TRANSFER, new RequestResults.Best(transfer, "401"))), new TreeMap<>());
         SearchStatistics statistics = new SearchStatistics(0, 0, 0,
-                new TreeMap<>(Map.of(ExecutionEnd.RECOVERY_PHASE, executions)), 1, remarks, new TreeMap<>(), sweep(),
+                new TreeMap<>(Map.of(ExecutionEnd.RECOVERY_PHASE, executions)), 1, remarks, new TreeMap<>(), ledger(),
                 new SearchCoverage(remarks.keySet(), requests));
         return new SearchEvidence(scenario, new Tally(executions, 1_000, 50, 50, statistics, 0),
                 new SearchEvidence.Completeness(shard, 2, Optional.empty()));
     }
 
-    private Matrix sweep() {
-        return new Matrix(
-                List.of(cell(Matrix.Stage.REQUEST, trial), cell(Matrix.Stage.STARTUP, Matrix.CellStatus.NOT_TRIED)));
+    private Ledger ledger() {
+        return Ledger.sum(List.of(Ledger.of(entries), Ledger.of(cell(Matrix.Stage.REQUEST), LedgerEntry.requiredIn(0)),
+                Ledger.of(cell(Matrix.Stage.REQUEST), trial), Ledger.of(cell(Matrix.Stage.STARTUP), LedgerEntry.PLANNED)));
     }
 
-    private static Matrix.Cell cell(Matrix.Stage stage, Matrix.CellStatus status) {
+    private void require(Claim claim, long batch) {
+        entries.put(claim, LedgerEntry.requiredIn(batch));
+    }
+
+    private void pass(Claim claim) {
+        entries.put(claim, Ledger.of(entries).plus(Ledger.of(claim, PASSED)).entry(claim));
+    }
+
+    private static Claim cell(Matrix.Stage stage) {
         CallId call = new CallId(new CallId.Route("n*", "db", "get"), 1, "", List.of());
         var row = new Matrix.Row(stage, 1, new CallSite(call, CallPurpose.Consequence.NONE, "A.java:1", 0), "");
-        return new Matrix.Cell(new Matrix.CellId(row, CallFault.SLOW, ""), status, "");
+        return new Claim.CallFails(row, CallFault.SLOW, "");
     }
 
     private List<ObligationType> unmet() {
@@ -94,36 +108,37 @@ class SearchEvidenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CAME_UP, STARTED", "CHECKED, DECIDED", "FAULT, FAULT_ACTED", "SURVEYED, SWEPT",
-        "SURVEYED_REQUEST, SWEPT"})
+    @CsvSource({"CAME_UP, STARTED", "CHECKED, DECIDED", "FAULT, FAULT_ACTED"})
     void silenceIsNoEvidence(Remark.Topic absent, ObligationType type) {
         forget(absent);
 
         assertEquals(List.of(type), unmet());
     }
 
-    private void stateLoad(Remark... ofLoad) {
-        trials = Set.of(ScenarioFacts.TrialKind.LOAD);
-        Stream.of(ofLoad).forEach(remark -> remarks.put(remark, 1L));
+    @Test
+    void requestsThatNoSurveyHasServedAreNotSwept() {
+        entries.keySet().removeIf(Claim.Served.class::isInstance);
+        assertEquals(List.of(ObligationType.SWEPT), unmet());
     }
 
     @Test
-    void aLoadMustRunWithoutFaultsAndWithEachOwedFault() {
-        stateLoad();
+    void aLoadMustRunWithoutFaultsAndWithEachRequiredFault() {
+        trials = Set.of(ScenarioFacts.TrialKind.LOAD);
         assertEquals(List.of(ObligationType.SUSTAINED), unmet());
 
-        stateLoad(new Remark(Remark.Topic.LOAD_SURVEYED, ""),
-                new Remark(Remark.Topic.OWED_LOAD_TRIAL, "0", "db stays slow"));
+        pass(new Claim.LoadWithoutFaults());
+        require(new Claim.UnderLoad("db stays slow"), 0);
         assertEquals(List.of(ObligationType.UNDER_LOAD), unmet());
 
-        stateLoad(new Remark(Remark.Topic.DONE_LOAD_TRIAL, "db stays slow"));
+        pass(new Claim.UnderLoad("db stays slow"));
         assertEquals(List.of(), unmet());
     }
 
     @Test
-    void aTrialUnderLoadIsOwedByTheShardThatRunsIt() {
-        stateLoad(new Remark(Remark.Topic.LOAD_SURVEYED, ""),
-                new Remark(Remark.Topic.OWED_LOAD_TRIAL, "1", "n1 crashes"));
+    void aTrialUnderLoadIsRequiredOfTheShardThatRunsIt() {
+        trials = Set.of(ScenarioFacts.TrialKind.LOAD);
+        pass(new Claim.LoadWithoutFaults());
+        require(new Claim.UnderLoad("n1 crashes"), 1);
         assertEquals(List.of(), unmet());
 
         shard = 2;
@@ -132,8 +147,9 @@ class SearchEvidenceTest {
 
     @Test
     void aLoadThatIsTooHighIsNoPass() {
-        stateLoad(new Remark(Remark.Topic.LOAD_SURVEYED, ""), new Remark(Remark.Topic.OVERLOADED, "too high"));
-
+        trials = Set.of(ScenarioFacts.TrialKind.LOAD);
+        entries.put(new Claim.LoadWithoutFaults(), LedgerEntry.obstructedBy("too high"));
+        pass(new Claim.LoadWithoutFaults());
         assertEquals(List.of("too high"), evidence().unmet().stream().map(Assessment::reason).toList());
     }
 
@@ -149,7 +165,7 @@ class SearchEvidenceTest {
 
     @ParameterizedTest
     @CsvSource({"NOT_TRIED, false", "NOT_REACHED, false", "UNDECIDED, false", "NO_EFFECT, true", "FAILED, true"})
-    void eachCallThatAFaultCanHitMustHaveFailed(Matrix.CellStatus status, boolean passes) {
+    void eachCallThatAFaultCanHitMustHaveFailed(TrialStatus status, boolean passes) {
         trial = status;
 
         assertEquals(passes, unmet().isEmpty());
@@ -160,21 +176,21 @@ class SearchEvidenceTest {
         remarks.put(new Remark(Remark.Topic.NOT_UP, "n1", "it exited"), EXECUTIONS);
         assertEquals(List.of(ObligationType.STARTED), unmet());
 
-        remarks.put(new Remark(Remark.Topic.LIST_SURVEYED, "starting again"), 1L);
+        pass(new Claim.SerialRuns());
         assertEquals(List.of(), unmet());
     }
 
     @Test
-    void listedRequestsOweTheirSerialRunsAndEachPlannedComparison() {
+    void listedRequestsNeedTheirSerialRunsAndEachPlannedComparison() {
         trials = Set.of(ScenarioFacts.TrialKind.LIST);
         assertEquals(List.of(ObligationType.COMPARED), unmet());
 
-        Stream.of(new Remark(Remark.Topic.LIST_SURVEYED, "starting again"),
-                new Remark(Remark.Topic.OWED_COMPARISON, "restart"),
-                Remark.ofBatch(Remark.Topic.AWAITED_LIST_BATCH, 0)).forEach(remark -> remarks.put(remark, 1L));
+        pass(new Claim.SerialRuns());
+        require(new Claim.Restarted(), 0);
+        require(new Claim.ComparisonBatch(0), 0);
         assertEquals(List.of("compared:restart"), evidence().unmet().stream().map(Assessment::name).toList());
 
-        remarks.put(new Remark(Remark.Topic.COMPARED, "restart"), 1L);
+        pass(new Claim.Restarted());
         assertEquals(List.of(), unmet());
     }
 
@@ -184,11 +200,10 @@ class SearchEvidenceTest {
         trials = Set.of(ScenarioFacts.TrialKind.LIST);
         assertEquals(Optional.of("all pairs of requests"), evidence().uncompared());
 
-        Stream.of(new Remark(Remark.Topic.LIST_SURVEYED, "starting again"),
-                new Remark(Remark.Topic.OWED_COMPARISON, "restart"),
-                new Remark(Remark.Topic.OWED_COMPARISON, "a with a"),
-                new Remark(Remark.Topic.OWED_COMPARISON, "a with b"), new Remark(Remark.Topic.COMPARED, "a with a"),
-                Remark.ofBatch(Remark.Topic.AWAITED_LIST_BATCH, 0)).forEach(remark -> remarks.put(remark, 1L));
+        pass(new Claim.SerialRuns());
+        Stream.of(new Claim.Restarted(), new Claim.Overlapped("a", "a"), new Claim.Overlapped("a", "b"),
+                new Claim.ComparisonBatch(0)).forEach(claim -> require(claim, 0));
+        pass(new Claim.Overlapped("a", "a"));
         assertEquals(Optional.of("1 of 2 pairs of requests and the restart"), evidence().uncompared());
     }
 
@@ -211,7 +226,7 @@ class SearchEvidenceTest {
     }
 
     @Test
-    void noFaultIsOwedIfNoneIsEnabled() {
+    void noFaultIsRequiredIfNoneIsEnabled() {
         forget(Remark.Topic.FAULT);
         faults = List.of();
 
@@ -231,7 +246,7 @@ class SearchEvidenceTest {
     @Test
     void theAdviceWaivesAllThatIsMissing() {
         transfer = RequestResults.RequestOutcome.SENT;
-        trial = Matrix.CellStatus.NOT_TRIED;
+        trial = TrialStatus.NOT_TRIED;
 
         assertEquals(Waivers.advice(List.of("served:POST /transfers", "swept")),
                 new EvidenceLines(evidence()).ofInconclusive().get(2));
@@ -243,9 +258,9 @@ class SearchEvidenceTest {
     }
 
     @Test
-    void aShardOwesOnlyItsShare() {
+    void aShardNeedsOnlyItsShare() {
         transfer = RequestResults.RequestOutcome.FAILED;
-        trial = Matrix.CellStatus.NOT_TRIED;
+        trial = TrialStatus.NOT_TRIED;
 
         assertEquals(List.of(ObligationType.SERVED, ObligationType.SWEPT), unmet());
         shard = 2;
@@ -265,10 +280,10 @@ class SearchEvidenceTest {
     }
 
     @Test
-    void aSearchWaitsForEachOwedTrialButNotForeverForARequest() {
+    void aSearchWaitsForEachRequiredTrialButNotForeverForARequest() {
         assertEquals(List.of(), evidence().missing().awaited());
         transfer = RequestResults.RequestOutcome.REJECTED;
-        trial = Matrix.CellStatus.NOT_TRIED;
+        trial = TrialStatus.NOT_TRIED;
         assertEquals(List.of("served:" + TRANSFER, "swept:n* -> db: get"), evidence().missing().awaited());
 
         executions = 1_000;
@@ -277,7 +292,7 @@ class SearchEvidenceTest {
 
     @Test
     void anUnfinishedSurveyPreventsAPass() {
-        remarks.remove(new Remark(Remark.Topic.SURVEYED, ""));
+        entries.remove(new Claim.CallsListed());
         assertTrue(evidence().unmet().get(0).reason().startsWith("the time ran out before the sweep had listed"));
     }
 
@@ -288,5 +303,14 @@ class SearchEvidenceTest {
         assertEquals(List.of(), evidence().missing().awaited());
         executions = 0;
         assertEquals(List.of(ObligationType.COMPLETED), unmet());
+    }
+
+    @Test
+    void aShardThatWasGivenNoExecutionNeedsNone() {
+        shard = 2;
+        budget = 1;
+        executions = 0;
+        entries.clear();
+        assertEquals(List.of(), unmet());
     }
 }

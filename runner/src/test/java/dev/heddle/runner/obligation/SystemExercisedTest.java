@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.inject.command.RequestResults.RequestOutcome;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Remark.Topic;
+import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.runner.obligation.Assessment.State;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -99,7 +100,7 @@ class SystemExercisedTest {
     void listedRequestsNeedNoProperty() {
         search.checks.add(FakeSearch.builtInCheck("no-crash"));
         search.trials.add(ScenarioFacts.TrialKind.LIST);
-        search.remark(Topic.NOT_COMPARED, "the emails of POST /orders");
+        search.record(Ledger.ofUncompared(List.of("the emails of POST /orders")));
 
         search.assertMet(exercised());
         assertEquals(List.of("the emails of POST /orders"), gaps());

@@ -2,12 +2,12 @@ package dev.heddle.runner.search;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.search.MissingEvidence;
 import dev.heddle.harness.search.SearchProgress;
-import dev.heddle.harness.search.SearchProgress.SearchPhase;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.TimeBudget;
+import dev.heddle.harness.search.plan.random.MissingEvidence;
+import dev.heddle.harness.search.trial.SearchPhase;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class ProgressLineTest {
         assertEquals("running without faults: 20 s, at most 9 min left",
                 line.of(new SearchProgress(SearchPhase.WITHOUT_FAULTS, 0, 0), after(20, 0)));
         assertEquals("one fault at each call: 10 of 70 trials, 50 s, about 3 min left",
-                line.of(new SearchProgress(SearchPhase.OWED_TRIALS, 10, 70), after(50, 0)));
+                line.of(new SearchProgress(SearchPhase.REQUIRED_FAULTS, 10, 70), after(50, 0)));
         SearchProgress later = new SearchProgress(SearchPhase.EXPLORING, 80, 300);
         assertEquals("searching: 2 executions, 80 of 300 trials, 4 min, at most 5 min left to meet served:GET /",
                 line.of(later, after(240, 2)));

@@ -8,8 +8,9 @@ import dev.heddle.cli.init.draft.RequestDraft.SeenReply;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.run.Coordinator;
+import dev.heddle.harness.run.check.Checker;
 import dev.heddle.harness.run.script.Exchange;
-import dev.heddle.harness.search.serial.SerialRun;
+import dev.heddle.harness.search.plan.serial.SerialRun;
 import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.world.World;
 import dev.heddle.report.json.JsonMapper;
@@ -69,7 +70,7 @@ final class SendCommand extends Subcommand {
         if (coordinator.target().workload().requestList().isEmpty()) {
             return RequestOutcomes.NONE;
         }
-        List<Exchange> exchanges = SerialRun.of(coordinator, SEED).exchanges();
+        List<Exchange> exchanges = SerialRun.of(new Checker(coordinator), SEED).exchanges();
         Map<String, Row> replies = firstReplies(coordinator.world());
         return new RequestOutcomes(exchanges.stream().map(exchange -> row(exchange, replies)).toList(), Map.of());
     }

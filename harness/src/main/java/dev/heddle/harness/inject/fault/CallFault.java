@@ -159,6 +159,11 @@ public enum CallFault {
         return Set.of(LOST_BEFORE, LOST_AFTER, ERROR_BEFORE, ERROR_AFTER).contains(this);
     }
 
+    /** Returns true if the call is delayed, and then goes through. */
+    public boolean isSlow() {
+        return this == SLOW || this == STAYS_SLOW;
+    }
+
     /** Returns the names of all moves that the sweep can use. */
     public static Stream<String> moves() {
         return Stream.of(values()).flatMap(fault -> fault.injections.stream()).map(Injection::move);

@@ -8,7 +8,7 @@ import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Observation;
-import dev.heddle.harness.run.compare.ComparedRun.Claim;
+import dev.heddle.harness.run.compare.ComparedRun.Headline;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 final class Atomicity extends SerialOrders {
     /** The time after which a service that has not recovered from a fault is taken to be broken for good. */
-    private static final int OUTAGE_SECONDS = 300;
+    private static final int BROKEN_SECONDS = 300;
 
     private final FailedCall failed;
     private final Exchange exchange;
@@ -64,7 +64,7 @@ final class Atomicity extends SerialOrders {
 
     /** Returns a read that has failed ever since the fault, although it succeeds in each serial run. */
     private Optional<Exchange> lastingError(References references) {
-        if (failed.fault().restartsNode() || run.transcript().last().seconds() < OUTAGE_SECONDS) {
+        if (failed.fault().restartsNode() || run.transcript().last().seconds() < BROKEN_SECONDS) {
             return Optional.empty();
         }
         return run.transcript().last().reads().stream()
@@ -93,7 +93,7 @@ final class Atomicity extends SerialOrders {
         String claim = failed.send().name() + " " + exchange.result() + " when '" + call + "' fails ("
                 + failed.fault().words() + "), " + effect(references);
         Transcript done = references.runs().get(references().get(references().size() - 1));
-        return run.finding(new Claim(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), run.kindOf(failed.send()),
+        return run.finding(new Headline(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), run.kindOf(failed.send()),
                 lastDifference(done, references), sentences);
     }
 }

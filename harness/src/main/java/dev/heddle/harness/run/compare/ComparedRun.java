@@ -55,7 +55,7 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
      * @param kind the requests and the effect, which tell this bug from others
      * @param sentences a sentence for each reference
      */
-    Finding finding(Claim claim, String kind, OutcomeDiff difference, List<String> sentences) {
+    Finding finding(Headline claim, String kind, OutcomeDiff difference, List<String> sentences) {
         OutcomeDiff core = core(difference);
         List<String> places = core.sources().stream().map(FactSource::name).distinct().toList();
         String firstClause = core.clauses().stream().findFirst().map(": "::concat).orElse("");
@@ -66,5 +66,5 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
     }
 
     /** @param text the beginning of the violation's description, which the first difference completes */
-    record Claim(SelfCheck check, Finding.Weight weight, String text) {}
+    record Headline(SelfCheck check, Finding.Weight weight, String text) {}
 }

@@ -12,7 +12,7 @@ import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.FieldPath;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
-import dev.heddle.harness.run.compare.ComparedRun.Claim;
+import dev.heddle.harness.run.compare.ComparedRun.Headline;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
 import dev.heddle.harness.support.text.RequestKinds;
@@ -210,20 +210,20 @@ final class Isolation extends SerialOrders {
         Optional<Exchange> unanswered = unanswered(references);
         if (unanswered.isPresent()) {
             String claim = "when " + overlapping() + ", " + unanswered.get().send().name() + " gets no reply";
-            return run.finding(new Claim(SelfCheck.ISOLATION, Weight.WARNING, claim), names + " without a reply",
+            return run.finding(new Headline(SelfCheck.ISOLATION, Weight.WARNING, claim), names + " without a reply",
                     difference, sentences);
         }
         if (healed.isPresent()) {
             List<Transcript.Sample> samples = run.transcript().observations();
             String claim = "for " + samples.get(moment).seconds() + " to " + samples.get(moment + 1).seconds()
                     + " seconds after " + overlapping() + ", the outcome is that of no serial order";
-            return run.finding(new Claim(SelfCheck.ISOLATION, Weight.WARNING, claim), names + " for a while",
+            return run.finding(new Headline(SelfCheck.ISOLATION, Weight.WARNING, claim), names + " for a while",
                     difference, sentences);
         }
         if (mayStillHeal(difference) && !orders.isEmpty()) {
             String claim = "for at least " + run.transcript().last().seconds() + " seconds after " + overlapping()
                     + ", the reads are those of no serial order";
-            return run.finding(new Claim(SelfCheck.ISOLATION, Weight.WARNING, claim), names + " for a while",
+            return run.finding(new Headline(SelfCheck.ISOLATION, Weight.WARNING, claim), names + " for a while",
                     difference, sentences);
         }
         Optional<Exchange> refused = slots.stream().filter(slot -> !isRead(slot)).map(this::exchangeOf)
@@ -231,11 +231,11 @@ final class Isolation extends SerialOrders {
         if (refused.isPresent()) {
             String claim = "when " + overlapping() + ", " + refused.get().send().name() + " "
                     + refused.get().result() + ", but is left half done";
-            return run.finding(new Claim(SelfCheck.ATOMICITY, Weight.WARNING, claim), names, difference, sentences);
+            return run.finding(new Headline(SelfCheck.ATOMICITY, Weight.WARNING, claim), names, difference, sentences);
         }
         String claim = overlapping() + (orders.isEmpty() ? " and both succeed, which they do in no serial order"
                 : ", and the outcome is that of no serial order");
-        return run.finding(new Claim(SelfCheck.ISOLATION, Weight.FAILURE, claim), names, difference, sentences);
+        return run.finding(new Headline(SelfCheck.ISOLATION, Weight.FAILURE, claim), names, difference, sentences);
     }
 
     /** Returns true if only copies of stored data differ, and the system was too busy to wait for them to expire. */

@@ -7,7 +7,7 @@ import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
-import dev.heddle.harness.run.compare.ComparedRun.Claim;
+import dev.heddle.harness.run.compare.ComparedRun.Headline;
 import dev.heddle.harness.run.script.Exchange;
 import java.util.List;
 
@@ -65,12 +65,12 @@ final class NoEffect extends SerialOrders {
         if (isRefused()) {
             String claim = name + " " + exchange().result() + ", but is left half done";
             return run.finding(
-                    new Claim(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), kind + " refused", difference,
+                    new Headline(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), kind + " refused", difference,
                     sentences);
         }
         boolean isRead = run.semanticsOf(exchange().send()) == ListedRequest.Semantics.READ;
         String claim = (isRead ? name : "repeating " + name) + " changes what is read";
         return run.finding(
-                new Claim(SelfCheck.IDEMPOTENCE, Finding.Weight.WARNING, claim), kind, difference, sentences);
+                new Headline(SelfCheck.IDEMPOTENCE, Finding.Weight.WARNING, claim), kind, difference, sentences);
     }
 }

@@ -12,7 +12,7 @@ import dev.heddle.harness.invariant.outcome.FieldPath;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
 import dev.heddle.harness.invariant.outcome.ReadFacts;
-import dev.heddle.harness.run.compare.ComparedRun.Claim;
+import dev.heddle.harness.run.compare.ComparedRun.Headline;
 import dev.heddle.harness.run.script.CallRecord;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
@@ -172,8 +172,8 @@ final class SurvivesRestart implements Expectation {
         Loss loss = loss(references).orElseThrow();
         List<String> sentences = loss.difference.isEmpty() ? List.of()
                 : List.of("Compared with a run without the crash: " + ComparedRun.words(loss.difference) + ".");
-        Claim claim =
-                new Claim(SelfCheck.SURVIVES_RESTART, loss.isFailure ? Weight.FAILURE : Weight.WARNING, loss.claim);
+        Headline claim =
+                new Headline(SelfCheck.SURVIVES_RESTART, loss.isFailure ? Weight.FAILURE : Weight.WARNING, loss.claim);
         String kind = loss.difference.isEmpty() ? "later request" : "state";
         return run.finding(claim, loss.isFailure ? kind : kind + " kept in memory", loss.difference, sentences);
     }

@@ -17,7 +17,7 @@ public record LoadVerdict(Optional<Violation> violation, List<Remark> remarks) {
         return switch (watch.result()) {
             case NOT_RECOVERED -> compare(watch, withoutFaults.get());
             case TOO_HIGH -> noting(new Remark(Topic.OVERLOADED, watch.reason()));
-            case SUSTAINED -> noting(new Remark(Topic.LOAD_SUSTAINED, watch.sustainedLoad()));
+            case SUSTAINED -> noting();
             case RECOVERED -> noting(new Remark(Topic.CHECKED, ID));
             case ONE_WAY ->
                 noting(new Remark(Topic.SOUGHT, "the recovery under load, because no request gets a reply"));
@@ -47,7 +47,12 @@ public record LoadVerdict(Optional<Violation> violation, List<Remark> remarks) {
         return new LoadVerdict(Optional.empty(), List.of(remarks));
     }
 
-    public boolean has(Topic topic) {
-        return remarks.stream().anyMatch(remark -> remark.topic() == topic);
+    /** Returns the reason why the load is too high even without faults, if it is. */
+    public Optional<String> overload() {
+        return Topic.OVERLOADED.textsIn(remarks).stream().findFirst();
+    }
+
+    public boolean isUndecided() {
+        return !Topic.UNDECIDED.textsIn(remarks).isEmpty();
     }
 }

@@ -241,7 +241,7 @@ public final class LoadWatch {
     }
 
     /** Describes the result {@link Result#SUSTAINED}, as in {@code 50 requests a second}. */
-    String sustainedLoad() {
+    public String sustainedLoad() {
         String rate = flow.shape().rateInWords();
         return window().served() == window().sent() ? rate : window().percentage() + " of " + rate;
     }

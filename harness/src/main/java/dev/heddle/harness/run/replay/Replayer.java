@@ -8,6 +8,7 @@ import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.StepListener;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.run.check.Checker;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
@@ -56,6 +57,7 @@ public final class Replayer implements AutoCloseable {
     }
 
     private final Coordinator coordinator;
+    private final Checker checker;
 
     /** @param header the header of all schedules to replay, with their network and timing */
     public Replayer(Target target, List<Invariant> invariants, Header header) {
@@ -65,6 +67,7 @@ public final class Replayer implements AutoCloseable {
     /** @param options the run options; their limits are ignored */
     public Replayer(Target target, List<Invariant> invariants, RunOptions options) {
         coordinator = new Coordinator(target, invariants, options.withMaxDeliveries(Long.MAX_VALUE));
+        checker = new Checker(coordinator);
     }
 
     /** Replays a schedule exactly. Stops at the first violation or divergence. */
@@ -85,7 +88,7 @@ public final class Replayer implements AutoCloseable {
     public boolean mayHaveMissedCalls(Schedule schedule, Outcome outcome) {
         boolean silent = outcome instanceof Outcome.Passed || outcome instanceof Outcome.Diverged;
         if (Script.isScript(schedule.events())) {
-            return silent && ScriptVariants.wasMissed(coordinator.selfChecks());
+            return silent && ScriptVariants.wasMissed(checker);
         }
         return silent && !Retiming.namedFaults(schedule).isEmpty();
     }
@@ -96,7 +99,7 @@ public final class Replayer implements AutoCloseable {
      */
     public Result followingCalls(Schedule schedule, boolean lenient, StepListener listener) {
         if (Script.isScript(schedule.events())) {
-            Schedule moved = new ScriptVariants(coordinator.selfChecks(), schedule).mostTelling();
+            Schedule moved = new ScriptVariants(checker, schedule).mostTelling();
             return lenient ? lenient(moved, listener) : strict(moved, listener);
         }
         CallLog calls = coordinator.world().port().calls();
@@ -139,13 +142,18 @@ public final class Replayer implements AutoCloseable {
 
     private Result run(Schedule schedule, ScheduleReplay replay, StepListener listener) {
         checkNames(schedule, coordinator.target().nodes());
-        Outcome outcome = coordinator.selfChecks().replay(schedule, replay, listener);
+        Outcome outcome = checker.replay(schedule, replay, listener);
         return new Result(replay.finish(outcome, coordinator.world().preemptions()), replay.skipped());
     }
 
     /** Returns the coordinator, for watchdogs and to read the executed events. */
     public Coordinator coordinator() {
         return coordinator;
+    }
+
+    /** Returns the checker, for replays with another strategy. */
+    public Checker checker() {
+        return checker;
     }
 
     /**

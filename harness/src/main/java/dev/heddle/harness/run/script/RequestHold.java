@@ -1,6 +1,9 @@
 package dev.heddle.harness.run.script;
 
 import dev.heddle.harness.inject.script.HoldPoint;
+import dev.heddle.harness.run.routine.Routine;
+import dev.heddle.harness.run.routine.RoutineClock;
+import dev.heddle.harness.run.routine.TrialDurations;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Pending;
@@ -23,11 +26,8 @@ final class RequestHold implements Preemptions.Preemptor {
     /** The time without a step after which nothing is under way. It is longer than any ordinary latency. */
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
-    /** The longest time that a request may take to reach its point. */
-    private static final Duration MAX_APPROACH = Duration.ofSeconds(60);
-
     private final World world;
-    private final ScriptClock clock;
+    private final RoutineClock clock;
     private final SentRequest request;
     private final Predicate<HoldPoint> isPoint;
     private Optional<Pending> held = Optional.empty();
@@ -35,7 +35,7 @@ final class RequestHold implements Preemptions.Preemptor {
     private long endNanos;
 
     /** @param isPoint accepts the point at which the request is held */
-    RequestHold(World world, ScriptClock clock, SentRequest request, Predicate<HoldPoint> isPoint) {
+    RequestHold(World world, RoutineClock clock, SentRequest request, Predicate<HoldPoint> isPoint) {
         this.world = world;
         this.clock = clock;
         this.request = request;
@@ -44,7 +44,7 @@ final class RequestHold implements Preemptions.Preemptor {
 
     /** Returns a routine that runs the request until it is held, or until it cannot reach its point any more. */
     Routine approach() {
-        Routine steps = clock.await(() -> request.hasReply() && isIdle(), MAX_APPROACH);
+        Routine steps = clock.await(() -> request.hasReply() && isIdle(), TrialDurations.REPLY_TIMEOUT);
         return () -> {
             Optional<Pending> step = stepAtPoint();
             step.ifPresent(this::hold);

@@ -12,6 +12,9 @@ import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.ReadFacts;
 import dev.heddle.harness.invariant.outcome.StartingState;
+import dev.heddle.harness.run.routine.Routine;
+import dev.heddle.harness.run.routine.RoutineClock;
+import dev.heddle.harness.run.routine.TrialDurations;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.world.ListSession;
@@ -35,9 +38,6 @@ public final class ScriptClient {
     public static final List<String> OF_PAIR = List.of("c1", "c2");
     static final String OTHER = "c3";
 
-    /** The time after which a request counts as unanswered. It is longer than a slow call. */
-    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(60);
-
     /** The time in which a message without a reply address is answered, if at all. */
     private static final Duration ONE_WAY_TIME = Duration.ofSeconds(1);
 
@@ -47,7 +47,7 @@ public final class ScriptClient {
     private final World world;
     private final RequestList list;
     private final RequestCatalog catalog;
-    private final ScriptClock clock;
+    private final RoutineClock clock;
     private final ListSession session;
 
     /** The requests whose calls and points are being recorded. */
@@ -66,7 +66,7 @@ public final class ScriptClient {
     /** The data of the last observation. */
     private List<Fact> observed = List.of();
 
-    ScriptClient(World world, Workload workload, ScriptClock clock) {
+    ScriptClient(World world, Workload workload, RoutineClock clock) {
         this.world = world;
         this.clock = clock;
         list = workload.requestList();
@@ -113,7 +113,7 @@ public final class ScriptClient {
         Routine awaitReply() {
             return Routine.later(() -> sent
                     .map(request -> clock.await(request::hasReply,
-                            request.expectsReply() ? REPLY_TIMEOUT : ONE_WAY_TIME))
+                            request.expectsReply() ? TrialDurations.REPLY_TIMEOUT : ONE_WAY_TIME))
                     .orElse(Routine.NOTHING));
         }
 

@@ -1,10 +1,10 @@
 package dev.heddle.harness.run.script;
 
 import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.inject.fault.Crash;
 import dev.heddle.harness.inject.fault.Recover;
 import dev.heddle.harness.inject.phase.BeginRecovery;
-import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.inject.script.HoldPoint;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation;
@@ -16,10 +16,17 @@ import dev.heddle.harness.inject.script.Perturbation.Restart;
 import dev.heddle.harness.inject.script.Perturbation.Slot;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.outcome.StartingState;
+import dev.heddle.harness.run.routine.CallInjection;
+import dev.heddle.harness.run.routine.Routine;
+import dev.heddle.harness.run.routine.RoutineClock;
+import dev.heddle.harness.run.routine.Startup;
+import dev.heddle.harness.run.routine.TrialDurations;
 import dev.heddle.harness.run.script.ScriptClient.Attempt;
 import dev.heddle.harness.run.script.Transcript.Progress;
 import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.call.Call;
 import dev.heddle.harness.world.delivery.Node;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,11 +42,10 @@ import java.util.stream.IntStream;
 
 /** The routines that play scripts in one execution: the startup, a setup, and a perturbation with its outcome. */
 public final class ScriptPlayer {
-    private static final Duration MAX_STARTUP = Duration.ofMinutes(10);
+    /** The longest time after a request at which its call may still come, in addition to the script's pace. */
+    private static final Duration MAX_CALL_DELAY = Duration.ofSeconds(5);
 
-    /** The time for the work that a service begins once it has started, such as loading its sample data. */
-    private static final Duration AFTER_STARTUP = Duration.ofSeconds(5);
-
+    /** The time between a crash of all nodes and their restart. Nothing is left that has to notice the crash. */
     private static final Duration DOWNTIME = Duration.ofSeconds(5);
 
     /** The time for retries after a fault. A busy system gets only the shorter time, as its seconds are expensive. */
@@ -51,12 +57,12 @@ public final class ScriptPlayer {
     private static final long HEALING_DELIVERIES = 20_000;
 
     private final World world;
-    private final ScriptClock clock;
+    private final RoutineClock clock;
     private final ScriptClient client;
 
-    public ScriptPlayer(World world, Workload workload) {
+    ScriptPlayer(World world, Workload workload) {
         this.world = world;
-        clock = new ScriptClock(world);
+        clock = new RoutineClock(world);
         client = new ScriptClient(world, workload, clock);
     }
 
@@ -64,23 +70,19 @@ public final class ScriptPlayer {
         return client;
     }
 
-    /** Returns the next action of a routine that was built from this player's. */
-    public Action choose(Routine routine) {
-        Action action = routine.next();
-        client.beforeStep(action);
-        return action;
+    /** Returns a routine that was built from this player's, with each step shown to the requests under way. */
+    Routine followed(Routine routine) {
+        return () -> {
+            Action action = routine.next();
+            client.beforeStep(action);
+            return action;
+        };
     }
 
     /** Returns a routine that starts the system, and then runs another one unless the start fails. */
     public Routine afterStartup(Script.Waits waits, Supplier<Routine> requests) {
-        Routine boots = Routine.forEach(world.nodes(), node -> Routine.once(() -> new Boot(node.name())));
-        Routine calm = clock.pause(AFTER_STARTUP.plusSeconds(waits.start()));
-        return Routine.of(boots, clock.await(this::isServing, MAX_STARTUP),
-                Routine.later(() -> isServing() ? Routine.of(calm, Routine.later(requests)) : Routine.NOTHING));
-    }
-
-    private boolean isServing() {
-        return world.phases().isReady() && world.isServing();
+        Routine calm = clock.pause(TrialDurations.AFTER_STARTUP.plusSeconds(waits.start()));
+        return Startup.followedBy(world, clock, () -> Routine.of(calm, Routine.later(requests)));
     }
 
     /** Returns true if the system has been too busy for time to pass, so that no further script can run. */
@@ -230,12 +232,45 @@ public final class ScriptPlayer {
         private Routine withFault(FailedCall failed) {
             List<Slot> slots = List.of(Slot.of(failed.send()));
             Attempt attempt = attempts(slots).get(0);
-            FaultAtCall fault = new FaultAtCall(world, clock, failed);
-            progress = fault::progress;
-            return Routine.of(attempt.send(),
-                    Routine.later(() -> attempt.sent().map(sent -> fault.inject(sent, pace)).orElse(Routine.NOTHING)),
-                    fault.repair(), attempt.awaitReply(), clock.await(ScriptPlayer.this::isServing, MAX_STARTUP),
-                    awaitRetries(), conclude(slots, List.of(attempt)));
+            boolean isAnswered = true;
+            CallInjection fault = new CallInjection(
+                    world, failed.fault(), failed.fault().injectionNamed(failed.move()).orElseThrow(), isAnswered);
+            progress = () -> progressOf(fault);
+            Routine injection = Routine.later(
+                    () -> attempt.sent().map(sent -> inject(fault, failed.call(), sent)).orElse(Routine.NOTHING));
+            return Routine.of(attempt.send(), injection, Routine.later(() -> repair(fault, failed.fault())),
+                    attempt.awaitReply(), Startup.awaitService(world, clock), awaitRetries(),
+                    conclude(slots, List.of(attempt)));
+        }
+
+        /** Returns a routine that runs a request until a call comes, and then injects its fault. */
+        private Routine inject(CallInjection fault, CallId wanted, SentRequest request) {
+            Supplier<Optional<Call>> dueCall = () -> request.calls().stream().filter(fault::isDue)
+                    .filter(call -> wanted.matches(call.id())).findFirst();
+            return Routine.of(clock.await(() -> dueCall.get().isPresent() || request.hasReply(), TrialDurations.OUTAGE),
+                    clock.await(() -> dueCall.get().isPresent(), pace.plus(MAX_CALL_DELAY)),
+                    clock.performIfPresent(() -> dueCall.get().flatMap(call -> fault.inject(call, outageFromNow()))));
+        }
+
+        private CallInjection.Period outageFromNow() {
+            return new CallInjection.Period(clock.nowNanos(), TrialDurations.OUTAGE);
+        }
+
+        /** Returns a routine that waits until a fault has lasted long enough, and ends it. */
+        private Routine repair(CallInjection fault, CallFault kind) {
+            boolean isOver = kind.isError() && fault.repair().isEmpty();
+            if (!fault.isInjected() || isOver) {
+                return Routine.NOTHING;
+            }
+            return Routine.of(clock.pauseUntil(fault.injectedNanos() + TrialDurations.OUTAGE.toNanos()),
+                    clock.performIfPresent(fault::repair));
+        }
+
+        private static Progress progressOf(CallInjection fault) {
+            if (!fault.isInjected()) {
+                return Progress.MISSED;
+            }
+            return fault.hadEffect() ? Progress.COMPLETE : Progress.NO_EFFECT;
         }
 
         private Routine awaitRetries() {

@@ -3,7 +3,8 @@ package dev.heddle.cli.report;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
-import dev.heddle.harness.search.sweep.Matrix;
+import dev.heddle.harness.search.ledger.Matrix;
+import dev.heddle.harness.search.ledger.TrialStatus;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.json.Json;
 import dev.heddle.runner.Verification;
@@ -124,7 +125,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
 
     private static Json counts(Matrix part) {
         Json counts = new Json().put("calls", part.rows().size()).put("trials", part.cells().size());
-        Stream.of(Matrix.CellStatus.values()).forEach(status -> counts.put(status.id(), part.count(status)));
+        TrialStatus.REPORTED.forEach(status -> counts.put(status.id(), part.count(status)));
         return counts;
     }
 

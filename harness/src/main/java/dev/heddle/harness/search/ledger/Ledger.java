@@ -1,0 +1,98 @@
+package dev.heddle.harness.search.ledger;
+
+import dev.heddle.harness.support.secret.Secrets;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The record of the trials that a search has planned and run. Ledgers are immutable, and their sum does not depend on
+ * the order, so workers and shards can add theirs up.
+ *
+ * @param maskedFields the fields that differ between equal serial runs, and so are not compared
+ * @param uncompared a phrase for each effect of a listed request that no comparison could see
+ */
+public record Ledger(SortedMap<Claim, LedgerEntry> entries, Set<String> maskedFields, Set<String> uncompared) {
+    public static final Ledger EMPTY = of(Map.of());
+
+    public Ledger {
+        entries = Collections.unmodifiableSortedMap(entries);
+        maskedFields = sortedWithoutSecrets(maskedFields);
+        uncompared = sortedWithoutSecrets(uncompared);
+    }
+
+    private static Set<String> sortedWithoutSecrets(Set<String> texts) {
+        return Collections.unmodifiableSet(new TreeSet<>(texts.stream().map(Secrets::mask).toList()));
+    }
+
+    public static Ledger of(Map<? extends Claim, LedgerEntry> entries) {
+        return new Ledger(new TreeMap<>(entries), Set.of(), Set.of());
+    }
+
+    public static Ledger of(Claim claim, LedgerEntry entry) {
+        return of(Map.of(claim, entry));
+    }
+
+    public static Ledger of(Claim claim, TrialStatus status) {
+        return of(claim, LedgerEntry.of(status, ""));
+    }
+
+    public static Ledger ofMaskedFields(Collection<String> names) {
+        return new Ledger(new TreeMap<>(), Set.copyOf(names), Set.of());
+    }
+
+    public static Ledger ofUncompared(Collection<String> phrases) {
+        return new Ledger(new TreeMap<>(), Set.of(), Set.copyOf(phrases));
+    }
+
+    public static Ledger sum(Collection<Ledger> ledgers) {
+        SortedMap<Claim, LedgerEntry> entries = new TreeMap<>();
+        Set<String> maskedFields = new TreeSet<>();
+        Set<String> uncompared = new TreeSet<>();
+        for (Ledger ledger : ledgers) {
+            if (entries.isEmpty()) {
+                // This takes no comparisons, and the first ledger is mostly the large one.
+                entries.putAll(ledger.entries);
+            } else {
+                ledger.entries.forEach((claim, entry) -> entries.merge(claim, entry, LedgerEntry::plus));
+            }
+            maskedFields.addAll(ledger.maskedFields);
+            uncompared.addAll(ledger.uncompared);
+        }
+        return new Ledger(entries, maskedFields, uncompared);
+    }
+
+    public Ledger plus(Ledger other) {
+        return other.equals(EMPTY) ? this : sum(List.of(this, other));
+    }
+
+    /** Returns the entry of a claim. One that is not even planned counts as not tried. */
+    public LedgerEntry entry(Claim claim) {
+        return entries.getOrDefault(claim, LedgerEntry.PLANNED);
+    }
+
+    public boolean isDecided(Claim claim) {
+        return entry(claim).status().isDecided();
+    }
+
+    /** Returns the claims of a type, in their order. */
+    public <C extends Claim> Stream<C> claims(Class<C> type) {
+        return entries.keySet().stream().filter(type::isInstance).map(type::cast);
+    }
+
+    /** Returns the claims of a type for which a search waits, in their order. */
+    public <C extends Claim> Stream<C> required(Class<C> type) {
+        return entries.entrySet().stream().filter(entry -> entry.getValue().isRequired()).map(Map.Entry::getKey)
+                .filter(type::isInstance).map(type::cast);
+    }
+
+    public Matrix matrix() {
+        return Matrix.of(entries);
+    }
+}

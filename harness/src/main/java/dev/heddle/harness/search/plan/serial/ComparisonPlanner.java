@@ -1,0 +1,299 @@
+package dev.heddle.harness.search.plan.serial;
+
+import dev.heddle.harness.inject.command.ListedRequest;
+import dev.heddle.harness.inject.command.RequestList;
+import dev.heddle.harness.inject.fault.Crash;
+import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.inject.script.Perturbation.Overlap;
+import dev.heddle.harness.inject.script.Perturbation.Restart;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.run.script.CallRecord;
+import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Ledger;
+import dev.heddle.harness.search.ledger.LedgerEntry;
+import dev.heddle.harness.search.ledger.TrialStatus;
+import dev.heddle.harness.search.plan.serial.PairTrials.Selection;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.trial.Batch;
+import dev.heddle.harness.search.trial.Planner;
+import dev.heddle.harness.search.trial.Priority;
+import dev.heddle.harness.search.trial.SearchPhase;
+import dev.heddle.harness.support.text.Quantity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The planner of the overlaps, faults and restarts of a scenario's listed requests. They follow from a
+ * {@link ListSurvey}, and their outcomes are compared with those of serial runs.
+ */
+final class ComparisonPlanner implements Planner {
+    /** The number of scripts that take as long as a start, if a cheap reset separates them. */
+    static final int RUNS_PER_START = 10;
+
+    /** The estimated cost of a batch, in such scripts. */
+    private static final int BATCH_RUNS = 120;
+
+    /** The most pairs of requests that are alike in kind and effect. A long list may have many of those. */
+    private static final int MAX_PAIRS_OF_KINDS = 2;
+
+    /** The time in which a restarted system must have recovered, unless the scenario gives it more. */
+    private static final int RECOVERY_SECONDS = 120;
+
+    private static final int MAX_FAULT_RANK = 4;
+
+    final ListSurvey survey;
+    final RequestList list;
+    final Footprints footprints;
+
+    private final Scope scope;
+    private final List<CallTrials> calls;
+    private final List<List<TrialGroup>> batches = new ArrayList<>();
+
+    /** The pairs that are left out because they are like others. */
+    private final List<Claim> omitted = new ArrayList<>();
+
+    /** The number of first batches that a default search waits for. They include all that a pass needs. */
+    private final int awaitedBatches;
+
+    /** The results of the confirmed findings of all batches, by their kinds. */
+    private final Map<String, TrialStatus> confirmedKinds = new ConcurrentHashMap<>();
+
+    /**
+     * The facts about the search that the plan depends on.
+     *
+     * @param recoveryMillis the time within which the scenario claims to recover, or 0
+     * @param sharesFindings true if a batch may use what others have confirmed so far
+     */
+    record Scope(Set<SelfCheck> checks, int recoveryMillis, boolean sharesFindings) {}
+
+    ComparisonPlanner(ListSurvey survey, FuzzSettings settings, Scope scope) {
+        this.survey = survey;
+        this.scope = scope;
+        list = settings.workload().requestList();
+        footprints = new Footprints(survey);
+        calls = CallTrials.allOf(survey, settings::enables);
+        List<PairTrials> firstStates = new ArrayList<>();
+        List<PairTrials> otherStates = new ArrayList<>();
+        if (scope.checks.contains(SelfCheck.ISOLATION)) {
+            planPairs(firstStates, otherStates);
+        }
+        List<TrialGroup> restarts = restarts(settings);
+        DerivedTrials derived = new DerivedTrials(this);
+
+        // Edits come first, because lost updates are the most common finding.
+        addBatches(writers().filter(index -> !firstStates.isEmpty() && hasEdits(index)).mapToObj(derived::edits));
+        addBatches(firstStates.stream()
+                .map(pair -> pair.group(pair.isCheap() ? Selection.ALL : Selection.LIKELIEST).requiring(pair.claim())));
+        addBatches(restarts.stream().limit(1).map(first -> first.requiring(new Claim.Restarted())));
+        addBatches(writers().filter(index -> !firstStates.isEmpty() && mayHaveLimit(index)).mapToObj(derived::atLimit));
+        addBatches(calls.stream().filter(call -> call.row().causedByRequest()).map(CallTrials::likeliest));
+        addBatches(firstStates.stream().filter(pair -> !pair.isCheap()).map(pair -> pair.group(Selection.REST)));
+        addBatches(Stream.of(otherStates.stream().map(pair -> pair.group(Selection.ALL)),
+                succeeding().filter(index -> request(index).semantics().isHttp()).mapToObj(derived::repetition),
+                calls.stream().filter(call -> !call.row().causedByRequest()).map(CallTrials::likeliest))
+                .flatMap(groups -> groups));
+        awaitedBatches = batches.size();
+
+        addBatches(restarts.stream().skip(1));
+        IntStream.rangeClosed(0, MAX_FAULT_RANK)
+                .forEach(rank -> addBatches(calls.stream().flatMap(call -> call.others(rank))));
+    }
+
+    /** Returns the entries of the planned trials, and what the survey has shown. */
+    Ledger plannedTrials() {
+        List<Ledger> parts = new ArrayList<>(calls.stream().map(CallTrials::untried).toList());
+        for (int number = 0; number < awaitedBatches; number++) {
+            LedgerEntry required = LedgerEntry.requiredIn(number);
+            parts.add(Ledger.of(new Claim.ComparisonBatch(number), required));
+            batches.get(number).stream().flatMap(group -> group.required().stream())
+                    .forEach(claim -> parts.add(Ledger.of(claim, required)));
+        }
+        parts.add(Ledger.of(new Claim.SerialRuns(), TrialStatus.PASSED));
+        parts.add(Ledger.ofMaskedFields(survey.masks().names()));
+        parts.add(Ledger.ofUncompared(survey.unchecked()));
+        if (!omitted.isEmpty()) {
+            parts.add(Ledger.ofUncompared(List.of(Quantity.of(omitted.size(), "further pair")
+                    + " of requests that are like others, such as " + omitted.get(0).subject())));
+        }
+        if (!survey.unchecked().isEmpty() && survey.effects().values().stream().allMatch(Set::isEmpty)) {
+            parts.add(Ledger.of(new Claim.SerialRuns(), LedgerEntry.obstructedBy("no request has an effect that shows in"
+                    + " a row, a read or a call; add a GET that reads what the requests change")));
+        }
+        return Ledger.sum(parts);
+    }
+
+    @Override
+    public Priority priority(long number) {
+        return number < awaitedBatches ? Priority.AWAITED : Priority.OPTIONAL;
+    }
+
+    @Override
+    public Optional<Batch<?>> batch(long number) {
+        if (number >= batches.size()) {
+            return Optional.empty();
+        }
+        List<ListTrial> trials = batches.get((int) number).stream().flatMap(group -> group.trials().stream()).toList();
+        boolean isAwaited = number < awaitedBatches;
+        Ledger whenEnded = isAwaited ? Ledger.of(new Claim.ComparisonBatch(number), TrialStatus.PASSED) : Ledger.EMPTY;
+        return Optional.of(new Batch<>(isAwaited ? SearchPhase.COMPARING : SearchPhase.EXPLORING, trials,
+                context -> new ComparisonPlayer(ListBatch.of(this, context), whenEnded)));
+    }
+
+    /** Returns the map in which a batch finds and keeps the results of its confirmed findings. */
+    Map<String, TrialStatus> confirmedKinds() {
+        return scope.sharesFindings ? confirmedKinds : new HashMap<>();
+    }
+
+    private ListedRequest request(int index) {
+        return list.requests().get(index);
+    }
+
+    private IntStream succeeding() {
+        return IntStream.range(0, survey.size()).filter(index -> survey.exchange(index).succeeded());
+    }
+
+    /** Returns the requests that are seen to change something. */
+    private IntStream writers() {
+        return succeeding().filter(index -> footprints.isWriter(index) || hasEdits(index));
+    }
+
+    private boolean hasEdits(int index) {
+        return !survey.exchange(index).details().edits().isEmpty();
+    }
+
+    private boolean mayHaveLimit(int index) {
+        return switch (request(index).semantics()) {
+            case READ, REPLACEMENT, DELETION -> false;
+            case WRITE, ASK, TELL -> true;
+        };
+    }
+
+    /** Returns the requests that are worth overlapping with one. */
+    IntStream partnersOf(int index) {
+        return succeeding().filter(other -> footprints.conflict(index, other))
+                .filter(other -> mayLeaveTrace(index, other) && mayLeaveTrace(other, index));
+    }
+
+    /** Returns true if a request may leave something behind while it overlaps another: a write, or a cache entry. */
+    private boolean mayLeaveTrace(int index, int other) {
+        if (footprints.isWriter(index) || hasEdits(index)) {
+            return true;
+        }
+        String name = request(index).name();
+        if (request(index).isRead()) {
+            return survey.reads().fromMemory().contains(name) && footprints.changesReplyTo(other, name);
+        }
+        return survey.reset() != DataReset.ROWS && ObservedPass.queriesOf(survey.exchange(index)) == 0;
+    }
+
+    /** Plans each pair in the state before its earlier request, and before its later one. */
+    private void planPairs(List<PairTrials> firstStates, List<PairTrials> otherStates) {
+        Map<Set<String>, Integer> ofKinds = new HashMap<>();
+        for (int[] indexes : conflicts()) {
+            List<PairTrials> states = statesOf(indexes[0], indexes[1]);
+            if (states.isEmpty()) {
+                continue;
+            }
+            Set<String> kinds = new HashSet<>(List.of(kindAndEffect(indexes[0]), kindAndEffect(indexes[1])));
+            int alike = ofKinds.merge(kinds, 1, Integer::sum);
+            if (alike > MAX_PAIRS_OF_KINDS) {
+                omitted.add(states.get(0).claim());
+                continue;
+            }
+            firstStates.add(states.get(0));
+            otherStates.addAll(states.subList(1, states.size()));
+        }
+    }
+
+    /** With GraphQL or RPC, all requests are of one kind, and only their effects tell them apart. */
+    private String kindAndEffect(int index) {
+        return request(index).kind() + " " + survey.effects().getOrDefault(index, Set.of());
+    }
+
+    /** Returns the pairs of indexes. Those that are close in the list come first, as they most likely share data. */
+    private List<int[]> conflicts() {
+        return succeeding().boxed()
+                .flatMap(earlier -> partnersOf(earlier).filter(later -> later >= earlier)
+                        .mapToObj(later -> new int[] {earlier, later}))
+                .sorted(Comparator.comparingInt(indexes -> indexes[1] - indexes[0])).toList();
+    }
+
+    private List<PairTrials> statesOf(int earlier, int later) {
+        ListedSend first = survey.exchange(earlier).send();
+        ListedSend second = survey.exchange(later).send();
+        List<PairTrials> states = new ArrayList<>(List.of(pair(survey.before(earlier), first, second, false)));
+        if (earlier != later) {
+            states.add(pair(survey.before(later), first, second, false));
+        } else {
+            states.add(pair(survey.before(earlier + 1), first, second, false));
+        }
+        if (earlier == later && request(earlier).links().hasUniqueValues()) {
+            states.add(pair(survey.before(earlier), first, second, true));
+        }
+        return states.stream().filter(PairTrials::isPossible).toList();
+    }
+
+    /** Returns the trials of two requests. The second goes to another node, if there is one. */
+    PairTrials pair(List<ListedSend> setup, ListedSend first, ListedSend second, boolean sameValues) {
+        List<String> receivers = list.get(second.command()).receivers();
+        String node = receivers.stream().filter(name -> !name.equals(first.node())).findFirst().orElse(second.node());
+        return new PairTrials(
+                this, setup, new Overlap(first, Optional.empty(), new ListedSend(node, second.command()), sameValues));
+    }
+
+    /** Returns a restart after each write. The first follows the last write that is no deletion. */
+    private List<TrialGroup> restarts(FuzzSettings settings) {
+        boolean isWanted = scope.checks.contains(SelfCheck.SURVIVES_RESTART) && settings.enables(Crash.KIND.id())
+                && settings.restarts();
+        Comparator<Integer> deletionsLast =
+                Comparator.comparing(index -> request(index).semantics() == ListedRequest.Semantics.DELETION);
+        List<Integer> writes = writers().filter(index -> isWanted && !request(index).isRead()).boxed()
+                .sorted(deletionsLast.thenComparing(this::followsDeletion).thenComparing(Comparator.reverseOrder()))
+                .toList();
+        int seconds = Math.max(RECOVERY_SECONDS, (int) TimeUnit.MILLISECONDS.toSeconds(scope.recoveryMillis));
+        Restart.Stop stop =
+                writesFiles() && settings.allows("power-loss") ? Restart.Stop.POWER_LOSS : Restart.Stop.KILL;
+        return writes.stream().map(index -> restartAfter(index, stop, seconds)).toList();
+    }
+
+    private boolean followsDeletion(int index) {
+        return IntStream.range(0, index)
+                .anyMatch(earlier -> request(earlier).semantics() == ListedRequest.Semantics.DELETION);
+    }
+
+    private boolean writesFiles() {
+        return survey.run().exchanges().stream().flatMap(exchange -> exchange.details().calls().stream())
+                .anyMatch(CallRecord::writesFile);
+    }
+
+    private TrialGroup restartAfter(int index, Restart.Stop stop, int seconds) {
+        List<ListedSend> all = survey.before(survey.size());
+        Script script = survey.script(
+                survey.before(index), new Restart(all.get(index), stop, all.subList(index + 1, all.size())));
+        Script trial = script.with(script.waits().withHealing(seconds));
+        return new TrialGroup(BATCH_RUNS, ListTrial.ComparedScript.of(trial, new Claim.Restarted()));
+    }
+
+    private void addBatches(Stream<TrialGroup> groups) {
+        int runs = BATCH_RUNS;
+        for (TrialGroup group : groups.toList()) {
+            if (runs >= BATCH_RUNS) {
+                batches.add(new ArrayList<>());
+                runs = 0;
+            }
+            batches.get(batches.size() - 1).add(group);
+            runs += group.runs() * (survey.reset() == DataReset.START ? RUNS_PER_START : 1);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package dev.heddle.harness.search.plan.serial;
+
+import dev.heddle.harness.inject.command.ListedRequest;
+import dev.heddle.harness.inject.command.RequestList;
+import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.check.Checker;
+import dev.heddle.harness.run.compare.Comparison;
+import dev.heddle.harness.run.routine.Routine;
+import dev.heddle.harness.run.script.ScriptPlayer;
+import dev.heddle.harness.run.script.Transcript;
+import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Ledger;
+import dev.heddle.harness.search.ledger.LedgerEntry;
+import dev.heddle.harness.search.trial.Reporter;
+import dev.heddle.harness.search.trial.TrialContext;
+import java.util.function.Function;
+
+/** The scenario whose list one worker checks. */
+record ListContext(TrialContext trials) {
+    Checker checker() {
+        return trials.checker();
+    }
+
+    Reporter reporter() {
+        return trials.reporter();
+    }
+
+    RequestList list() {
+        return trials.settings().workload().requestList();
+    }
+
+    ListedRequest request(ListedSend send) {
+        return list().get(send.command());
+    }
+
+    /** Runs a script from a fresh start. */
+    Outcome play(Script script) {
+        return TrialContext.orFaulty(() -> checker().scripts().play(trials.executionSeed(), script, StepListener.NONE));
+    }
+
+    /** Returns the transcript of the script that has just been played. */
+    Transcript transcript() {
+        return checker().scripts().transcript().orElse(Transcript.UNFINISHED);
+    }
+
+    Outcome runWithoutSchedule(Function<ScriptPlayer, Routine> program) {
+        return TrialContext.orFaulty(() -> checker().scripts().runWithoutSchedule(trials.executionSeed(), program));
+    }
+
+    /** Records that the serial runs are no specification for a claim. */
+    void cannotCompare(Claim claim, String reason) {
+        reporter().record(Ledger.of(claim, LedgerEntry.obstructedBy(reason)));
+    }
+
+    void recordMasks(Comparison comparison) {
+        reporter().record(Ledger.ofMaskedFields(comparison.masks().names()));
+    }
+
+    /** Drops the remarks that the system has made since its evidence was last kept. */
+    void discardRemarks() {
+        trials.world().port().takeRemarks();
+    }
+}

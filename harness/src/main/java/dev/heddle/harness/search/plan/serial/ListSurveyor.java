@@ -1,0 +1,259 @@
+package dev.heddle.harness.search.plan.serial;
+
+import dev.heddle.harness.inject.command.ListedRequest;
+import dev.heddle.harness.inject.command.RequestResults;
+import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.Masks;
+import dev.heddle.harness.run.compare.Comparison;
+import dev.heddle.harness.run.routine.Routine;
+import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.run.script.ScriptPlayer;
+import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Ledger;
+import dev.heddle.harness.search.ledger.TrialStatus;
+import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.trial.Planner;
+import dev.heddle.harness.search.trial.TrialContext;
+import dev.heddle.harness.support.text.Excerpt;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The executions that make a {@link ListSurvey}. A plain run shows the statuses and the calls. Two more runs observe
+ * the outcome after each write. They show what differs by chance, how long effects take, and which reset can be
+ * trusted.
+ */
+public final class ListSurveyor {
+    /** The times of the early observations in the first and in the second run. */
+    private static final Duration AT_ONCE = Duration.ofMillis(100);
+    private static final Duration SOON = Duration.ofSeconds(4);
+
+    /** The pace if effects take longer than both times. Two requests may need twice the time of one. */
+    private static final int SLOW_PACE_SECONDS = 40;
+
+    private final ListContext context;
+    private final Map<PassKind, ObservedPass> passes = new EnumMap<>(PassKind.class);
+
+    private List<String> writingReads = List.of();
+    private Duration loginAge = Duration.ZERO;
+
+    private enum PassKind {
+        FIRST,
+        SECOND,
+        WITH_NEW_VALUES,
+        AFTER_RESTORING
+    }
+
+    private ListSurveyor(ListContext context) {
+        this.context = context;
+    }
+
+    /** Returns true if a search with these settings checks a list. */
+    public static boolean appliesTo(FuzzSettings settings) {
+        return !settings.workload().requestList().isEmpty() && settings.sendsCommands();
+    }
+
+    /**
+     * Surveys the list, and returns the planner of its comparisons; see {@link SurveyedPlanner}.
+     *
+     * @param sharesFindings true if a batch may use what others have confirmed so far
+     */
+    public static Optional<Planner> run(TrialContext trials, boolean sharesFindings) {
+        ListContext context = new ListContext(trials);
+        Optional<ListSurvey> survey = new ListSurveyor(context).survey();
+        if (survey.isEmpty() && !trials.reporter().wantsMore()) {
+            return Optional.empty();
+        }
+        if (survey.isEmpty() || trials.settings().sweep().trials() == 0) {
+            return Optional.of(Planner.NONE);
+        }
+        Set<SelfCheck> checks = SelfCheck.OF_OUTCOMES.stream().filter(check -> trials.coordinator().checks(check.id()))
+                .collect(Collectors.toSet());
+        int recoveryMillis = trials.coordinator().target().recoveryMillis();
+        ComparisonPlanner planner = new ComparisonPlanner(
+                survey.get(), trials.settings(), new ComparisonPlanner.Scope(checks, recoveryMillis, sharesFindings));
+        trials.reporter().record(planner.plannedTrials());
+        return Optional.of(planner);
+    }
+
+    /** Returns the survey, or empty if the serial runs cannot serve as a specification or the search has ended. */
+    private Optional<ListSurvey> survey() {
+        SerialRun plain = SerialRun.of(context.checker(), context.trials().executionSeed());
+        writingReads = plain.writingReads(context.list());
+        if (!conclude(plain) || !observe(plain.script())) {
+            return Optional.empty();
+        }
+        ObservedPass first = passes.get(PassKind.FIRST);
+        ObservedPass second = passes.get(PassKind.SECOND);
+        Optional<String> disagreement = Comparison.disagreement(first.exchanges, second.exchanges);
+        if (disagreement.isPresent()) {
+            context.cannotCompare(new Claim.SerialRuns(), disagreement.get());
+            return Optional.empty();
+        }
+        Masks masks = Masks.BUILT_IN;
+        for (int write : first.settled.keySet()) {
+            masks = masks.learnFrom(first.settled.get(write).outcome(), second.settled.get(write).outcome());
+        }
+        SerialRun paced = atPace(plain, paceFor(masks));
+        ListSurvey.Reads reads = new ListSurvey.Reads(writingReads, first.readsFromMemory(masks));
+        ListSurvey.Resetting resetting = new ListSurvey.Resetting(trustedReset(masks), loginAge);
+        return Optional.of(new ListSurvey(paced, masks, resetting, reads, effects(masks), unchecked(plain, masks)));
+    }
+
+    /** Reports the plain run, which was the last execution. Returns true if it has sent all requests. */
+    private boolean conclude(SerialRun plain) {
+        context.trials().conclude(plain.outcome(), "the requests in order");
+        plain.exchanges().forEach(this::record);
+        if (plain.exchanges().isEmpty()) {
+            context.cannotCompare(new Claim.SerialRuns(), "the serial run of the requests did not complete");
+        }
+        return !plain.exchanges().isEmpty() && context.reporter().wantsMore();
+    }
+
+    private void record(Exchange exchange) {
+        String kind = context.request(exchange.send()).kind();
+        RequestResults.Best result = resultOf(exchange, kind);
+        context.reporter().keepEvidence(RequestResults.ofCall(kind, result));
+        if (result.outcome() == RequestResults.RequestOutcome.SUCCEEDED || exchange.succeeded()) {
+            context.reporter().record(Ledger.of(new Claim.Served(kind), TrialStatus.PASSED));
+        }
+    }
+
+    private RequestResults.Best resultOf(Exchange exchange, String kind) {
+        boolean isRedirect = exchange.status() >= HttpURLConnection.HTTP_MULT_CHOICE;
+        if (exchange.succeeded() && !isRedirect || context.trials().settings().workload().catalog().declares(kind, exchange.status())) {
+            return new RequestResults.Best(RequestResults.RequestOutcome.SUCCEEDED, "");
+        }
+        RequestResults.RequestOutcome outcome = switch (exchange.fate()) {
+            case FAILED -> RequestResults.RequestOutcome.FAILED;
+            case UNANSWERED -> RequestResults.RequestOutcome.SENT;
+            case NOT_SENT -> RequestResults.RequestOutcome.NOT_SENT;
+            default -> RequestResults.RequestOutcome.REJECTED;
+        };
+        return new RequestResults.Best(outcome, Excerpt.ofValue(exchange.reply()), exchange.status());
+    }
+
+    /** Runs the observed passes. Returns false if one of the two that are needed has not finished. */
+    private boolean observe(Script plain) {
+        List<ListedSend> sends = plain.setup();
+        run(plain.waits(), player -> {
+            ObservedPass first = new ObservedPass(player);
+            return Routine.of(pass(first, sends, AT_ONCE, PassKind.FIRST), Routine.later(() -> {
+                player.client().startOver();
+                return pass(new ObservedPass(player).following(first), sends, AT_ONCE, PassKind.WITH_NEW_VALUES);
+            }), Routine.later(
+                    () -> first.repeatAfterRestoring(sends, again -> passes.put(PassKind.AFTER_RESTORING, again))),
+                    Routine.run(() -> loginAge = player.client().provenLoginAge()));
+        });
+        if (context.reporter().wantsMore()) {
+            run(plain.waits().withStart(plain.waits().start() + Script.Waits.SHIFT_SECONDS),
+                    player -> pass(new ObservedPass(player), sends, SOON, PassKind.SECOND));
+        }
+        boolean complete = passes.containsKey(PassKind.FIRST) && passes.containsKey(PassKind.SECOND);
+        if (!complete && context.reporter().wantsMore()) {
+            context.cannotCompare(new Claim.SerialRuns(), "a serial run with reads between the requests did not complete");
+        }
+        return complete;
+    }
+
+    private Routine pass(ObservedPass pass, List<ListedSend> sends, Duration earlyTime, PassKind kind) {
+        return Routine.of(pass.over(sends, this::isPureRead, earlyTime),
+                Routine.run(() -> passes.put(kind, pass)));
+    }
+
+    private boolean isPureRead(ListedSend send) {
+        return context.request(send).isRead() && !writingReads.contains(send.name());
+    }
+
+    /** Runs an execution whose violations are ignored: a reset may cause them, and no schedule could repeat them. */
+    private void run(Script.Waits waits, Function<ScriptPlayer, Routine> program) {
+        context.runWithoutSchedule(player -> {
+            player.client().leaveOutReads(writingReads);
+            return player.afterStartup(waits, () -> program.apply(player));
+        });
+        context.discardRemarks();
+    }
+
+    private int paceFor(Masks masks) {
+        if (passes.get(PassKind.SECOND).lags(masks)) {
+            return SLOW_PACE_SECONDS;
+        }
+        return passes.get(PassKind.FIRST).lags(masks) ? SerialRun.LAGGING_PACE_SECONDS : Script.Waits.SHORTEST.pace();
+    }
+
+    /** Returns a plain run at a slower pace, unless that makes requests fail, as it does if a reservation expires. */
+    private SerialRun atPace(SerialRun plain, int seconds) {
+        Script.Waits waits = plain.script().waits();
+        if (seconds <= waits.pace()) {
+            return plain;
+        }
+        SerialRun slower =
+                SerialRun.of(context.checker(), context.trials().executionSeed(), plain.script().with(waits.withPace(seconds)));
+        context.discardRemarks();
+        return slower.successes() >= plain.successes() ? slower : plain;
+    }
+
+    private DataReset trustedReset(Masks masks) {
+        ObservedPass first = passes.get(PassKind.FIRST);
+        Set<String> fromMemory = first.readsFromMemory(masks);
+        BiPredicate<PassKind, Set<String>> repeats =
+                (kind, ignored) -> passes.containsKey(kind) && first.isRepeatedBy(passes.get(kind), masks, ignored);
+        boolean restores = repeats.test(PassKind.AFTER_RESTORING, fromMemory);
+        if (restores && fromMemory.isEmpty()) {
+            return DataReset.ROWS;
+        }
+        if (repeats.test(PassKind.WITH_NEW_VALUES, Set.of())) {
+            return DataReset.NEW_VALUES;
+        }
+        return restores ? DataReset.ROWS : DataReset.START;
+    }
+
+    private Map<Integer, Set<FactSource>> effects(Masks masks) {
+        ObservedPass first = passes.get(PassKind.FIRST);
+        Map<Integer, Set<FactSource>> effects = new TreeMap<>();
+        first.settled
+                .forEach((index, after) -> effects.put(index, masks.difference(after.outcome(), first.before(index))
+                        .sources().stream().map(FactSource::whole).collect(Collectors.toCollection(TreeSet::new))));
+        return effects;
+    }
+
+    private List<String> unchecked(SerialRun plain, Masks masks) {
+        ObservedPass first = passes.get(PassKind.FIRST);
+        List<String> sentences = new ArrayList<>();
+        writingReads.forEach(read -> sentences.add("the reply to " + read + ", which writes"));
+        if (context.list().requests().stream().allMatch(request -> request.semantics().isHttp() && !request.isRead())) {
+            sentences.add("what the service shows of its data, because the list has no GET");
+        }
+        effects(masks).forEach((index, changed) -> {
+            Exchange write = plain.exchanges().get(index);
+            ListedRequest request = context.request(write.send());
+            // A login or a query may rightly change nothing.
+            boolean shouldChange = write.succeeded() && request.semantics().isHttp() && !isLogin(request)
+                    && !request.isRead();
+            if (changed.isEmpty() && shouldChange) {
+                boolean isMasked = !first.settled.get(index).outcome().counts().equals(first.before(index).counts());
+                sentences.add("the effect of " + request.name()
+                        + (isMasked ? ", which is masked" : ", which no row, read or call shows"));
+            }
+        });
+        return sentences;
+    }
+
+    private boolean isLogin(ListedRequest request) {
+        return context.list().requests().stream().anyMatch(other -> other.links().logins().contains(request.name()));
+    }
+}

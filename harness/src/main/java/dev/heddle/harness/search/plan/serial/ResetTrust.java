@@ -1,0 +1,52 @@
+package dev.heddle.harness.search.plan.serial;
+
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.run.script.Transcript;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** The reset that one batch uses between its trials, and what the batch has learned with it. */
+final class ResetTrust {
+    /** The number of suspected failures that a fresh start may refute before the reset is no longer trusted. */
+    private static final int MAX_REFUTED = 3;
+
+    /** The transcripts of the serial scripts that have run with this reset. */
+    final Map<Script, Transcript> references = new HashMap<>();
+
+    /** The masks that a fresh start has learned too, or that are about to be tried there. */
+    final Set<String> verifiedMasks;
+
+    private DataReset reset;
+    private int refuted;
+
+    ResetTrust(ListSurvey survey) {
+        reset = survey.reset();
+        verifiedMasks = new HashSet<>(survey.masks().names());
+    }
+
+    DataReset reset() {
+        return reset;
+    }
+
+    boolean canShare(Script script) {
+        return reset == DataReset.NEW_VALUES || (reset == DataReset.ROWS && script.stateless());
+    }
+
+    /** Records that a fresh start has not shown a suspected failure. */
+    void refuted() {
+        refuted++;
+        if (refuted >= MAX_REFUTED) {
+            useFreshStarts();
+        }
+    }
+
+    void useFreshStarts() {
+        if (reset != DataReset.START) {
+            reset = DataReset.START;
+            // Runs with different resets have different starting states.
+            references.clear();
+        }
+    }
+}

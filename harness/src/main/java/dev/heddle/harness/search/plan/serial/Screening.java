@@ -1,0 +1,162 @@
+package dev.heddle.harness.search.plan.serial;
+
+import dev.heddle.harness.inject.command.RequestList;
+import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.Finding;
+import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.check.Checker;
+import dev.heddle.harness.run.compare.Comparison;
+import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.run.script.Transcript;
+import dev.heddle.harness.search.ledger.TrialStatus;
+import dev.heddle.harness.search.plan.serial.ListTrial.ComparedScript;
+import dev.heddle.harness.search.plan.serial.ListTrial.Confirmation;
+import dev.heddle.harness.search.plan.serial.ListTrial.Suspicion;
+import dev.heddle.harness.search.trial.Attempt;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The first run of a compared script, with its references. It is cheap, and only a filter: whatever it suspects, a
+ * {@link Confirmation} must show too.
+ */
+final class Screening implements Inquiry {
+    private final ComparedScript trial;
+    private final ListBatch batch;
+    private final ResetTrust trust;
+    private final PendingComparison own;
+
+    /** The attempt, once the comparison is decided. Its suspicion may still shrink. */
+    private Optional<Attempt<ListTrial>> judged = Optional.empty();
+
+    private Optional<Suspicion> suspicion = Optional.empty();
+    private Optional<ScriptShrinking> shrinking = Optional.empty();
+
+    Screening(ComparedScript trial, ListBatch batch) {
+        this.trial = trial;
+        this.batch = batch;
+        trust = batch.trust();
+        own = pending(trial.script());
+    }
+
+    private PendingComparison pending(Script script) {
+        Comparison.Known known = new Comparison.Known(batch.context().list(), batch.planner().survey.masks());
+        return new PendingComparison(script, known, trust.references);
+    }
+
+    @Override
+    public Optional<Script> nextScript() {
+        if (judged.isEmpty()) {
+            Optional<Script> next = showsOutage() ? Optional.empty() : own.nextScript();
+            if (next.isPresent()) {
+                return next;
+            }
+            judged = Optional.of(judge(own.transcript().orElseThrow()));
+        }
+        return shrinking.flatMap(ScriptShrinking::nextScript);
+    }
+
+    @Override
+    public void accept(Script script, Transcript transcript) {
+        shrinking.ifPresentOrElse(search -> search.accept(script, transcript), () -> own.accept(script, transcript));
+    }
+
+    @Override
+    public Attempt<ListTrial> result() {
+        if (suspicion.isEmpty()) {
+            return judged.orElseThrow();
+        }
+        Suspicion found = suspicion.get();
+        Script shortest = shrinking.map(ScriptShrinking::shortest).orElse(found.shortest());
+        return judged.orElseThrow().repeatableAs(
+                new Confirmation(trial, Optional.of(new Suspicion(found.finding(), shortest, found.isAboutOutcome()))));
+    }
+
+    /** Returns true if the trial may have left the running system in a state that spoils later ones. */
+    boolean hasSpoiledSystem() {
+        return showsOutage() || (suspicion.isPresent() && trust.reset() == DataReset.NEW_VALUES);
+    }
+
+    /** Returns true if the service has not come back after the trial's fault. */
+    private boolean showsOutage() {
+        return trial.hasFault()
+                && own.transcript().filter(run -> run.isComplete() && run.last().hasBrokenRead()).isPresent();
+    }
+
+    private Attempt<ListTrial> judge(Transcript transcript) {
+        if (showsOutage()) {
+            return suspect(serverError("outage", Finding.Weight.FAILURE), List.of(), true);
+        }
+        if (transcript.isComplete()) {
+            return judge(own.comparison().orElseThrow(), transcript);
+        }
+        // A call may happen only after a start, as the opening of a connection does.
+        Attempt<ListTrial> missed = trial.attempt(Confirmations.statusOf(transcript.progress()));
+        return trust.canShare(trial.script()) ? withConfirmation(missed) : missed;
+    }
+
+    private Attempt<ListTrial> judge(Comparison comparison, Transcript transcript) {
+        Checker checker = batch.context().checker();
+        batch.context().recordMasks(comparison);
+        Optional<Finding> difference = comparison.finding().filter(checker::isEnabled);
+        if (difference.isPresent()) {
+            return suspect(difference.get(), comparison.differingReads(), true);
+        }
+        if (comparison.obstacle().isPresent() || (trust.canShare(trial.script()) && hasSuspectMask(comparison))) {
+            trust.verifiedMasks.addAll(comparison.masks().names());
+            return withConfirmation(trial.attempt(TrialStatus.UNDECIDED));
+        }
+        Optional<Finding> error = serverErrorIn(transcript, comparison).filter(checker::isEnabled);
+        if (error.isPresent()) {
+            return suspect(error.get(), List.of(), false);
+        }
+        // Requests that fail even one after another do so after any start.
+        return trial.attempt(comparison.isVacuous() ? TrialStatus.NOT_REACHED : TrialStatus.PASSED);
+    }
+
+    private Attempt<ListTrial> withConfirmation(Attempt<ListTrial> attempt) {
+        return attempt.repeatableAs(new Confirmation(trial, Optional.empty()));
+    }
+
+    /** Returns true if a field may vary only because the reset has left some state behind. */
+    private boolean hasSuspectMask(Comparison comparison) {
+        return !trust.verifiedMasks.containsAll(comparison.masks().names()) || masksOwnReply(comparison);
+    }
+
+    /** Returns true if a read differs each time. It may count its own calls, which no reset undoes. */
+    private boolean masksOwnReply(Comparison comparison) {
+        return trial.script().perturbation() instanceof Perturbation.Repetition repetition && comparison.masks()
+                .fields().stream().anyMatch(path -> path.source().name().equals(repetition.send().name()));
+    }
+
+    private Optional<Finding> serverErrorIn(Transcript transcript, Comparison comparison) {
+        if (trial.hasFault()) {
+            return Optional.empty();
+        }
+        // A pair may run in a state that one of its requests was never meant for.
+        boolean isOverlap = trial.script().perturbation() instanceof Perturbation.Overlap;
+        return transcript.compared().stream().filter(exchange -> exchange.status() > 0)
+                .filter(exchange -> exchange.fate() == Exchange.Fate.FAILED)
+                .filter(exchange -> !isOverlap || !comparison.failsOnItsOwn(exchange.send())).findFirst()
+                .map(failed -> serverError(batch.context().request(failed.send()).kind(), Finding.Weight.WARNING));
+    }
+
+    private static Finding serverError(String kind, Finding.Weight weight) {
+        return new Finding(new Violation(SelfCheck.NO_SERVER_ERROR.id(), List.of(), kind, ""), weight, "");
+    }
+
+    /** @param reads the reads that must stay possible in a shorter script */
+    private Attempt<ListTrial> suspect(Finding finding, List<String> reads, boolean isAboutOutcome) {
+        RequestList list = batch.context().list();
+        Script sliced = batch.planner().footprints.slice(trial.script(), list, reads);
+        suspicion = Optional.of(new Suspicion(finding, sliced, isAboutOutcome));
+        boolean isNew = batch.confirmations().announce(trial, finding);
+        boolean restoresRows = trust.reset() == DataReset.ROWS && trial.script().stateless();
+        if (isNew && isAboutOutcome && restoresRows && !hasSpoiledSystem()) {
+            shrinking = Optional.of(new ScriptShrinking(suspicion.get(), trial.script(), list, this::pending));
+        }
+        return trial.attempt(TrialStatus.FAILED);
+    }
+}
