@@ -27,6 +27,8 @@
     <module>tools/resolver</module>
     <module>jvm</module>
     <module>api</module>
+    <module>tools/documents</module>
+    <module>requests</module>
     <module>system</module>
     <module>services/http</module>
     <module>services/jdbc</module>
@@ -40,7 +42,6 @@
     <module>services/postgres</module>
     <module>raft-target</module>
     <module>examples/protocols</module>
-    <module>tools/documents</module>
     <module>tools/cli</module>
     <module>tools/maven-plugin</module>
     <module>tools/join</module>
@@ -301,6 +302,11 @@
       <dependency>
         <groupId>dev.heddle</groupId>
         <artifactId>heddle-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.heddle</groupId>
+        <artifactId>heddle-requests</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -36,7 +36,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Relocates the library, so that a user's build does not get it. -->
+        <!-- Relocates the library, so that a user's build does not get it. heddle-requests uses this copy too. -->
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>

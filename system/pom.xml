@@ -25,6 +25,10 @@
       <groupId>dev.heddle</groupId>
       <artifactId>heddle-jvm</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.heddle</groupId>
+      <artifactId>heddle-requests</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

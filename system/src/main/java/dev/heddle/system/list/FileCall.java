@@ -1,7 +1,7 @@
 package dev.heddle.system.list;
 
+import dev.heddle.requests.httpfile.ResolvedRequest;
 import dev.heddle.system.http.HttpMessage;
-import dev.heddle.system.httpfile.ResolvedRequest;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.function.Consumer;

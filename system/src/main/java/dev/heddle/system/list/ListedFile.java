@@ -5,8 +5,9 @@ import dev.heddle.api.ScenarioSpec;
 import dev.heddle.harness.inject.command.ListedRequest;
 import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.support.secret.Secrets;
-import dev.heddle.system.httpfile.FileRequest;
-import dev.heddle.system.httpfile.HttpFile;
+import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.requests.httpfile.FileRequest;
+import dev.heddle.requests.httpfile.HttpFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +25,8 @@ public final class ListedFile {
 
     /** @throws IllegalArgumentException if the file cannot be read */
     public ListedFile(ScenarioSpec.RequestFile spec) {
-        file = HttpFile.load(
-                spec.name(), Thread.currentThread().getContextClassLoader(), Optional.ofNullable(spec.environment()));
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        file = SimulatedJvm.outside(() -> HttpFile.load(spec.name(), loader, Optional.ofNullable(spec.environment())));
         file.secrets().forEach(Secrets::alwaysMask);
     }
 

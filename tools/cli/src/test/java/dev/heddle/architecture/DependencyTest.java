@@ -48,7 +48,7 @@ class DependencyTest {
         for (String module : List.of("dev.heddle.harness", "dev.heddle.raft", "dev.heddle.invariants",
                 "dev.heddle.minimizer", "dev.heddle.report", "dev.heddle.debugger", "dev.heddle.akka",
                 "dev.heddle.jvm", "dev.heddle.loading", "dev.heddle.runner", "dev.heddle.examples.raft",
-                "dev.heddle.cli")) {
+                "dev.heddle.requests", "dev.heddle.cli")) {
             assertTrue(CLASSES.stream().anyMatch(c -> c.getPackageName().startsWith(module)), module);
         }
     }
@@ -100,6 +100,24 @@ class DependencyTest {
                             module, "dev.heddle.minimizer..", "dev.heddle.harness..", "com.google.gson..", "java.."))
                     .check(CLASSES);
         }
+    }
+
+    @Test
+    void requestsKnowNeitherTheSimulationNorTheTools() {
+        classes().that().resideInAPackage("dev.heddle.requests..")
+                .should().onlyDependOnClassesThat(resideInAnyPackage("dev.heddle.requests..",
+                        "dev.heddle.harness.support..", "com.google.gson..", "java..")
+                        .or(nameMatching("dev\\.heddle\\.api\\.HttpReply")))
+                .check(CLASSES);
+    }
+
+    /** The other public types of these packages serve only the module's own packages. */
+    @Test
+    void draftsAreMadeOnlyByARequestSearch() {
+        noClasses().that().resideOutsideOfPackage("dev.heddle.requests..")
+                .should().dependOnClassesThat(nameMatching("dev\\.heddle\\.requests\\.(convert|route|draft)\\."
+                        + "(?!RequestDraft).*"))
+                .check(CLASSES);
     }
 
     /** The parent loader defines these classes, and may not see the Akka under test. */
@@ -180,7 +198,8 @@ class DependencyTest {
     void noResultBecomesARequest() {
         noClasses().that().resideInAPackage("dev.heddle.runner.result").or().haveSimpleName("MergeCommand")
                 .should().dependOnClassesThat(resideInAnyPackage("dev.heddle.runner.request", "dev.heddle.runner.run",
-                        "dev.heddle.runner.fork", "dev.heddle.loading..", "dev.heddle.cli.init")
+                        "dev.heddle.runner.fork", "dev.heddle.loading..", "dev.heddle.requests..",
+                        "dev.heddle.cli.init")
                         .or(nameMatching(".*\\.(CommandTree|FreshJvm|TargetSource|ResolvedTarget|ProcessBuilder)")))
                 .check(CLASSES);
     }

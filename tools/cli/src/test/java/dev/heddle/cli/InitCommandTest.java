@@ -9,7 +9,7 @@ import dev.heddle.cli.init.BuiltModule;
 import dev.heddle.cli.init.FirstScenario;
 import dev.heddle.cli.init.MainClass;
 import dev.heddle.cli.init.ProjectBuild;
-import dev.heddle.cli.init.RequestSearch.NewFile;
+import dev.heddle.requests.RequestSearch.NewFile;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;

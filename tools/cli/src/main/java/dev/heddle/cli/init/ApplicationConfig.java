@@ -34,18 +34,18 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
     /** @throws UsageException if the configuration is malformed */
     static ApplicationConfig read(BuiltModule module, String sources) throws IOException {
         ApplicationConfig config = new ApplicationConfig(new TreeMap<>(), new TreeMap<>());
-        VariableGuesses guesses = new VariableGuesses(module);
+        VariableGuesses guesses = new VariableGuesses(module.files());
         REQUIRED_BY_CODE.matcher(sources).results().forEach(found -> config.require(found.group(1), guesses));
         if (module.uses("spring-boot")) {
             config.values.putAll(new SpringSettings(module).values(name -> config.require(name, guesses)));
             // A Spring application may also have an actor system, with settings of its own.
-            if (module.files("application\\.conf").isEmpty()) {
+            if (module.files().named("application\\.conf").isEmpty()) {
                 return config;
             }
         }
         try (URLClassLoader loader = module.resources()) {
             ConfigParseOptions options = ConfigParseOptions.defaults().setClassLoader(loader)
-                    .setIncluder(new ProjectIncluder(module.boundary()));
+                    .setIncluder(new ProjectIncluder(module.files().boundary()));
             Config all = parse(module, options).withFallback(ConfigFactory.parseResources("reference.conf", options));
             withoutDefault(all).forEach(name -> config.require(name, guesses));
             resolve(all, config.variables::get, name -> config.require(name, guesses))
@@ -78,7 +78,7 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
         Map<String, String> properties = module.systemProperties();
         if (properties.containsKey("config.file")) {
             Path file = module.project().resolve(properties.get("config.file"));
-            return module.boundary().contains(file) ? ConfigFactory.parseFile(file.toFile(), options)
+            return module.files().boundary().contains(file) ? ConfigFactory.parseFile(file.toFile(), options)
                     : ConfigFactory.empty();
         }
         // Spring's application.properties has placeholders that only Spring can resolve.

@@ -1,12 +1,10 @@
 package dev.heddle.cli.init;
 
-import dev.heddle.harness.support.file.ProjectDirectory;
+import dev.heddle.requests.ModuleFiles;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,8 +26,6 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
 
     private static final Pattern JDK_OPTION =
             Pattern.compile("--add-(opens|exports|modules)[= ][\\w./=,-]+|" + PREVIEW);
-    private static final Pattern GENERATED_DIRECTORY = Pattern.compile("\\..+|target|build|node_modules|heddle");
-    private static final Pattern IGNORED_DIRECTORY = Pattern.compile(GENERATED_DIRECTORY + "|test|it");
 
     /** Returns the options that unlock parts of the JDK. Heddle's own JVM needs them, as it runs the application. */
     public List<String> jdkOptions() {
@@ -59,9 +55,8 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
                 Stream.concat(jvmOptions.stream(), Stream.of("-D" + key + "=" + value)).toList());
     }
 
-    /** Returns the module in the project's own directory, whose {@link #files} include those of all modules. */
-    BuiltModule root() {
-        return new BuiltModule(project, Path.of(""), classPath, jvmOptions);
+    ModuleFiles files() {
+        return new ModuleFiles(project, directory);
     }
 
     Map<String, String> systemProperties() {
@@ -89,66 +84,6 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
 
     /** Returns a loader for the module's resources, which the caller must close. */
     URLClassLoader resources() throws IOException {
-        return new ResourceLoader(boundary(), classPath);
-    }
-
-    /** Returns the directory outside of which no file is read. The user may name a module elsewhere. */
-    ProjectDirectory boundary() {
-        ProjectDirectory whole = new ProjectDirectory(project);
-        Path own = project.resolve(directory);
-        return whole.contains(own) ? whole : new ProjectDirectory(own);
-    }
-
-    /** Returns the files whose names match, other than tests and build output: the module's, or else the project's. */
-    List<Path> files(String names) throws IOException {
-        return files(names, IGNORED_DIRECTORY);
-    }
-
-    /** Like {@link #files}, with those among the tests. */
-    List<Path> filesWithTests(String names) throws IOException {
-        return files(names, GENERATED_DIRECTORY);
-    }
-
-    private List<Path> files(String names, Pattern ignored) throws IOException {
-        List<Path> own = filesBelow(project.resolve(directory), names, ignored);
-        return own.isEmpty() ? filesBelow(project, names, ignored) : own;
-    }
-
-    private List<Path> filesBelow(Path parent, String names, Pattern ignored) throws IOException {
-        List<Path> found = new ArrayList<>();
-        try (Stream<Path> children = Files.list(parent)) {
-            for (Path child : children.filter(Files::isReadable).sorted().toList()) {
-                String name = child.getFileName().toString();
-                if (name.matches(names) && boundary().hasFile(child)) {
-                    found.add(child);
-                } else if (isSearched(child, ignored)) {
-                    found.addAll(filesBelow(child, names, ignored));
-                }
-            }
-        }
-        return found;
-    }
-
-    private static boolean isSearched(Path directory, Pattern ignored) {
-        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
-            return false;
-        }
-        // A package may have any name, such as build or test.
-        boolean isInMainSources = directory.toString().contains("src/main/");
-        return isInMainSources || !ignored.matcher(directory.getFileName().toString()).matches();
-    }
-
-    /** Returns the concatenated contents of the {@link #files}. */
-    String text(String names) throws IOException {
-        StringBuilder text = new StringBuilder();
-        for (Path file : files(names)) {
-            text.append(read(file)).append('\n');
-        }
-        return text.toString();
-    }
-
-    /** Returns a file's text, or an empty string if the project has no such file. */
-    String read(Path file) throws IOException {
-        return boundary().read(file);
+        return new ResourceLoader(files().boundary(), classPath);
     }
 }

@@ -1,10 +1,12 @@
 package dev.heddle.cli.init;
 
-import dev.heddle.cli.init.RequestSearch.FoundRequests;
-import dev.heddle.cli.init.RequestSearch.NewFile;
-import dev.heddle.cli.init.RequestSearch.UsableFile;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.InertText;
+import dev.heddle.requests.OversizedSourceException;
+import dev.heddle.requests.RequestSearch;
+import dev.heddle.requests.RequestSearch.FoundRequests;
+import dev.heddle.requests.RequestSearch.NewFile;
+import dev.heddle.requests.RequestSearch.UsableFile;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -66,7 +68,7 @@ public final class FirstScenario {
     public FirstScenario(MainClass main, BuiltModule module) throws IOException {
         this.main = main;
         service = ServiceSurvey.of(module);
-        scala = module.scalaVersion().matches("(2\\.13|3)\\..*") && module.files(".*\\.(java|scala)").stream()
+        scala = module.scalaVersion().matches("(2\\.13|3)\\..*") && module.files().named(".*\\.(java|scala)").stream()
                 .anyMatch(file -> file.toString().endsWith(".scala") && !file.getParent().endsWith("project"));
         try (URLClassLoader loader = module.resources()) {
             String file = main.name().replace('.', '/');
@@ -76,18 +78,26 @@ public final class FirstScenario {
             isMainFunction =
                     loader.getResource(file + ".tasty") != null && loader.getResource(file + "$.class") == null;
         }
-        if (module.scalaVersion().startsWith("2.12") && !module.files(".*\\.scala").isEmpty()) {
+        if (module.scalaVersion().startsWith("2.12") && !module.files().named(".*\\.scala").isEmpty()) {
             findings.add("Scala 2.12, for which Heddle has only its Java API");
         }
         addServers();
         addNodes(service.module.systemProperties());
-        search = new RequestSearch(service);
-        requests = keptRequests(search.find());
+        search = new RequestSearch(service, Documents.READER);
+        requests = keptRequests(findRequests(search));
         findings.addAll(search.skipped());
         if (!search.contextPath().isEmpty()) {
             findings.add("the context path " + search.contextPath());
         }
         addScenario();
+    }
+
+    private static FoundRequests findRequests(RequestSearch search) throws IOException {
+        try {
+            return search.find();
+        } catch (OversizedSourceException e) {
+            throw new UsageException(e.getMessage(), e);
+        }
     }
 
     /** Returns the request file that an existing scenario names, whatever else the project has by now. */
@@ -106,7 +116,7 @@ public final class FirstScenario {
 
     /** Returns the scenario as it is on disk, or an empty string if it is not yet written. */
     private String savedText() throws IOException {
-        return service.module.read(service.module.project().resolve(file().path()));
+        return service.files().read(service.module.project().resolve(file().path()));
     }
 
     public StartupHints startupHints() throws IOException {

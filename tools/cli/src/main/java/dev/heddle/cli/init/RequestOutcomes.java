@@ -1,11 +1,11 @@
 package dev.heddle.cli.init;
 
-import dev.heddle.cli.init.draft.RequestDraft.SeenReply;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.json.Json;
-import dev.heddle.system.httpfile.FileRequest;
-import dev.heddle.system.httpfile.HttpFile;
+import dev.heddle.requests.draft.RequestDraft.SeenReply;
+import dev.heddle.requests.httpfile.FileRequest;
+import dev.heddle.requests.httpfile.HttpFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

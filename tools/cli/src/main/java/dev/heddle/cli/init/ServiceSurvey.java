@@ -1,5 +1,7 @@
 package dev.heddle.cli.init;
 
+import dev.heddle.requests.ModuleFiles;
+import dev.heddle.requests.ServiceFacts;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,9 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The servers, cluster and HTTP interface of a service, as its configuration, libraries and sources suggest. */
-final class ServiceSurvey {
-    static final String SOURCE = ".*\\.(java|scala|kt)";
-
+final class ServiceSurvey implements ServiceFacts {
     private static final String POSTGRES_DRIVER = ".*postgres.*|vertx-pg-client|skunk-core";
     private static final String KAFKA_CLIENT = "kafka-clients";
     /** Matches a PostgreSQL URL. The group omits the credentials and the parameters. */
@@ -34,10 +34,10 @@ final class ServiceSurvey {
 
     private ServiceSurvey(BuiltModule module) throws IOException {
         this.module = module;
-        sources = module.text(SOURCE);
+        sources = files().text(ModuleFiles.SOURCE);
         config = ApplicationConfig.read(module, sources);
         // Spring's YAML is among the values, without the profiles that are not active.
-        String yaml = module.uses("spring-boot") ? "" : module.text("application\\.ya?ml");
+        String yaml = uses("spring-boot") ? "" : files().text("application\\.ya?ml");
         addresses = String.join("\n", String.join("\n", config.values().values()),
                 String.join("\n", config.variables().values()), yaml, sources);
     }
@@ -66,7 +66,7 @@ final class ServiceSurvey {
 
     private ServiceSurvey withBestFile() throws IOException {
         // Play does not start without a configuration, so it must have one with another name.
-        boolean lacksFile = module.uses("play-server") && module.files("application\\.conf").isEmpty();
+        boolean lacksFile = uses("play-server") && files().named("application\\.conf").isEmpty();
         if (module.configuration().isPresent()) {
             // The build has chosen a file.
             return this;
@@ -74,8 +74,8 @@ final class ServiceSurvey {
         if (missingServers().isEmpty() && !lacksFile) {
             return this;
         }
-        List<Path> files = new ArrayList<>(module.files("(.*(local|dev).*|application)\\.conf"));
-        module.files("(?!reference\\.|.*test).*\\.conf").stream().filter(file -> !files.contains(file))
+        List<Path> files = new ArrayList<>(files().named("(.*(local|dev).*|application)\\.conf"));
+        files().named("(?!reference\\.|.*test).*\\.conf").stream().filter(file -> !files.contains(file))
                 .filter(file -> file.toString().matches("(.*/)?(conf|resources)/[^/]*")).forEach(files::add);
         for (Path file : files) {
             try {
@@ -93,13 +93,28 @@ final class ServiceSurvey {
         return this;
     }
 
+    @Override
+    public ModuleFiles files() {
+        return module.files();
+    }
+
+    @Override
+    public boolean uses(String artifact) {
+        return module.uses(artifact);
+    }
+
+    @Override
+    public Optional<String> setting(String path) {
+        return config.first(path);
+    }
+
     /** Returns the servers for which the service has a client library, but no known address. */
     List<String> missingServers() {
         List<String> missing = new ArrayList<>();
-        if (module.uses(POSTGRES_DRIVER) && postgres().isEmpty()) {
+        if (uses(POSTGRES_DRIVER) && postgres().isEmpty()) {
             missing.add("Postgres");
         }
-        if (module.uses(KAFKA_CLIENT) && kafka().isEmpty()) {
+        if (uses(KAFKA_CLIENT) && kafka().isEmpty()) {
             missing.add("Kafka");
         }
         return missing;
@@ -111,7 +126,7 @@ final class ServiceSurvey {
 
     /** Returns the JDBC URL of the service's PostgreSQL database. */
     Optional<String> postgres() {
-        if (!module.uses(POSTGRES_DRIVER)) {
+        if (!uses(POSTGRES_DRIVER)) {
             return Optional.empty();
         }
         Stream<String> parents = Stream.concat(
@@ -133,29 +148,29 @@ final class ServiceSurvey {
             return List.of();
         }
         List<String> scripts = new ArrayList<>();
-        for (Path file : module.files(".*\\.sql")) {
+        for (Path file : files().named(".*\\.sql")) {
             String path = module.project().relativize(file).toString();
             boolean isForOtherDatabase = OTHER_DATABASE.matcher(path).find();
             boolean isRunByService = sources.contains(file.getFileName().toString());
-            if (!isForOtherDatabase && !isRunByService && CREATES_TABLE.matcher(module.read(file)).find()) {
+            if (!isForOtherDatabase && !isRunByService && CREATES_TABLE.matcher(files().read(file)).find()) {
                 scripts.add(path);
             }
         }
         // V2 comes before V10.
         scripts.sort(Comparator.comparing(path -> path.replaceAll("\\d+", "0000$0").replaceAll("0*(\\d{5,})", "$1")));
-        boolean needsJournal = scripts.isEmpty() && module.uses("(akka|pekko)-persistence-jdbc")
+        boolean needsJournal = scripts.isEmpty() && uses("(akka|pekko)-persistence-jdbc")
                 && !CREATES_TABLE.matcher(sources).find();
         return needsJournal ? List.of("schema/postgres/postgres-create-schema.sql") : scripts;
     }
 
     private boolean runsMigrations() throws IOException {
-        if (!module.uses("flyway-core|liquibase-core")) {
+        if (!uses("flyway-core|liquibase-core")) {
             return false;
         }
         // A service may have such a library only for its tests, or for a task of its build.
-        boolean isCalledBySources = MIGRATION.matcher(module.root().text(SOURCE)).find();
+        boolean isCalledBySources = MIGRATION.matcher(files().ofWholeProject().text(ModuleFiles.SOURCE)).find();
         boolean isCalledByFramework =
-                module.uses("flyway-play|play-liquibase|spring-boot|(micronaut|quarkus|dropwizard)-.*");
+                uses("flyway-play|play-liquibase|spring-boot|(micronaut|quarkus|dropwizard)-.*");
         return isCalledBySources || isCalledByFramework;
     }
 
@@ -166,7 +181,7 @@ final class ServiceSurvey {
     }
 
     boolean hasEvolutions() {
-        return module.uses("play-(jdbc|slick)-evolutions");
+        return uses("play-(jdbc|slick)-evolutions");
     }
 
     /** Returns the number of Play's migration scripts for the default database. */
@@ -174,13 +189,13 @@ final class ServiceSurvey {
         if (!hasEvolutions()) {
             return 0;
         }
-        return module.files("\\d+\\.sql").stream()
+        return files().named("\\d+\\.sql").stream()
                 .filter(script -> script.resolveSibling("").endsWith("evolutions/default")).count();
     }
 
     /** Returns the address of the service's first Kafka broker. */
     Optional<String> kafka() {
-        if (!module.uses(KAFKA_CLIENT)) {
+        if (!uses(KAFKA_CLIENT)) {
             return Optional.empty();
         }
         return config.first(".*(bootstrap.?servers?|brokers)\"?").map(list -> list.replaceAll("\\[|[,\\]].*", ""))

@@ -1,7 +1,6 @@
 package dev.heddle.cli.init;
 
-import dev.heddle.cli.init.document.DataTree;
-import dev.heddle.cli.init.document.DocumentReader;
+import dev.heddle.requests.document.DataTree;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -133,7 +132,7 @@ final class SpringSettings {
 
     /** Returns the profiles that have a file or a document, best first. */
     private List<String> knownProfiles() throws IOException {
-        Stream<String> ofFiles = module.files(FILES).stream().map(Path::getFileName)
+        Stream<String> ofFiles = module.files().named(FILES).stream().map(Path::getFileName)
                 .map(name -> name.toString().replaceFirst(FILES, "$1"));
         Stream<String> ofDocuments = common.stream().flatMap(document -> wantedProfiles(document).stream());
         return Stream.concat(ofFiles, ofDocuments).distinct().sorted(Comparator.comparing(SpringSettings::rank))
@@ -223,7 +222,7 @@ final class SpringSettings {
     private static List<Map<String, String>> parse(String name, String text) throws IOException {
         List<Map<String, String>> documents = new ArrayList<>();
         try {
-            List<DataTree> trees = name.endsWith(".properties") ? properties(text) : DocumentReader.yaml(text);
+            List<DataTree> trees = name.endsWith(".properties") ? properties(text) : Documents.READER.yaml(text);
             for (DataTree tree : trees) {
                 Map<String, String> values = new TreeMap<>();
                 tree.members().forEach((key, value) -> flatten(key, value, values));

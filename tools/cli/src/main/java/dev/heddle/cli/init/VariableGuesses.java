@@ -1,6 +1,7 @@
 package dev.heddle.cli.init;
 
 import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.requests.ModuleFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,10 +39,10 @@ final class VariableGuesses {
     /** The text of the YAML files, such as Compose files and Kubernetes manifests, and of sample environment files. */
     private final StringBuilder deployments = new StringBuilder();
 
-    VariableGuesses(BuiltModule module) throws IOException {
-        for (BuiltModule part : List.of(module, module.root())) {
-            for (Path file : part.files(".*\\.ya?ml|\\.env\\.(example|sample|template)")) {
-                Stream.of(module.read(file).split("(?m)^---")).filter(SECRET_MANIFEST.asPredicate().negate())
+    VariableGuesses(ModuleFiles files) throws IOException {
+        for (ModuleFiles part : List.of(files, files.ofWholeProject())) {
+            for (Path file : part.named(".*\\.ya?ml|\\.env\\.(example|sample|template)")) {
+                Stream.of(files.read(file).split("(?m)^---")).filter(SECRET_MANIFEST.asPredicate().negate())
                         .forEach(document -> deployments.append(document).append('\n'));
             }
         }

@@ -1,0 +1,2 @@
+/** Reads JSON, YAML and OpenAPI documents. */
+package dev.heddle.requests.document;

@@ -1,0 +1,152 @@
+package dev.heddle.requests.draft;
+
+import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.requests.httpfile.HttpFile;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A request file that is not yet written.
+ *
+ * @param origin a phrase for the source of the requests, such as "the Postman collection api.json"
+ * @param variables the values of the file's variables, in order
+ */
+public record RequestDraft(String origin, Map<String, String> variables, List<DraftRequest> requests) {
+    private static final String BASE_URL = "baseUrl";
+
+    /** The parts of a reply from which a value can be captured. */
+    public record SeenReply(String body, boolean hasLocation) {}
+
+    public List<DraftRequest> active() {
+        return requests.stream().filter(DraftRequest::isActive).toList();
+    }
+
+    RequestDraft with(List<DraftRequest> others) {
+        return new RequestDraft(origin, variables, others);
+    }
+
+    /** Returns the variables that a request needs, directly or through the values of others. */
+    Set<String> needs(DraftRequest request) {
+        List<String> needed = new ArrayList<>(request.uses());
+        for (int i = 0; i < needed.size(); i++) {
+            Placeholders.in(variables.getOrDefault(needed.get(i), "")).stream().filter(name -> !needed.contains(name))
+                    .forEach(needed::add);
+        }
+        return new LinkedHashSet<>(needed);
+    }
+
+    /** Returns true if some request sets a variable. */
+    boolean isCaptured(String variable) {
+        return active().stream().anyMatch(request -> request.provides().contains(variable));
+    }
+
+    boolean isUnset(String variable) {
+        return !variables.containsKey(variable) && !isCaptured(variable);
+    }
+
+    /**
+     * Returns this draft with a value for each variable that is needed and not captured, and without other variables.
+     *
+     * @param baseUrl the text to put before each path; may be empty
+     */
+    public RequestDraft completed(String baseUrl) {
+        Map<String, String> values = new LinkedHashMap<>();
+        if (!baseUrl.isEmpty()) {
+            values.put(BASE_URL, baseUrl);
+        }
+        for (DraftRequest request : requests) {
+            needs(request).stream().filter(name -> !isCaptured(name))
+                    .filter(name -> request.isActive() || variables.containsKey(name))
+                    .forEach(name -> values.putIfAbsent(name,
+                            variables.getOrDefault(name, SampleValues.ofVariable(name))));
+        }
+        String prefix = baseUrl.isEmpty() ? "" : Placeholders.of(BASE_URL);
+        return new RequestDraft(origin, values, requests.stream().map(request -> below(prefix, request)).toList());
+    }
+
+    private static DraftRequest below(String prefix, DraftRequest request) {
+        String target = request.message().target();
+        return target.startsWith("/") ? request.with(request.message().withTarget(prefix + target)) : request;
+    }
+
+    /** Returns this draft without the variables that could read the environment or another file. */
+    public RequestDraft withOnlyHarmlessVariables() {
+        Map<String, String> values = new LinkedHashMap<>(variables);
+        values.replaceAll((name, value) -> Placeholders.withOnlyHarmless(value));
+        return new RequestDraft(origin, values, requests.stream()
+                .map(request -> request.with(request.message().withEachPart(Placeholders::withOnlyHarmless))).toList());
+    }
+
+    /** Returns this draft with each request that Heddle cannot read commented out. */
+    public RequestDraft withoutUnsupported() {
+        List<DraftRequest> accepted = new ArrayList<>();
+        for (DraftRequest request : requests) {
+            accepted.add(request);
+            if (request.isActive()) {
+                Optional<String> error =
+                        with(accepted).withOnlyNeededVariables().error().or(request.message()::ambiguity);
+                if (error.isPresent()) {
+                    accepted.set(accepted.size() - 1, request.commentedOut(error.get()));
+                }
+            }
+        }
+        return with(accepted).withOnlyNeededVariables();
+    }
+
+    private RequestDraft withOnlyNeededVariables() {
+        Set<String> needed = new LinkedHashSet<>(List.of(BASE_URL));
+        active().forEach(request -> needed.addAll(needs(request)));
+        Map<String, String> values = new LinkedHashMap<>(variables);
+        values.keySet().retainAll(needed);
+        return new RequestDraft(origin, values, requests);
+    }
+
+    private Optional<String> error() {
+        try {
+            HttpFile.parse("", text());
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage().replaceFirst("^.*?\\d+: ", ""));
+        }
+    }
+
+    /**
+     * Returns this draft with its guessed captures corrected.
+     *
+     * @param replies the successful replies, by the index of their request among the active ones
+     */
+    public RequestDraft correctedBy(Map<Integer, SeenReply> replies) {
+        return CaptureCorrection.of(this, replies);
+    }
+
+    /** Returns a phrase that names or counts the active requests, and counts the others. */
+    public String summary() {
+        List<String> names = active().stream().map(DraftRequest::message)
+                .map(message -> message.method() + " " + message.target().replace(Placeholders.of(BASE_URL), ""))
+                .toList();
+        String sent = names.size() == 1 ? names.get(0) : Quantity.of(names.size(), "request");
+        int others = requests.size() - names.size();
+        return others == 0 ? sent : sent + ", and " + Quantity.of(others) + " commented out";
+    }
+
+    public String text() {
+        List<String> lines = new ArrayList<>(List.of(
+                "# Requests from " + origin + ".",
+                "# Each one should succeed if they are sent in this order to a service without data."));
+        if (!variables.isEmpty()) {
+            lines.add("");
+        }
+        variables.forEach((name, value) -> lines.add("@" + name + " = " + value));
+        for (DraftRequest request : requests) {
+            lines.add("");
+            lines.addAll(request.lines());
+        }
+        return lines.stream().map(DraftMessage::oneLine).collect(Collectors.joining("\n", "", "\n"));
+    }
+}

@@ -1,0 +1,59 @@
+package dev.heddle.requests.httpfile;
+
+import dev.heddle.requests.document.DataTree;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Conversions between JSON text and maps, lists, strings, numbers and booleans. */
+final class JsonText {
+    private static final String STRING = "(\"(?:[^\"\\\\]++|\\\\.)*+\")";
+    private static final Pattern STRING_OR_COMMENT = Pattern.compile(STRING + "|//.*|(?s:/\\*.*?\\*/)|\uFEFF");
+    private static final Pattern STRING_OR_TRAILING_COMMA = Pattern.compile(STRING + "|,(?=\\s*+[}\\]])");
+    private static final Pattern CONTROL_CHARACTER = Pattern.compile("\\p{Cntrl}");
+
+    private JsonText() {}
+
+    /** Returns the value of a JSON text, or nothing if the text is not JSON or is {@code null}. */
+    static Optional<Object> parse(String text) {
+        return DataTree.ofBody(text).content();
+    }
+
+    /** Parses the JSON of an editor's settings, which may have comments and trailing commas. */
+    static Optional<Object> parseSettings(String text) {
+        String withoutComments = STRING_OR_COMMENT.matcher(text).replaceAll("$1");
+        return parse(STRING_OR_TRAILING_COMMA.matcher(withoutComments).replaceAll("$1"));
+    }
+
+    /** Returns the text that a value has in a request: a string without quotes, and anything else as JSON. */
+    static String plain(Object value) {
+        return value instanceof String text ? text : write(value);
+    }
+
+    private static String write(Object value) {
+        if (value instanceof String text) {
+            return quote(text);
+        }
+        if (value instanceof List<?> items) {
+            return items.stream().map(JsonText::write).collect(Collectors.joining(",", "[", "]"));
+        }
+        if (value instanceof Map<?, ?> members) {
+            return members.entrySet().stream().map(member -> write(member.getKey()) + ":" + write(member.getValue()))
+                    .collect(Collectors.joining(",", "{", "}"));
+        }
+        if (value instanceof Double number && Double.isFinite(number)) {
+            return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+        }
+        return String.valueOf(value);
+    }
+
+    private static String quote(String text) {
+        String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"");
+        return '"' + CONTROL_CHARACTER.matcher(escaped).replaceAll(
+                control -> Matcher.quoteReplacement("\\u%04x".formatted((int) control.group().charAt(0)))) + '"';
+    }
+}

@@ -1,0 +1,217 @@
+package dev.heddle.requests.httpfile;
+
+import dev.heddle.requests.httpfile.ExchangeValue.InBody;
+import dev.heddle.requests.httpfile.ExchangeValue.InHeader;
+import dev.heddle.requests.httpfile.ExchangeValue.MessageSide;
+import dev.heddle.requests.httpfile.Term.CapturedValue;
+import dev.heddle.requests.httpfile.Term.Computed;
+import dev.heddle.requests.httpfile.Term.Dynamic;
+import dev.heddle.requests.httpfile.Term.Lifetime;
+import dev.heddle.requests.httpfile.Term.Reference;
+import dev.heddle.requests.httpfile.Term.Varying;
+import dev.heddle.requests.httpfile.Term.Verbatim;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A parser for the plain expressions of a script: literals, parts of the response, variables, and their concatenation.
+ * Any other expression yields a {@link Computed} term.
+ */
+final class ScriptValues {
+    private static final Pattern EMBEDDED = Pattern.compile("\\$\\{([^}]+)}");
+    private static final List<String> GETTERS =
+            List.of("client . global . get (", "request . variables . get (", "request . environment . get (");
+    private static final List<Term> EMPTY_STRING = List.of(new Verbatim(""));
+
+    private final ScriptTokens tokens;
+    private final Map<String, List<Term>> locals;
+    private final int request;
+
+    /** @param request the index of the request to which the script belongs */
+    ScriptValues(ScriptTokens tokens, Map<String, List<Term>> locals, int request) {
+        this.tokens = tokens;
+        this.locals = locals;
+        this.request = request;
+    }
+
+    /** Parses the longest plain expression. The caller checks what follows it. */
+    List<Term> expression() {
+        List<List<Term>> alternatives = new ArrayList<>(List.of(concatenation()));
+        while (tokens.isAt("||") || tokens.isAt("??")) {
+            tokens.skip(1);
+            List<Term> fallback = concatenation();
+            // An empty default would hide that the value is missing.
+            if (!fallback.equals(EMPTY_STRING)) {
+                alternatives.add(fallback);
+            }
+        }
+        return alternatives.size() == 1 ? alternatives.get(0) : List.of(new Varying("", alternatives));
+    }
+
+    private List<Term> concatenation() {
+        boolean isText = ScriptTokens.isString(tokens.peek(0));
+        List<Term> terms = new ArrayList<>(operand());
+        while (tokens.isAt("+")) {
+            tokens.skip(1);
+            isText |= ScriptTokens.isString(tokens.peek(0));
+            if (!isText) {
+                // Without a string, this may be an addition.
+                return computed();
+            }
+            terms.addAll(operand());
+        }
+        return terms;
+    }
+
+    private List<Term> operand() {
+        List<Term> value = primary();
+        while (tokens.isAt(".") || tokens.isAt("[")) {
+            if (tokens.isAt(". toString ( )")) {
+                tokens.skip(4);
+            } else if (value.size() == 1 && value.get(0) instanceof CapturedValue captured
+                    && captured.value() instanceof InBody body) {
+                value = member(body.path());
+            } else {
+                return computed();
+            }
+        }
+        return value;
+    }
+
+    private List<Term> member(BodyPath parent) {
+        if (tokens.isAt(". [")) {
+            tokens.skip(1);
+        }
+        String opening = tokens.next();
+        String key = tokens.next();
+        if (opening.equals(".")) {
+            return tokens.isAt("(") ? computed() : inBody(parent.then(key));
+        }
+        if (ScriptTokens.isFixedString(key)) {
+            return closedBy("]", inBody(parent.then(ScriptTokens.unquote(key))));
+        }
+        return key.matches("\\d+") ? closedBy("]", inBody(parent.then(key))) : computed();
+    }
+
+    private List<Term> primary() {
+        if (tokens.isAt("response .")) {
+            tokens.skip(2);
+            return partOfResponse();
+        }
+        if (tokens.isAt("JSON . parse (")) {
+            tokens.skip(4);
+            return closedBy(")", operand());
+        }
+        if (tokens.isAt("String (")) {
+            tokens.skip(2);
+            return closedBy(")", expression());
+        }
+        if (tokens.isAt("jsonPath ( response . body ,")) {
+            tokens.skip(6);
+            return jsonPath();
+        }
+        if (tokens.isAt("Date . now ( )")) {
+            tokens.skip(5);
+            DynamicValue millis = (random, now) -> Long.toString(now.toEpochMilli());
+            return List.of(new Dynamic("$timestamp", millis, Lifetime.REQUEST, 0));
+        }
+        if (GETTERS.stream().anyMatch(tokens::isAt) && ScriptTokens.isFixedString(tokens.peek(6))) {
+            tokens.skip(6);
+            return closedBy(")", List.of(new Reference(ScriptTokens.unquote(tokens.next()), tokens.line())));
+        }
+        return single(tokens.next());
+    }
+
+    private List<Term> single(String token) {
+        if (token.equals("(")) {
+            return closedBy(")", expression());
+        }
+        if (ScriptTokens.isFixedString(token)) {
+            return List.of(new Verbatim(ScriptTokens.unquote(token)));
+        }
+        if (ScriptTokens.isString(token)) {
+            return template(ScriptTokens.unquote(token));
+        }
+        if (token.matches("\\d.*|true|false")) {
+            return List.of(new Verbatim(token));
+        }
+        if (token.equals("null")) {
+            return EMPTY_STRING;
+        }
+        if (locals.containsKey(token)) {
+            return locals.get(token);
+        }
+        return token.startsWith("$") ? dynamic(token) : computed();
+    }
+
+    private List<Term> partOfResponse() {
+        if (tokens.isAt("body")) {
+            tokens.skip(1);
+            return inBody(BodyPath.ROOT);
+        }
+        boolean isSingle = tokens.isAt("headers . valueOf (");
+        boolean isList = tokens.isAt("headers . valuesOf (");
+        if (!(isSingle || isList) || !ScriptTokens.isFixedString(tokens.peek(4))) {
+            return computed();
+        }
+        tokens.skip(4);
+        InHeader header = new InHeader(MessageSide.RESPONSE, ScriptTokens.unquote(tokens.next()));
+        return closedBy(isSingle ? ")" : ") [ 0 ]", List.of(new CapturedValue(request, header)));
+    }
+
+    private List<Term> jsonPath() {
+        if (!ScriptTokens.isFixedString(tokens.peek(0))) {
+            return computed();
+        }
+        String path = ScriptTokens.unquote(tokens.next());
+        return closedBy(")", BodyPath.parse(path).map(this::inBody).orElseGet(this::computed));
+    }
+
+    private List<Term> dynamic(String first) {
+        StringBuilder name = new StringBuilder(first);
+        while (tokens.isAt(".") && !tokens.isAt(". toString")) {
+            name.append(tokens.next()).append(tokens.next());
+        }
+        if (tokens.isAt("(")) {
+            while (tokens.hasNext() && !tokens.peek(-1).equals(")")) {
+                name.append(tokens.next());
+            }
+        }
+        return List.of(new Reference(name.toString(), tokens.line()));
+    }
+
+    private List<Term> template(String text) {
+        List<Term> terms = new ArrayList<>();
+        Matcher embedded = EMBEDDED.matcher(text);
+        int end = 0;
+        while (embedded.find()) {
+            ScriptTokens inner = new ScriptTokens(List.of(tokens.line().withText(embedded.group(1) + ";")));
+            ScriptValues values = new ScriptValues(inner, locals, request);
+            terms.add(new Verbatim(text.substring(end, embedded.start())));
+            terms.addAll(values.closedBy(";", values.expression()));
+            end = embedded.end();
+        }
+        terms.add(new Verbatim(text.substring(end)));
+        return terms;
+    }
+
+    /** Skips the tokens that must follow a value, and returns the value. */
+    List<Term> closedBy(String closing, List<Term> value) {
+        if (!tokens.isAt(closing)) {
+            return computed();
+        }
+        tokens.skip(closing.split(" ").length);
+        return value;
+    }
+
+    private List<Term> inBody(BodyPath path) {
+        return List.of(new CapturedValue(request, new InBody(MessageSide.RESPONSE, path)));
+    }
+
+    private List<Term> computed() {
+        return List.of(new Computed(tokens.line()));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.heddle.requests.document;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DataTreeTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"", " ", "null", "created", "{a: 1}", "[1,]", "{} {}", "1, \"a\": 2"})
+    void aBodyWithoutAJsonValueIsMissing(String body) {
+        assertEquals(DataTree.MISSING, DataTree.ofBody(body));
+    }
+
+    @Test
+    void aMalformedDocumentIsReportedWithThePosition() {
+        Exception error = assertThrows(IllegalArgumentException.class, () -> DataTree.ofJson("{\n\"a\": }"));
+        assertEquals("malformed JSON at line 2 column 6 path $.a", error.getMessage());
+    }
+
+    @Test
+    void writingKeepsTheOrderOfMembersAndTheTypesOfNumbers() {
+        String json = "{\"b\":[1,1.0,12345678901234567890123],\"a\":null,\"c\":\"<b>\"}";
+        assertEquals(json, DataTree.ofJson(json).toJson());
+    }
+
+    @Test
+    void anInfiniteNumberIsWrittenAsNull() {
+        assertEquals("[null]", DataTree.ofJson("[1e999]").toJson());
+    }
+}

@@ -1,2 +1,0 @@
-/** Converts request files, Postman collections and OpenAPI documents to drafts. */
-package dev.heddle.cli.init.convert;

@@ -1,2 +1,0 @@
-/** Reads JSON, YAML and OpenAPI documents. */
-package dev.heddle.cli.init.document;

@@ -1,2 +1,0 @@
-/** A request file in the making, and the steps that make its requests work in order. */
-package dev.heddle.cli.init.draft;

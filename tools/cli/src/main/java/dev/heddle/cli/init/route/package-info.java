@@ -1,2 +1,0 @@
-/** Finds the HTTP routes in sources, if their whole path is certain. */
-package dev.heddle.cli.init.route;
