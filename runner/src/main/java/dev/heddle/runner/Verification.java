@@ -1,39 +1,32 @@
 package dev.heddle.runner;
 
-import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.verdict.Status;
 
 /**
  * The result of replaying a saved schedule from scratch.
  *
+ * @param status {@code FAILED} if the recorded violation occurred, {@code DIVERGED} if it did not, {@code UNSUPPORTED}
+ *     if the target showed uncontrolled behavior, and {@code SKIPPED} if there is no result
  * @param output the output of a replay that did not confirm the violation
  */
 public record Verification(Status status, String output) {
     /** No replay was run, or the replay ended without a result. */
-    public static final Verification NONE = new Verification(Status.NONE, "");
+    public static final Verification NONE = new Verification(Status.SKIPPED, "");
     /** The replay reproduced the recorded violation. */
-    public static final Verification CONFIRMED = new Verification(Status.CONFIRMED, "");
+    public static final Verification CONFIRMED = new Verification(Status.FAILED, "");
 
-    public enum Status {
-        NONE,
-        CONFIRMED,
-        /** The replay diverged, or did not reproduce the recorded violation. */
-        DIVERGED,
-        /** The target showed uncontrolled behavior during the replay. */
-        UNSUPPORTED
+    public boolean isConfirmed() {
+        return status == Status.FAILED;
     }
 
     /** Returns true if the violation was confirmed, false if not, and null if that is unknown. */
     public Boolean confirmed() {
-        return status == Status.NONE ? null : status == Status.CONFIRMED;
+        return status == Status.SKIPPED ? null : isConfirmed();
     }
 
-    /** Returns the exit code for a violation with this verification. */
-    public int exit() {
-        return switch (status) {
-            case NONE, CONFIRMED -> ExitCode.VIOLATION;
-            case DIVERGED -> ExitCode.DIVERGED;
-            case UNSUPPORTED -> ExitCode.UNSUPPORTED;
-        };
+    /** Returns the status of the failure that was replayed. The failure stands unless the replay contradicts it. */
+    public Status ofFailure() {
+        return failed() ? status : Status.FAILED;
     }
 
     /** Returns a one-line description of uncontrolled behavior in the replay, or null. */

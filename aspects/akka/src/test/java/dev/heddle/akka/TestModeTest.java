@@ -13,6 +13,7 @@ import akka.remote.transport.ThrottlerTransportAdapter;
 import com.typesafe.config.ConfigFactory;
 import dev.heddle.junit.Simulated;
 import dev.heddle.runner.embedded.EmbeddedSuite;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -45,7 +46,7 @@ class TestModeTest {
     @Test
     void aCutOnTheSimulatedTransportIsUnsupported() {
         TestVerdict verdict = EmbeddedSuite.simulate(LateTestMode.class, List.of(), 1, setting -> null).get(0);
-        assertEquals(TestVerdict.Kind.UNSUPPORTED, verdict.outcome());
+        assertEquals(Status.UNSUPPORTED, verdict.status());
         assertTrue(verdict.message().contains("Artery's test mode"), verdict.message());
     }
 

@@ -42,7 +42,7 @@ public record CallingTest(String testClass, String method, StackTraceElement[] s
     void announce(TestCase ended) {
         CaseResult result = ended.result();
         String prefix = ended.schedule().isPresent() ? ended.name() + ": " : "";
-        switch (result.kind()) {
+        switch (result.status()) {
             case PASSED -> result.details().forEach(note -> TestLog.print(prefix + note));
             case SKIPPED -> throw new SkippedCaseException(result.text(prefix));
             case INVALID -> throw mistake((Problem.Mistake) result.problem().orElseThrow());

@@ -19,6 +19,7 @@ import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.suite.SuiteOptions;
 import dev.heddle.runner.suite.SuiteRun;
 import dev.heddle.runner.suite.TestSource;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
 import dev.heddle.system.suite.TestSelection;
@@ -178,7 +179,7 @@ public final class EmbeddedSuite {
     /** Returns the output lines for a test. For an unsupported test, they explain how to accept it. */
     public static List<String> lines(TestVerdict verdict) {
         List<String> lines = new ArrayList<>(verdict.lines());
-        if (verdict.outcome() == TestVerdict.Kind.UNSUPPORTED) {
+        if (verdict.status() == Status.UNSUPPORTED) {
             lines.add("  " + Verdict.howToAccept(TestPolicy.IN_TEST_JVM));
         }
         return verdict.addTo(TextLayout.ofBuild()).wrap(lines);

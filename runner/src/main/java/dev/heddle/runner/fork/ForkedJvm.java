@@ -16,6 +16,7 @@ import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.runner.verdict.Status;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -94,7 +95,7 @@ public record ForkedJvm(Host host, List<Path> heddle, List<String> options) {
                 return ResultFile.read(resultFile).withCasesRelativeTo(host.directory.toAbsolutePath());
             }
             // A JVM without a result has not passed, whatever its exit code.
-            return RunResult.ofError(exit == ExitCode.INTERRUPTED ? exit : ExitCode.INTERNAL,
+            return RunResult.ofError(exit == ExitCode.INTERRUPTED ? Status.INTERRUPTED : Status.INTERNAL_ERROR,
                     "Heddle's JVM exited with code " + exit + " before it had a result; see the log above");
         }
     }

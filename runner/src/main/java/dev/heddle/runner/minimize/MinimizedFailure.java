@@ -64,7 +64,7 @@ public record MinimizedFailure(
     }
 
     public int exit() {
-        return refusal != null ? refusal.exit() : verification.exit();
+        return refusal != null ? refusal.exit() : verification.ofFailure().exit();
     }
 
     /** Returns a {@linkplain #replayable replayable} schedule for display on a report page. */

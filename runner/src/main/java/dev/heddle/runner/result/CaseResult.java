@@ -1,9 +1,8 @@
 package dev.heddle.runner.result;
 
 import dev.heddle.harness.support.text.Quantity;
-import dev.heddle.report.junit.TestReport;
 import dev.heddle.report.text.TextLayout;
-import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,64 +17,37 @@ import java.util.stream.Stream;
  * @param lines the explanation and the next steps; if the case passed, the limits of what it checked
  * @param page the report page of a failure
  */
-public record CaseResult(Kind kind, String message, List<String> lines, Optional<Problem> problem,
+public record CaseResult(Status status, String message, List<String> lines, Optional<Problem> problem,
         Optional<Path> page) {
     private static final int MAX_LINES = 200;
     /** The number of lines shown from the start and from the end of long output. */
     private static final int HEAD = 60;
     private static final int TAIL = 20;
 
-    /** The outcomes of a case, each with its exit code and its status in a build. */
-    public enum Kind {
-        PASSED(ExitCode.OK, TestReport.Status.PASSED),
-        SKIPPED(ExitCode.OK, TestReport.Status.SKIPPED),
-        VIOLATED(ExitCode.VIOLATION, TestReport.Status.FAILED),
-        DIVERGED(ExitCode.DIVERGED, TestReport.Status.FAILED),
-        UNSUPPORTED(ExitCode.UNSUPPORTED, TestReport.Status.FAILED),
-        /** Nothing was violated, but an obligation was not met. */
-        INCONCLUSIVE(ExitCode.INCONCLUSIVE, TestReport.Status.FAILED),
-        INVALID(ExitCode.USAGE, TestReport.Status.ERROR),
-        INTERRUPTED(ExitCode.INTERRUPTED, TestReport.Status.ERROR);
-
-        private final int exit;
-        private final TestReport.Status status;
-
-        Kind(int exit, TestReport.Status status) {
-            this.exit = exit;
-            this.status = status;
-        }
-
-        public TestReport.Status status() {
-            return status;
-        }
+    public static CaseResult of(Status status, String message, List<String> lines) {
+        return new CaseResult(status, message, lines, Optional.empty(), Optional.empty());
     }
 
     public static CaseResult passed(List<String> notes) {
-        return new CaseResult(Kind.PASSED, "", notes, Optional.empty(), Optional.empty());
+        return of(Status.PASSED, "", notes);
     }
 
     public static CaseResult skipped(String reason, List<String> details) {
-        return new CaseResult(Kind.SKIPPED, reason, details, Optional.empty(), Optional.empty());
-    }
-
-    public static CaseResult interrupted(List<String> details) {
-        return new CaseResult(
-                Kind.INTERRUPTED, Verdict.INTERRUPTED.reason(), details, Optional.empty(), Optional.empty());
+        return of(Status.SKIPPED, reason, details);
     }
 
     /** @param lines what is missing, followed by what would supply it */
     public static CaseResult inconclusive(List<String> lines) {
-        return new CaseResult(Kind.INCONCLUSIVE, "inconclusive: " + lines.get(0), lines.stream().skip(1).toList(),
-                Optional.empty(), Optional.empty());
+        return of(Status.INCONCLUSIVE, "inconclusive: " + lines.get(0), lines.stream().skip(1).toList());
     }
 
     public static CaseResult invalid(Problem.Mistake mistake) {
-        return new CaseResult(Kind.INVALID, mistake.headline(), List.of(), Optional.of(mistake), Optional.empty());
+        return of(Status.INVALID, mistake.headline(), List.of()).causedBy(mistake);
     }
 
     /** Returns the verdict of a run that has only this case. */
     public Verdict verdict() {
-        return kind.exit == ExitCode.OK ? Verdict.PASS : new Verdict(kind.exit, message);
+        return status.failsBuild() ? new Verdict(status, message) : Verdict.PASS;
     }
 
     public Optional<Problem.Violated> violation() {
@@ -88,21 +60,21 @@ public record CaseResult(Kind kind, String message, List<String> lines, Optional
     }
 
     public CaseResult shownIn(Optional<Path> report) {
-        return new CaseResult(kind, message, lines, problem, report);
+        return new CaseResult(status, message, lines, problem, report);
     }
 
     public CaseResult causedBy(Problem cause) {
-        return new CaseResult(kind, message, lines, Optional.of(cause), page);
+        return new CaseResult(status, message, lines, Optional.of(cause), page);
     }
 
     /** Returns a failure in three parts: the problem, the explanation, and what to do. */
-    public static CaseResult failed(Kind kind, List<String> what, List<String> how, List<String> next) {
+    public static CaseResult failed(Status status, List<String> what, List<String> how, List<String> next) {
         List<String> details = new ArrayList<>(what.subList(1, what.size()));
         details.add("");
         details.addAll(folded(how));
         details.add("");
         details.addAll(next);
-        return new CaseResult(kind, what.get(0), details, Optional.empty(), Optional.empty());
+        return of(status, what.get(0), details);
     }
 
     /**
@@ -116,7 +88,7 @@ public record CaseResult(Kind kind, String message, List<String> lines, Optional
             next.add("a thread that hangs inside the JDK or a language runtime keeps running until the JVM exits");
         }
         next.addAll(replaying(replay));
-        return failed(Kind.UNSUPPORTED, List.of(uncontrolled.headline(), "  " + where), uncontrolled.details(), next)
+        return failed(Status.UNSUPPORTED, List.of(uncontrolled.headline(), "  " + where), uncontrolled.details(), next)
                 .causedBy(uncontrolled);
     }
 
@@ -137,14 +109,14 @@ public record CaseResult(Kind kind, String message, List<String> lines, Optional
 
     /** Returns this result with the given lines appended. */
     public CaseResult with(List<String> more) {
-        return new CaseResult(kind, message, Stream.concat(lines.stream(), more.stream()).toList(), problem, page);
+        return new CaseResult(status, message, Stream.concat(lines.stream(), more.stream()).toList(), problem, page);
     }
 
     /** Returns this failure with the given lines appended to its explanation. */
     public CaseResult noting(List<String> notes) {
         List<String> all = new ArrayList<>(lines);
         all.addAll(lines.lastIndexOf(""), notes);
-        return new CaseResult(kind, message, all, problem, page);
+        return new CaseResult(status, message, all, problem, page);
     }
 
     /** Returns the message and the details, wrapped for a build's log. */

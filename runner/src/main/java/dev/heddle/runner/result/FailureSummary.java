@@ -7,6 +7,7 @@ import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
      * so it is last.
      */
     public static final Comparator<FailureSummary> PRECEDENCE = Comparator.comparing(FailureSummary::exceedsLimit)
-            .thenComparingInt(failure -> ExitCode.rank(failure.exit()));
+            .thenComparingInt(failure -> ExitCode.rank(failure.status().exit()));
 
     /**
      * The execution as the search found it.
@@ -68,12 +69,12 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
         return violation().flatMap(Problem.Violated::defect);
     }
 
-    /** Returns the run's exit code if this is the primary failure. */
-    public int exit() {
+    /** Returns the search's status if this is the primary failure. */
+    public Status status() {
         if (problem instanceof Problem.Mistake) {
-            return ExitCode.USAGE;
+            return Status.INVALID;
         }
-        return problem instanceof Problem.Unsupported ? ExitCode.UNSUPPORTED : found.schedule.verification().exit();
+        return problem instanceof Problem.Unsupported ? Status.UNSUPPORTED : found.schedule.verification().ofFailure();
     }
 
     /** Returns false for the failure of a self-check and for a known defect, after which a search goes on. */
@@ -147,8 +148,8 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
         TestVerdict.Saved files = bestSchedule()
                 .map(file -> new TestVerdict.Saved(file, explained.page.orElse(null), explained.replay)).orElse(null);
         String signature = violation().map(Problem.Violated::signature).orElse("");
-        TestVerdict.Kind kind = exit() == ExitCode.UNSUPPORTED ? TestVerdict.Kind.UNSUPPORTED : TestVerdict.Kind.FAILED;
+        Status shown = status() == Status.UNSUPPORTED ? Status.UNSUPPORTED : Status.FAILED;
         return new TestVerdict(
-                scenario, signature, kind, TestVerdict.Executions.ofFailure(found.execution), message, details, files);
+                scenario, signature, shown, TestVerdict.Executions.ofFailure(found.execution), message, details, files);
     }
 }

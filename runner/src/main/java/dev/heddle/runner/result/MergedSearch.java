@@ -107,7 +107,7 @@ public final class MergedSearch {
         SearchSummary saved = new SearchPage(sum, ReachedCode.NONE, false).saveIn(files);
         String reason = sum.objections().stream().findFirst().orElse("");
         return new RunResult(
-                new Verdict(sum.exit(), reason), Shard.WHOLE, List.of(), Optional.of(saved), Optional.empty());
+                new Verdict(sum.status(), reason), Shard.WHOLE, List.of(), Optional.of(saved), Optional.empty());
     }
 
     /** Returns the earliest failure of each kind, as a single search would keep it. */

@@ -45,7 +45,7 @@ public record MergedTests(List<RunResult> results) {
         // Verdicts are duplicated if a directory was reused for several shards and copied after each one.
         Map<List<Object>, TestVerdict> distinct = new LinkedHashMap<>();
         suites().flatMap(suite -> suite.verdicts().stream())
-                .forEach(one -> distinct.putIfAbsent(List.of(one.name(), one.outcome(), one.executions()), one));
+                .forEach(one -> distinct.putIfAbsent(List.of(one.name(), one.status(), one.executions()), one));
         return distinct.values().stream().sorted(Comparator.comparing(TestVerdict::className)).toList();
     }
 

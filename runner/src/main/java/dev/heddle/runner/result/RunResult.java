@@ -1,8 +1,8 @@
 package dev.heddle.runner.result;
 
 import dev.heddle.runner.Shard;
-import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
@@ -27,8 +27,8 @@ public record RunResult(Verdict verdict, Shard shard, List<TestCase> cases, Opti
     }
 
     /** Returns the result of a run that ended before it could judge anything, for example on bad input. */
-    public static RunResult ofError(int exit, String message) {
-        return new RunResult(new Verdict(exit, message), Shard.WHOLE, List.of(), Optional.empty(), Optional.empty());
+    public static RunResult ofError(Status status, String message) {
+        return new RunResult(new Verdict(status, message), Shard.WHOLE, List.of(), Optional.empty(), Optional.empty());
     }
 
     /** Returns the result of a scenario or of saved schedules, which is that of the worst case. */
@@ -47,7 +47,7 @@ public record RunResult(Verdict verdict, Shard shard, List<TestCase> cases, Opti
     }
 
     public boolean isInterrupted() {
-        return verdict.exit() == ExitCode.INTERRUPTED;
+        return verdict.status() == Status.INTERRUPTED;
     }
 
     /** Returns true if all existing tests were skipped or filtered out, which is fine if another module has some. */

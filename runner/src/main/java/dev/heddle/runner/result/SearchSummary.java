@@ -9,6 +9,7 @@ import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.obligation.EvidenceLines;
 import dev.heddle.runner.obligation.SearchEvidence;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
@@ -86,7 +87,7 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         List<String> accepted =
                 tally().statistics().signatures().keySet().stream().filter(setup.accepted()::accepts).toList();
         if (!accepted.isEmpty()) {
-            verdicts.add(new TestVerdict(target, "", TestVerdict.Kind.KNOWN,
+            verdicts.add(new TestVerdict(target, "", Status.KNOWN,
                     new TestVerdict.Executions(0, 0, null, 0, Set.copyOf(accepted)),
                     "has " + Quantity.of(accepted.size(), "accepted failure"), accepted, null));
         }
@@ -111,9 +112,14 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
                 + "; set failOnWarnings to fail on " + them + ", or writeAccepted to accept " + them);
     }
 
+    /** Returns the status of the primary failure. Without a failure, the evidence decides. */
+    public Status status() {
+        return primary().map(FailureSummary::status).orElseGet(() -> Verdict.ofSearch(evidence).status());
+    }
+
     /** Returns the exit code of the run. */
     public int exit() {
-        return primary().map(FailureSummary::exit).orElseGet(() -> Verdict.ofSearch(evidence).exit());
+        return status().exit();
     }
 
     /** Returns a short summary of a search that found no failures, or only accepted ones. */

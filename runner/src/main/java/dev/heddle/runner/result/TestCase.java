@@ -31,7 +31,7 @@ public record TestCase(String name, Optional<Path> schedule, double seconds, Cas
 
     /** Returns this case as an entry of an XML or Markdown report. */
     public TestReport.Case inReport() {
-        return new TestReport.Case(name, seconds, result.kind().status(), result.message(),
+        return new TestReport.Case(name, seconds, result.status().inReport(), result.message(),
                 String.join("\n", result.details()));
     }
 

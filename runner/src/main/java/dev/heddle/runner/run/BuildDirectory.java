@@ -7,6 +7,7 @@ import dev.heddle.runner.result.SuiteSummary;
 import dev.heddle.runner.result.TestPolicy;
 import dev.heddle.runner.save.DirectoryLock;
 import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
 import dev.heddle.system.suite.TestProgress;
@@ -33,7 +34,7 @@ record BuildDirectory(Path path, int module, TestPolicy policy, Consumer<String>
     /** Marks classes as failed until they end, so that stale results are not mistaken for those of a killed run. */
     void begin(List<String> classNames) {
         replace(classNames, classNames.stream().map(name -> TestVerdict.notRun(name, TestProgress.FIXTURE,
-                TestVerdict.Kind.FAILED, "has no result, because its run did not finish")).toList());
+                Status.FAILED, "has no result, because its run did not finish")).toList());
     }
 
     /** Saves the verdicts of classes, and tells the user where the summary is. */

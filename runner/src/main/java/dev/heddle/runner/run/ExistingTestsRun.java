@@ -5,7 +5,6 @@ import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.report.junit.TestReport;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.ResultFile;
@@ -22,6 +21,7 @@ import dev.heddle.runner.suite.SuiteRun;
 import dev.heddle.runner.suite.TestClasses;
 import dev.heddle.runner.suite.TestDiscovery;
 import dev.heddle.runner.suite.TestFilter;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
 import dev.heddle.system.suite.TestProgress;
@@ -193,7 +193,7 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
             return List.of();
         }
         List<TestVerdict> verdicts = tests.stream()
-                .map(one -> TestVerdict.notRun(one.className(), one.test(), TestVerdict.Kind.UNSUPPORTED, one.reason()))
+                .map(one -> TestVerdict.notRun(one.className(), one.test(), Status.UNSUPPORTED, one.reason()))
                 .map(policy::apply).toList();
         verdicts.forEach(observer::known);
         return verdicts;
@@ -232,7 +232,7 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
             ResultFile.write(result, out);
         } catch (IOException e) {
             String message = "cannot write the results to " + out + ": " + FileErrors.words(e);
-            if (result.verdict().exit() != ExitCode.VIOLATION) {
+            if (result.verdict().status() != Status.FAILED) {
                 throw new UsageException(message, e);
             }
             // The run fails anyway, and its result must still report the test failures.

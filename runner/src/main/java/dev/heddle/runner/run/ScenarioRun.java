@@ -6,7 +6,6 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.pipeline.FuzzRun;
-import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.CaseResult;
@@ -23,6 +22,7 @@ import dev.heddle.runner.search.Joining;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.runner.verdict.Status;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,7 @@ final class ScenarioRun {
         deleteEarlierSummaries();
         if (isMergedLater()) {
             // If every shard of this scenario ended early without a result, merge would not know of the scenario.
-            save(RunResult.ofError(ExitCode.INCONCLUSIVE,
+            save(RunResult.ofError(Status.INCONCLUSIVE,
                     "shard " + values.shard() + " of " + header.target() + " did not finish"));
         }
 
@@ -113,8 +113,8 @@ final class ScenarioRun {
             return true;
         }
         // Only a search can tell whether the bug of a stale schedule is still there.
-        return regressions.stream().map(TestCase::result)
-                .allMatch(result -> result.verdict().passed() || result.kind() == CaseResult.Kind.INCONCLUSIVE);
+        return regressions.stream().map(one -> one.result().status())
+                .allMatch(status -> !status.failsBuild() || status == Status.INCONCLUSIVE);
     }
 
     private SearchSummary search() {

@@ -23,6 +23,7 @@ import dev.heddle.runner.result.CaseResult;
 import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
             return judgeDiverged(diverged.divergence(), observer);
         }
         CaseResult result = judged(strict, observer, "");
-        if (result.kind() == CaseResult.Kind.PASSED && !strict.otherServers().isEmpty()) {
+        if (result.status() == Status.PASSED && !strict.otherServers().isEmpty()) {
             return CaseResult.skipped("shows no violation, but may not have replayed exactly", strict.otherServers());
         }
         return result.with(strict.otherServers());
@@ -66,14 +67,14 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
         boolean wasKeptForBug = !saved.schedule().header().violation().isEmpty();
         boolean missesCall = At.pointOf(event(divergence.event())).isPresent();
         if (!wasKeptForBug && !missesCall) {
-            return CaseResult.failed(CaseResult.Kind.DIVERGED, List.of("no longer replays: " + where),
+            return CaseResult.failed(Status.DIVERGED, List.of("no longer replays: " + where),
                     List.of(expected, pending(divergence)),
                     List.of("if the new behavior is intended, record the schedule again or remove it: " + file()));
         }
         Replay.Result lenient = run(Replay.lenient(saved.schedule()));
         String how = " (" + where + "; " + Quantity.of(lenient.skipped(), "event was", "events were") + " skipped)";
         CaseResult result = judged(lenient, observer, how);
-        if (result.kind() != CaseResult.Kind.PASSED) {
+        if (result.status() != Status.PASSED) {
             return result.with(lenient.otherServers());
         }
         Optional<Event> lost = lostEvent(divergence, lenient);
@@ -164,7 +165,7 @@ record ScheduleJudge(ScheduleFile saved, ResolvedTarget target, RunContext conte
         String tab = file().getFileName().toString().replaceFirst("\\.schedule$", "");
         Path report = new Explainer(context, recordings, files).savePage(page.getFileName().toString(),
                 List.of(new Explainer.Shown(tab, result.executed(), file())), explanation, null);
-        return CaseResult.failed(CaseResult.Kind.VIOLATED, what, explanation.body(), CaseResult.replaying(command()))
+        return CaseResult.failed(Status.FAILED, what, explanation.body(), CaseResult.replaying(command()))
                 .causedBy(Problem.Violated.of(violation)).noting(result.caveats().ofFailure())
                 .shownIn(Optional.ofNullable(report));
     }

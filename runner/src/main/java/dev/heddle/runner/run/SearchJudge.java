@@ -4,7 +4,6 @@ import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.RegressionFile;
 import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.harness.support.text.Quantity;
-import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.result.CaseResult;
 import dev.heddle.runner.result.FailureSummary;
 import dev.heddle.runner.result.MinimizerSummary;
@@ -12,6 +11,8 @@ import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.result.SavedSchedule;
 import dev.heddle.runner.result.SearchSummary;
 import dev.heddle.runner.schedule.ScenarioName;
+import dev.heddle.runner.verdict.Status;
+import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,10 +35,10 @@ record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObse
 
     /** Evaluates a search that has run to its end. */
     CaseResult judge() {
-        if (result.exit() == ExitCode.USAGE) {
+        if (result.status() == Status.INVALID) {
             return CaseResult.invalid(result.mistakes().get(0));
         }
-        if (result.exit() == ExitCode.INCONCLUSIVE) {
+        if (result.status() == Status.INCONCLUSIVE) {
             return CaseResult.inconclusive(result.whyInconclusive());
         }
         if (result.failures().isEmpty()) {
@@ -63,7 +64,7 @@ record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObse
             details.add(soFar.message());
             details.addAll(soFar.details());
         }
-        return CaseResult.interrupted(details);
+        return CaseResult.of(Status.INTERRUPTED, Verdict.INTERRUPTED.reason(), details);
     }
 
     private CaseResult success() {
@@ -86,13 +87,12 @@ record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObse
         violation.advice().lines().forEach(advice -> what.add("  " + advice));
         SavedSchedule found = failing.found().schedule();
         if (found.file().isEmpty()) {
-            return CaseResult.failed(CaseResult.Kind.VIOLATED, what, failing.explained().steps(),
+            return CaseResult.failed(failing.status(), what, failing.explained().steps(),
                     List.of("the schedule could not be saved; it was printed to standard error instead"));
         }
         if (!failing.replayable()) {
             String output = found.verification().output();
-            return CaseResult.failed(
-                    failing.exit() == ExitCode.DIVERGED ? CaseResult.Kind.DIVERGED : CaseResult.Kind.UNSUPPORTED, what,
+            return CaseResult.failed(failing.status(), what,
                     output.isEmpty() ? NOT_DETERMINISTIC : List.of("This failure could not be replayed: " + output),
                     List.of("schedule: " + found.file().get()));
         }
@@ -102,7 +102,7 @@ record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObse
             nextSteps.forEach(observer::kept);
         }
         nextSteps.addAll(CaseResult.replaying(failing.explained().replay()));
-        return CaseResult.failed(CaseResult.Kind.VIOLATED, what, failing.explained().steps(), nextSteps);
+        return CaseResult.failed(failing.status(), what, failing.explained().steps(), nextSteps);
     }
 
     private ScenarioName scenario() {

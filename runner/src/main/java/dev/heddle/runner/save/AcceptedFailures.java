@@ -7,6 +7,7 @@ import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -133,9 +134,9 @@ public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, bool
         SortedMap<String, Entry> updated = read(file, false).entries;
         try {
             for (TestVerdict verdict : verdicts) {
-                if (verdict.outcome() == TestVerdict.Kind.FIXED) {
+                if (verdict.status() == Status.FIXED) {
                     updated.remove(key(verdict.name()));
-                } else if (verdict.outcome() == TestVerdict.Kind.KNOWN) {
+                } else if (verdict.status() == Status.KNOWN) {
                     Path schedule = verdict.files() == null ? null : verdict.files().schedule();
                     Entry entry = updated.getOrDefault(key(verdict.name()), Entry.EMPTY)
                             .with(verdict.executions().signatures());

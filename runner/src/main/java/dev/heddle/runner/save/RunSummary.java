@@ -4,12 +4,11 @@ import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.junit.Markdown;
 import dev.heddle.report.junit.TestReport;
-import dev.heddle.report.junit.TestReport.Status;
 import dev.heddle.report.page.Section;
 import dev.heddle.report.page.SummaryPage;
 import dev.heddle.runner.Shard;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
-import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.TestVerdict.Warning;
 import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
@@ -40,12 +39,12 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     private static final int MAX_EXPLAINED = 20;
 
     private static final Comparator<Row> WORST_FIRST = Comparator.comparing((Row row) -> !row.verdict.failsBuild())
-            .thenComparing(Row::warning).thenComparing(row -> row.verdict.outcome());
+            .thenComparing(Row::warning).thenComparing(row -> row.verdict.status());
 
     /** A test's verdict, or one of its warnings in the form of a failure. */
     private record Row(TestVerdict verdict, boolean warning) {
         String label() {
-            return warning ? Warning.LABEL : verdict.outcome().id();
+            return warning ? Warning.LABEL : verdict.status().id();
         }
 
         double failureRate() {
@@ -60,8 +59,8 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
 
     /** Returns a line such as {@code 214 tests, 100 schedules each: 1 flaky, 213 passed}. */
     public String summary() {
-        String counts = Stream.of(Kind.values()).filter(kind -> count(kind) > 0)
-                .map(kind -> Quantity.of(count(kind)) + " " + kind.id()).collect(Collectors.joining(", "));
+        String counts = Stream.of(Status.values()).filter(status -> count(status) > 0)
+                .map(status -> Quantity.of(count(status)) + " " + status.id()).collect(Collectors.joining(", "));
         int warnings = verdicts.stream().mapToInt(verdict -> verdict.remainingWarnings().size()).sum();
         return Quantity.of(verdicts.size(), "test") + orders() + (counts.isEmpty() ? "" : ": " + counts)
                 + (warnings == 0 ? "" : "; " + Quantity.of(warnings, Warning.LABEL));
@@ -69,8 +68,8 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
 
     private String orders() {
         List<Integer> counts = verdicts.stream()
-                .filter(verdict -> verdict.outcome() != Kind.SKIPPED
-                        && verdict.outcome().ignoringAcceptance() != Kind.UNSUPPORTED)
+                .filter(verdict -> verdict.status() != Status.SKIPPED
+                        && verdict.status().ignoringAcceptance() != Status.UNSUPPORTED)
                 .map(verdict -> verdict.executions().count()).filter(count -> count > 0).sorted().toList();
         if (counts.isEmpty()) {
             return "";
@@ -110,7 +109,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
         List<Row> told = rows().filter(row -> !row.verdict.news().isEmpty()).sorted(WORST_FIRST).toList();
         for (Row row : told.subList(0, Math.min(told.size(), MAX_EXPLAINED))) {
             TestVerdict verdict = row.verdict;
-            String details = verdict.outcome() == Kind.KNOWN ? "" : String.join("\n", verdict.detailsAndReplay());
+            String details = verdict.status() == Status.KNOWN ? "" : String.join("\n", verdict.detailsAndReplay());
             text.append("\n**").append(row.label()).append("**: ").append(Markdown.code(verdict.name()))
                     .append(" ").append(Markdown.inline(verdict.message())).append("\n")
                     .append(details.isEmpty() ? "" : "\n" + Markdown.block(details));
@@ -124,8 +123,8 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
         return OutputFiles.write(Files.createDirectories(out).resolve(MARKDOWN), text.toString());
     }
 
-    private long count(Kind outcome) {
-        return verdicts.stream().filter(verdict -> verdict.outcome() == outcome).count();
+    private long count(Status status) {
+        return verdicts.stream().filter(verdict -> verdict.status() == status).count();
     }
 
     /** Writes the summary page for existing tests, and returns its file. */
@@ -170,9 +169,8 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     }
 
     private static TestReport.Case testCase(TestVerdict verdict) {
-        Status status = verdict.hasPassed() && !verdict.warnings().isEmpty()
-                ? Status.WARNING
-                : Status.valueOf(verdict.outcome().status().name());
+        boolean warns = verdict.hasPassed() && !verdict.warnings().isEmpty();
+        TestReport.Status status = warns ? TestReport.Status.WARNING : verdict.status().inReport();
         return new TestReport.Case(verdict.test(), verdict.executions().seconds(), status, verdict.headline(),
                 Stream.concat(verdict.explanation().stream(), verdict.warningLines().stream())
                         .collect(Collectors.joining("\n")));

@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
@@ -128,7 +129,7 @@ final class ClassRun {
         List<String> details = unloadable ? List.of() : Stream.concat(
                 Stream.of("this is a bug in Heddle; please report it with the following output:"),
                 new UncontrolledBehavior("", "", cause).stack().stream()).toList();
-        return new TestVerdict(selection.className(), TestProgress.FIXTURE, TestVerdict.Kind.FAILED,
+        return new TestVerdict(selection.className(), TestProgress.FIXTURE, Status.FAILED,
                 TestVerdict.Executions.NONE,
                 "cannot be run: " + (cause instanceof UsageException ? cause.getMessage() : cause), details, null);
     }

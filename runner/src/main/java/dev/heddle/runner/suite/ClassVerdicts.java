@@ -10,8 +10,8 @@ import dev.heddle.report.explanation.ShortForms;
 import dev.heddle.runner.obligation.ObligationType;
 import dev.heddle.runner.pipeline.Pipeline;
 import dev.heddle.runner.save.AcceptedFailures;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
-import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.TestVerdict.Reason;
 import dev.heddle.runner.verdict.TestVerdict.Warning;
 import dev.heddle.system.suite.TestCheck;
@@ -81,7 +81,7 @@ final class ClassVerdicts {
             TestVerdict own = verdict(test, tally);
             boolean hasOwnReason = tally.skipped || !own.message().isEmpty();
             if (isFixtureSound && !ofFixture.skipped && tally.isEmpty()) {
-                verdicts.add(of(test, Kind.FAILED, tally, "reported no result, although it was not skipped",
+                verdicts.add(of(test, Status.FAILED, tally, "reported no result, although it was not skipped",
                         List.of("fix: look for an earlier test that aborts the run, or run this test on its own")));
             } else if (isFixtureSound || hasOwnReason) {
                 verdicts.add(own);
@@ -154,10 +154,10 @@ final class ClassVerdicts {
     }
 
     private static TestVerdict afterFixture(TestVerdict fixture, TestVerdict own) {
-        if (fixture.outcome() == Kind.UNSUPPORTED) {
-            return own.with(Kind.UNSUPPORTED, Reason.FIXTURE_UNSUPPORTED);
+        if (fixture.status() == Status.UNSUPPORTED) {
+            return own.with(Status.UNSUPPORTED, Reason.FIXTURE_UNSUPPORTED);
         }
-        return own.outcome() == Kind.SKIPPED ? own.with(Kind.SKIPPED, Reason.FIXTURE_FAILED) : own;
+        return own.status() == Status.SKIPPED ? own.with(Status.SKIPPED, Reason.FIXTURE_FAILED) : own;
     }
 
     private TestVerdict verdict(String test, TestTally tally) {
@@ -169,30 +169,30 @@ final class ClassVerdicts {
             }
         }
         if (tally.rejection != null) {
-            return of(test, Kind.UNSUPPORTED, tally, "cannot be controlled: " + inWordsOfTest(tally.rejection),
+            return of(test, Status.UNSUPPORTED, tally, "cannot be controlled: " + inWordsOfTest(tally.rejection),
                     List.of("fix: " + tally.rejection.remedy()));
         }
         if (tally.whyOneSchedule.isPresent()
                 && !files.options().plan().waivers().cover(ObligationType.INTERLEAVED, name(test))) {
-            return of(test, Kind.INCONCLUSIVE, tally, "is concurrent, but ran only in the default schedule",
+            return of(test, Status.INCONCLUSIVE, tally, "is concurrent, but ran only in the default schedule",
                     List.of(tally.whyOneSchedule.get() + ", or waive "
                             + ObligationType.INTERLEAVED.nameFor(name(test))));
         }
         if (tally.passing != null && !tally.otherVersions.isEmpty()) {
-            return of(test, Kind.PASSED, tally, "", List.copyOf(tally.otherVersions));
+            return of(test, Status.PASSED, tally, "", List.copyOf(tally.otherVersions));
         }
         AcceptedFailures known = files.options().known();
         if (tally.passing != null && known.hasSchedule(name(test)) && !stopped.getAsBoolean()) {
-            return of(test, Kind.FIXED, tally, "now passes in its saved schedule; remove it from " + known.file(),
+            return of(test, Status.FIXED, tally, "now passes in its saved schedule; remove it from " + known.file(),
                     List.of());
         }
         if (tally.executions == 0 && tally.passing != null && tally.passing.unreached() != null) {
-            return of(test, Kind.INCONCLUSIVE, tally, "has a stale schedule",
+            return of(test, Status.INCONCLUSIVE, tally, "has a stale schedule",
                     List.of("the schedule no longer matches: the code did not reach "
                             + tally.passing.unreached().location() + " as recorded; search again to confirm a fix"));
         }
         UncontrolledBehavior denial = tally.passing == null ? null : tally.passing.progress().denial(test);
-        return of(test, tally.passing == null ? Kind.SKIPPED : Kind.PASSED, tally, "",
+        return of(test, tally.passing == null ? Status.SKIPPED : Status.PASSED, tally, "",
                 denial == null ? List.of() : List.of("blocked: " + inWordsOfTest(denial)));
     }
 
@@ -212,7 +212,7 @@ final class ClassVerdicts {
         repeatable = false;
         List<String> details = new ArrayList<>(tally.failing.failures().get(test).linesWithStack());
         details.add("fix: look for state that outlives an execution, such as a static field in Akka, Scala or Mockito");
-        return of(test, files.options().accepts(tally) ? Kind.KNOWN : Kind.FLAKY, tally,
+        return of(test, files.options().accepts(tally) ? Status.KNOWN : Status.FLAKY, tally,
                 "failed once, but not when the same schedule was replayed", details);
     }
 
@@ -230,11 +230,11 @@ final class ClassVerdicts {
         } else if (alwaysFails && overLimit.containsKey(test) && !test.equals(TestProgress.FIXTURE)) {
             // Only a run without Heddle could tell a livelock from a test that needs more time.
             details.set(0, failure.neutralLine());
-            return of(test, Kind.UNSUPPORTED, tally, "exceeds a Heddle limit, and cannot run without Heddle",
+            return of(test, Status.UNSUPPORTED, tally, "exceeds a Heddle limit, and cannot run without Heddle",
                     details);
         }
         String cause = passes ? example.explanation().passCondition().orElse(details.get(0)) : details.get(0);
-        return new TestVerdict(selection.className(), test, kindOfFailure(tally, passes), executions(tally),
+        return new TestVerdict(selection.className(), test, statusOfFailure(tally, passes), executions(tally),
                 new Reason(frequency(tally, passes), details, cause), example.saved());
     }
 
@@ -269,13 +269,13 @@ final class ClassVerdicts {
     }
 
     /** @param passes true if the test passes in some schedule, even one that was tried only to explain the failure */
-    private Kind kindOfFailure(TestTally tally, boolean passes) {
+    private Status statusOfFailure(TestTally tally, boolean passes) {
         if (passes && files.options().accepts(tally)) {
-            return Kind.KNOWN;
+            return Status.KNOWN;
         }
         boolean wasSearched = tally.executions > 0;
         boolean isFlaky = wasSearched ? tally.failures < tally.executions : passes;
-        return isFlaky ? Kind.FLAKY : Kind.FAILED;
+        return isFlaky ? Status.FLAKY : Status.FAILED;
     }
 
     private static String frequency(TestTally tally, boolean passes) {
@@ -293,8 +293,8 @@ final class ClassVerdicts {
         return tally.executions == 1 ? "the default schedule" : "all " + Quantity.of(tally.executions, "schedule");
     }
 
-    private TestVerdict of(String test, Kind outcome, TestTally tally, String message, List<String> details) {
-        return new TestVerdict(selection.className(), test, outcome, executions(tally), message, details, null);
+    private TestVerdict of(String test, Status status, TestTally tally, String message, List<String> details) {
+        return new TestVerdict(selection.className(), test, status, executions(tally), message, details, null);
     }
 
     private TestVerdict.Executions executions(TestTally tally) {

@@ -2,12 +2,12 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
-import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.TestVerdict.Reason;
 import dev.heddle.system.container.DockerPresence;
 import dev.heddle.system.suite.TestProgress;
-import dev.heddle.system.suite.TestResult.Status;
+import dev.heddle.system.suite.TestResult;
 import dev.heddle.system.suite.TestSelection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,16 +45,16 @@ final class DockerSkips {
         List<TestVerdict> revised = new ArrayList<>();
         for (TestVerdict verdict : verdicts) {
             UncontrolledBehavior cause = blocked.getOrDefault(verdict.test(), blocked.get(TestProgress.FIXTURE));
-            if (verdict.outcome() == Kind.UNSUPPORTED && cause != null && isSkipped(verdict.test(), withoutDocker)) {
+            if (verdict.status() == Status.UNSUPPORTED && cause != null && isSkipped(verdict.test(), withoutDocker)) {
                 Reason reason = new Reason(MESSAGE, List.of(ClassVerdicts.inWordsOfTest(cause)));
-                revised.add(verdict.with(Kind.NEEDS_DOCKER, reason));
+                revised.add(verdict.with(Status.NEEDS_DOCKER, reason));
             } else {
                 revised.add(verdict);
             }
         }
         // The fixture is counted only if the framework has not named any test.
         if (revised.size() > 1) {
-            revised.removeIf(one -> one.outcome() == Kind.NEEDS_DOCKER && one.test().equals(TestProgress.FIXTURE));
+            revised.removeIf(one -> one.status() == Status.NEEDS_DOCKER && one.test().equals(TestProgress.FIXTURE));
         }
         return revised;
     }
@@ -71,9 +71,10 @@ final class DockerSkips {
      * counts as skipped if all tests do.
      */
     private static boolean isSkipped(String test, TestProgress progress) {
-        List<Status> statuses = progress.results().keySet().stream().filter(other -> concerns(other, test))
+        List<TestResult.Status> statuses = progress.results().keySet().stream().filter(other -> concerns(other, test))
                 .map(other -> progress.result(other).status()).toList();
-        return progress.isComplete() && !statuses.isEmpty() && statuses.stream().allMatch(Status.SKIPPED::equals);
+        return progress.isComplete() && !statuses.isEmpty()
+                && statuses.stream().allMatch(TestResult.Status.SKIPPED::equals);
     }
 
     private static boolean concerns(String reported, String test) {

@@ -1,11 +1,11 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.search.watchdog.Watchdog;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
-import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.TestVerdict.Reason;
 import dev.heddle.system.suite.TestProgress;
-import dev.heddle.system.suite.TestResult.Status;
+import dev.heddle.system.suite.TestResult;
 import dev.heddle.system.suite.TestSelection;
 import java.time.Duration;
 import java.util.Collections;
@@ -59,13 +59,13 @@ final class NormalResults {
     private TestVerdict compared(
             TestVerdict verdict, Map<String, NormalRun.Result> results, ClassVerdicts.Result run, Duration limit) {
         NormalRun.Result normal = worst(results, verdict.test());
-        if (normal == null || normal.status() == Status.SKIPPED) {
+        if (normal == null || normal.status() == TestResult.Status.SKIPPED) {
             return notingWhy(verdict, "It could not be compared with a run without Heddle.", results);
         }
         if (normal.timedOut()) {
             return noting(verdict, "It does not finish within " + limit.toSeconds() + " s without Heddle either.");
         }
-        if (normal.status() == Status.FAILED) {
+        if (normal.status() == TestResult.Status.FAILED) {
             return noting(verdict, "It does not pass without Heddle either.");
         }
         if (!run.overLimit().containsKey(verdict.test())) {
@@ -96,7 +96,7 @@ final class NormalResults {
         List<TestVerdict> verdicts = run.verdicts();
         Optional<TestVerdict> firstTest =
                 verdicts.stream().filter(verdict -> !isFixture(verdict) && !isUnsupported(verdict)).findFirst();
-        if (verdicts.get(0).outcome() != Kind.FAILED || firstTest.isEmpty()) {
+        if (verdicts.get(0).status() != Status.FAILED || firstTest.isEmpty()) {
             return verdicts;
         }
         Map<String, NormalRun.Result> results = runAlone(firstTest.get(), limit);
@@ -119,7 +119,7 @@ final class NormalResults {
      */
     private static TestVerdict rejected(TestVerdict verdict, ClassVerdicts.Result run) {
         Stream<String> limit = Stream.ofNullable(run.overLimit().get(verdict.test()));
-        return verdict.with(Kind.UNSUPPORTED, new Reason("exceeds a Heddle limit, but passes without Heddle",
+        return verdict.with(Status.UNSUPPORTED, new Reason("exceeds a Heddle limit, but passes without Heddle",
                 Stream.concat(limit, verdict.details().stream().skip(1)).toList()));
     }
 
@@ -131,7 +131,7 @@ final class NormalResults {
     private static TestVerdict notingWhy(TestVerdict verdict, String line, Map<String, NormalRun.Result> results) {
         List<String> why =
                 results.containsKey(NormalRun.NOT_RUN) ? results.get(NormalRun.NOT_RUN).failure() : List.of();
-        return verdict.with(verdict.outcome(),
+        return verdict.with(verdict.status(),
                 verdict.reason().adding(Stream.concat(Stream.of(line), why.stream()).toList()));
     }
 
@@ -153,12 +153,12 @@ final class NormalResults {
     }
 
     private static boolean isUnsupported(TestVerdict verdict) {
-        return verdict.outcome() == Kind.UNSUPPORTED;
+        return verdict.status() == Status.UNSUPPORTED;
     }
 
     private static boolean isAccepted(TestVerdict verdict) {
         // The real machine may have Docker, and no other run would cover the test.
-        return verdict.outcome() == Kind.ACCEPTED || verdict.outcome() == Kind.NEEDS_DOCKER;
+        return verdict.status() == Status.ACCEPTED || verdict.status() == Status.NEEDS_DOCKER;
     }
 
     private static boolean isFixture(TestVerdict verdict) {
@@ -171,19 +171,19 @@ final class NormalResults {
             return notingWhy(rejected, "It could not be run without Heddle.", results);
         }
         if (normal == null) {
-            return withNormalOutcome(rejected, Kind.FAILED,
+            return withNormalStatus(rejected, Status.FAILED,
                     List.of("the JVM running without Heddle exited before this test reported a result"));
         }
-        Kind outcome = switch (normal.status()) {
-            case FAILED -> Kind.FAILED;
-            case PASSED -> Kind.PASSED;
-            default -> Kind.SKIPPED;
+        Status status = switch (normal.status()) {
+            case FAILED -> Status.FAILED;
+            case PASSED -> Status.PASSED;
+            default -> Status.SKIPPED;
         };
-        return withNormalOutcome(rejected, outcome, normal.failure());
+        return withNormalStatus(rejected, status, normal.failure());
     }
 
-    private static TestVerdict withNormalOutcome(TestVerdict rejected, Kind outcome, List<String> details) {
-        return new TestVerdict(rejected.className(), rejected.test(), outcome, rejected.executions(),
+    private static TestVerdict withNormalStatus(TestVerdict rejected, Status status, List<String> details) {
+        return new TestVerdict(rejected.className(), rejected.test(), status, rejected.executions(),
                 "without Heddle; in Heddle it " + rejected.message(), details, null);
     }
 

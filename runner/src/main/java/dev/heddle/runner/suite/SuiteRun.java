@@ -220,7 +220,7 @@ public final class SuiteRun {
         }
 
         private void reportOnce(TestVerdict verdict) {
-            if (reported.add(verdict.outcome() + verdict.name())) {
+            if (reported.add(verdict.status() + verdict.name())) {
                 receiver.known(verdict);
             }
         }

@@ -24,11 +24,11 @@ public final class SharedCauses {
     }
 
     private static List<Object> causeOf(TestVerdict verdict) {
-        return switch (verdict.outcome()) {
-            case INCONCLUSIVE -> List.of(verdict.outcome(), verdict.message());
+        return switch (verdict.status()) {
+            case INCONCLUSIVE -> List.of(verdict.status(), verdict.message());
             // Two races may end in the same assertion, and each has its own schedule.
-            case FLAKY, KNOWN, FIXED -> List.of(verdict.outcome(), verdict.name());
-            default -> List.of(verdict.outcome(), verdict.message(), verdict.reason().cause(),
+            case FLAKY, KNOWN, FIXED -> List.of(verdict.status(), verdict.name());
+            default -> List.of(verdict.status(), verdict.message(), verdict.reason().cause(),
                     verdict.executions().signatures());
         };
     }
@@ -40,7 +40,7 @@ public final class SharedCauses {
 
     private static String line(List<TestVerdict> alike) {
         List<String> names = alike.stream().map(TestVerdict::name).toList();
-        return alike.get(0).outcome().id() + ": " + Quantity.of(alike.size(), "test") + " have the cause that is shown"
+        return alike.get(0).status().id() + ": " + Quantity.of(alike.size(), "test") + " have the cause that is shown"
                 + " above for the first of them: " + Excerpt.ofList(names, NAMED_TESTS);
     }
 }

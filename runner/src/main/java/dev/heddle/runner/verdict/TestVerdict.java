@@ -5,7 +5,6 @@ import dev.heddle.report.text.TextLayout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -19,16 +18,17 @@ import java.util.stream.Stream;
  * @param files the saved failure, or null
  */
 public record TestVerdict(
-        String className, String test, Kind outcome, Executions executions, Reason reason, Saved files,
+        String className, String test, Status status, Executions executions, Reason reason, Saved files,
         List<Warning> warnings) {
     public TestVerdict {
-        Stream.of(className, test, outcome, executions, reason).forEach(Objects::requireNonNull);
+        Stream.of(className, test, status, executions, reason).forEach(Objects::requireNonNull);
         warnings = List.copyOf(warnings);
     }
 
     /** Creates a verdict without warnings. */
-    public TestVerdict(String className, String test, Kind outcome, Executions executions, Reason reason, Saved files) {
-        this(className, test, outcome, executions, reason, files, List.of());
+    public TestVerdict(String className, String test, Status status, Executions executions, Reason reason,
+            Saved files) {
+        this(className, test, status, executions, reason, files, List.of());
     }
 
     /**
@@ -37,17 +37,17 @@ public record TestVerdict(
      * @param type a stable value such as {@code thread-died}
      */
     public record Warning(String type, Executions executions, Reason reason, Saved files) {
-        /** The label that reports show in place of an outcome. */
+        /** The label that reports show in place of a status. */
         public static final String LABEL = "warning";
     }
 
     /**
-     * The reason for an outcome.
+     * The reason for a status.
      *
      * @param message one line describing a test that did not pass, otherwise an empty string
      * @param details further lines, such as the explanation of a failure
      * @param cause the most informative detail line, or an empty string
-     * @param followsFixture true if the outcome is merely inherited from the class's fixture
+     * @param followsFixture true if the status is merely inherited from the class's fixture
      */
     public record Reason(String message, List<String> details, String cause, boolean followsFixture) {
         public static final Reason FIXTURE_FAILED =
@@ -72,66 +72,6 @@ public record TestVerdict(
         public Reason adding(List<String> lines) {
             List<String> all = Stream.concat(details.stream(), lines.stream()).toList();
             return new Reason(message, all, details.isEmpty() ? lines.get(0) : cause, followsFixture);
-        }
-    }
-
-    /** The outcomes, worst first. */
-    public enum Kind {
-        /** The test failed under every schedule tried, or could not be run. */
-        FAILED,
-        /** The test failed under some schedules. */
-        FLAKY,
-        /** The test needs something that Heddle cannot simulate. */
-        UNSUPPORTED,
-        /** The test did not fail, but its schedules are no evidence that it is sound. */
-        INCONCLUSIVE,
-        /** The test needs something that Heddle cannot simulate, and the user accepts that. */
-        ACCEPTED,
-        /** The test failed, but all its failures are accepted. */
-        KNOWN,
-        /** The test passed, although it is listed as an accepted failure, with a schedule in which it used to fail. */
-        FIXED,
-        PASSED,
-        /** The test needs an image that Heddle lacks, and skips itself if there is no Docker. */
-        NEEDS_DOCKER,
-        SKIPPED;
-
-        /** Returns the name used in reports. */
-        public String id() {
-            return switch (this) {
-                case KNOWN -> "known to fail";
-                case ACCEPTED -> "accepted as unsupported";
-                case NEEDS_DOCKER -> "skipped without Docker";
-                default -> name().toLowerCase(Locale.ROOT);
-            };
-        }
-
-        /** Returns the stable value used in the JSON output of {@code heddle test}. */
-        public String jsonValue() {
-            return switch (ignoringAcceptance()) {
-                case UNSUPPORTED -> "rejected";
-                case NEEDS_DOCKER -> SKIPPED.id();
-                default -> ignoringAcceptance().id();
-            };
-        }
-
-        /** Returns the result that a build tool shows. */
-        public TestStatus status() {
-            return switch (this) {
-                case FAILED, FLAKY, UNSUPPORTED, INCONCLUSIVE -> TestStatus.FAILED;
-                case ACCEPTED, KNOWN, NEEDS_DOCKER, SKIPPED -> TestStatus.SKIPPED;
-                case FIXED, PASSED -> TestStatus.PASSED;
-            };
-        }
-
-        /** Returns the outcome that the test would have if the user had accepted nothing. */
-        public Kind ignoringAcceptance() {
-            return switch (this) {
-                case KNOWN -> FLAKY;
-                case ACCEPTED -> UNSUPPORTED;
-                case FIXED -> PASSED;
-                default -> this;
-            };
         }
     }
 
@@ -169,9 +109,9 @@ public record TestVerdict(
      */
     public record Saved(Path schedule, Path page, String replay) {}
 
-    public TestVerdict(String className, String test, Kind outcome, Executions executions, String message,
+    public TestVerdict(String className, String test, Status status, Executions executions, String message,
             List<String> details, Saved files) {
-        this(className, test, outcome, executions, new Reason(message, details), files);
+        this(className, test, status, executions, new Reason(message, details), files);
     }
 
     public String message() {
@@ -183,17 +123,17 @@ public record TestVerdict(
     }
 
     /** Returns the verdict for a test that has not run, with the words that follow its name. */
-    public static TestVerdict notRun(String className, String test, Kind outcome, String reason) {
-        return new TestVerdict(className, test, outcome, Executions.NONE, reason, List.of(), null);
+    public static TestVerdict notRun(String className, String test, Status status, String reason) {
+        return new TestVerdict(className, test, status, Executions.NONE, reason, List.of(), null);
     }
 
     /** Returns this verdict, adjusted for whether the user accepts unsupported tests. */
     public TestVerdict accepting(boolean unsupported) {
-        return unsupported && outcome == Kind.UNSUPPORTED ? with(Kind.ACCEPTED, reason) : this;
+        return unsupported && status == Status.UNSUPPORTED ? with(Status.ACCEPTED, reason) : this;
     }
 
     public TestVerdict withWarnings(List<Warning> others) {
-        return new TestVerdict(className, test, outcome, executions, reason, files, others);
+        return new TestVerdict(className, test, status, executions, reason, files, others);
     }
 
     /** Returns this verdict or, if warnings are treated as errors, a failure based on its first warning. */
@@ -203,8 +143,8 @@ public record TestVerdict(
 
     /** Returns the verdict that this test would have if a warning were its failure. */
     public TestVerdict asFailure(Warning warning) {
-        Kind kind = warning.executions.failed == warning.executions.count ? Kind.FAILED : Kind.FLAKY;
-        return new TestVerdict(className, test, kind, warning.executions, warning.reason, warning.files);
+        Status asFailure = warning.executions.failed == warning.executions.count ? Status.FAILED : Status.FLAKY;
+        return new TestVerdict(className, test, asFailure, warning.executions, warning.reason, warning.files);
     }
 
     /** Returns the warnings {@linkplain #asFailure as failures}, except for one that is already the test's failure. */
@@ -221,7 +161,7 @@ public record TestVerdict(
 
     /** Returns true if the test fails the build. */
     public boolean failsBuild() {
-        return outcome.status() == TestStatus.FAILED;
+        return status.failsBuild();
     }
 
     /** Returns {@code CLASS#TEST}. */
@@ -231,12 +171,12 @@ public record TestVerdict(
 
     /** Returns true if the test is flaky or has failed. */
     public boolean isFailure() {
-        return outcome == Kind.FAILED || outcome == Kind.FLAKY;
+        return status == Status.FAILED || status == Status.FLAKY;
     }
 
     /** Returns true if the test passed under every schedule. */
     public boolean hasPassed() {
-        return outcome.ignoringAcceptance() == Kind.PASSED;
+        return status.ignoringAcceptance() == Status.PASSED;
     }
 
     /** Returns the lines to show in the terminal: none for a test that simply passed, one for an accepted failure. */
@@ -248,12 +188,12 @@ public record TestVerdict(
             // The fixture's own verdict has said it all.
             return List.of();
         }
-        return outcome == Kind.KNOWN ? List.of(headline()) : lines();
+        return status == Status.KNOWN ? List.of(headline()) : lines();
     }
 
     /** Returns the verdict in one line. */
     public String headline() {
-        return InertText.of(outcome.id() + ": " + name() + (message().isEmpty() ? "" : " " + message()));
+        return InertText.of(status.id() + ": " + name() + (message().isEmpty() ? "" : " " + message()));
     }
 
     /** Returns the details, followed by the command that replays the failure. */
@@ -289,8 +229,8 @@ public record TestVerdict(
         return layout;
     }
 
-    /** Returns a copy of this verdict with a different outcome and reason. */
-    public TestVerdict with(Kind otherOutcome, Reason otherReason) {
-        return new TestVerdict(className, test, otherOutcome, executions, otherReason, files, warnings);
+    /** Returns a copy of this verdict with a different status and reason. */
+    public TestVerdict with(Status otherStatus, Reason otherReason) {
+        return new TestVerdict(className, test, otherStatus, executions, otherReason, files, warnings);
     }
 }

@@ -11,23 +11,24 @@ import dev.heddle.runner.process.ExitCode;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
  * The decision about a run. The absence of failures is not enough for a pass: the run must also meet its obligations.
  * Every entry point gets its exit code, or the result of its build, from here.
  *
- * @param exit an {@link ExitCode}
  * @param reason one sentence that says why the run did not pass and what to do; empty for a pass, and for a failure
  *     that is reported separately
  */
-public record Verdict(int exit, String reason) {
-    public static final Verdict PASS = new Verdict(ExitCode.OK, "");
-    public static final Verdict INTERRUPTED = new Verdict(ExitCode.INTERRUPTED, "the run was interrupted");
+public record Verdict(Status status, String reason) {
+    public static final Verdict PASS = new Verdict(Status.PASSED, "");
+    public static final Verdict INTERRUPTED = new Verdict(Status.INTERRUPTED, "the run was interrupted");
     public static final Verdict NO_TEST_CHECKED = inconclusive("no test was checked: none were found, or all were"
             + " skipped or unsupported; select or enable a test that Heddle can run");
 
     public Verdict {
+        Objects.requireNonNull(status, "status");
         // Build tools log the reason as it is, and it may quote any input.
         reason = InertText.of(reason);
     }
@@ -81,16 +82,16 @@ public record Verdict(int exit, String reason) {
      * @param setting the option or property that accepts unsupported tests
      */
     public static Verdict ofTests(List<TestVerdict> tests, boolean shard, String setting) {
-        long unsupported = tests.stream().filter(test -> test.outcome() == TestVerdict.Kind.UNSUPPORTED).count();
-        boolean checked = tests.stream().anyMatch(test -> test.hasPassed() || test.outcome() == TestVerdict.Kind.KNOWN);
+        long unsupported = tests.stream().filter(test -> test.status() == Status.UNSUPPORTED).count();
+        boolean checked = tests.stream().anyMatch(test -> test.hasPassed() || test.status() == Status.KNOWN);
         if (tests.stream().anyMatch(TestVerdict::isFailure)) {
-            return new Verdict(ExitCode.VIOLATION, "");
+            return new Verdict(Status.FAILED, "");
         }
         if (unsupported > 0) {
-            return new Verdict(ExitCode.UNSUPPORTED, Quantity.of(unsupported, "test is", "tests are")
+            return new Verdict(Status.UNSUPPORTED, Quantity.of(unsupported, "test is", "tests are")
                     + " unsupported and therefore not checked; " + howToAccept(setting));
         }
-        long inconclusive = tests.stream().filter(test -> test.outcome() == TestVerdict.Kind.INCONCLUSIVE).count();
+        long inconclusive = tests.stream().filter(TestVerdict::failsBuild).count();
         if (inconclusive > 0) {
             return inconclusive(Quantity.of(inconclusive, "test is", "tests are") + " inconclusive, so races may have"
                     + " been missed; follow the advice for each");
@@ -100,12 +101,12 @@ public record Verdict(int exit, String reason) {
 
     /** Returns the verdict of a run that found no failure, but has not met an obligation. */
     public static Verdict inconclusive(String reason) {
-        return new Verdict(ExitCode.INCONCLUSIVE, reason);
+        return new Verdict(Status.INCONCLUSIVE, reason);
     }
 
     /** Returns the verdict whose exit code takes precedence, or a pass if there are none. */
     public static Verdict worstOf(List<Verdict> verdicts) {
-        return verdicts.stream().min(Comparator.comparingInt(verdict -> ExitCode.rank(verdict.exit))).orElse(PASS);
+        return verdicts.stream().min(Comparator.comparingInt(verdict -> ExitCode.rank(verdict.exit()))).orElse(PASS);
     }
 
     /** Returns the advice for an unsupported test. */
@@ -113,7 +114,12 @@ public record Verdict(int exit, String reason) {
         return "to accept unsupported tests, use " + setting;
     }
 
+    /** Returns the {@link ExitCode}. */
+    public int exit() {
+        return status.exit();
+    }
+
     public boolean passed() {
-        return exit == ExitCode.OK;
+        return !status.failsBuild();
     }
 }

@@ -5,6 +5,7 @@ import dev.heddle.runner.Recordings;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.verdict.Status;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
@@ -68,7 +69,7 @@ public record ReplayCheck(RunContext context, Recordings recordings, RunFiles fi
             if (!result.failed()) {
                 return new Verified(file, result);
             }
-            if (annotated && result.status() == Verification.Status.DIVERGED) {
+            if (annotated && result.status() == Status.DIVERGED) {
                 // Taking notes calls the application's code, such as toString, which may have changed the hashes.
                 recordings.discard(schedule);
                 return of(file, schedule).finish(nameIfFailed);

@@ -10,8 +10,8 @@ import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.settings.InterleavingPlan;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
-import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.system.suite.TestSelection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,11 +45,11 @@ class ClassVerdictsTest {
                 TestSelection.parse(NAME), new FailureFiles(options, new RunListener() {}), null, () -> false);
         try (TestExecutor executor = new TestExecutor(options.classes(), RunControl.NONE)) {
             IntStream.range(0, EXECUTIONS).forEach(number -> run.runSchedule(executor, number));
-            assertEquals(Kind.KNOWN, run.judge(executor).get(0).outcome());
+            assertEquals(Status.KNOWN, run.judge(executor).get(0).status());
 
             System.setProperty("unsupported", "true");
             run.runSchedule(executor, EXECUTIONS);
-            assertEquals(Kind.UNSUPPORTED, run.judge(executor).get(0).outcome());
+            assertEquals(Status.UNSUPPORTED, run.judge(executor).get(0).status());
         }
     }
 
@@ -67,7 +67,7 @@ class ClassVerdictsTest {
                     new ClassVerdicts(tests, new FailureFiles(options, new RunListener() {}), () -> false)
                             .of(search, executor);
 
-            assertEquals(Kind.FAILED, result.verdicts().get(0).outcome());
+            assertEquals(Status.FAILED, result.verdicts().get(0).status());
             assertEquals(Map.of(), result.overLimit());
         }
     }
@@ -95,7 +95,7 @@ class ClassVerdictsTest {
         try (TestExecutor executor = new TestExecutor(options.classes(), RunControl.NONE)) {
             IntStream.range(0, EXECUTIONS).forEach(number -> search.run(executor, number));
             TestVerdict flaky = new ClassVerdicts(tests, new FailureFiles(options, listener), () -> false)
-                    .of(search, executor).verdicts().stream().filter(verdict -> verdict.outcome() == Kind.FLAKY)
+                    .of(search, executor).verdicts().stream().filter(verdict -> verdict.status() == Status.FLAKY)
                     .findFirst().orElseThrow();
             assertEquals(List.of("failed", "failed", "steps", "source", "steps", "source"), calls);
             assertEquals(0, flaky.executions().firstFailed());
@@ -137,7 +137,7 @@ class ClassVerdictsTest {
             IntStream.range(0, EXECUTIONS).forEach(number -> run.runSchedule(executor, number));
             TestVerdict verdict = run.judge(executor).get(0);
 
-            assertEquals(Kind.FLAKY, verdict.outcome());
+            assertEquals(Status.FLAKY, verdict.status());
             assertTrue(verdict.toString().contains("No similar passing execution was found (interrupted)."),
                     verdict::toString);
         }

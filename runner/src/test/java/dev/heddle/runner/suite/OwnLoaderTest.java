@@ -23,7 +23,7 @@ class OwnLoaderTest {
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), getClass().getName())
                 .redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertTrue(output.contains("test=second, outcome=PASSED"), output);
+        assertTrue(output.contains("test=second, status=PASSED"), output);
     }
 
     /** Loads Heddle and a test again, and prints the test's verdicts. */

@@ -10,8 +10,8 @@ import dev.heddle.runner.embedded.EmbeddedSuite;
 import dev.heddle.runner.embedded.TestLog;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.settings.InterleavingPlan;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
-import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
 import java.nio.file.Files;
@@ -67,8 +67,8 @@ class SuiteRunTest {
         }
     }
 
-    private static void assertOutcome(Kind expected, TestVerdict verdict) {
-        assertEquals(expected, verdict.outcome(), String.join("\n", verdict.lines()));
+    private static void assertOutcome(Status expected, TestVerdict verdict) {
+        assertEquals(expected, verdict.status(), String.join("\n", verdict.lines()));
     }
 
     private static void assertSays(String text, TestVerdict verdict) {
@@ -80,7 +80,7 @@ class SuiteRunTest {
         Collection<TestVerdict> verdicts = judge("BusyPool", 10).values();
         assertFalse(verdicts.isEmpty());
         for (TestVerdict verdict : verdicts) {
-            assertOutcome(Kind.PASSED, verdict);
+            assertOutcome(Status.PASSED, verdict);
             assertEquals(10, verdict.executions().count());
         }
     }
@@ -88,15 +88,15 @@ class SuiteRunTest {
     @Test
     void noTestKeepsTheOthersFromRunning() {
         Map<String, TestVerdict> verdicts = test("Awkward", 3, RunControl.NONE);
-        assertOutcome(Kind.FAILED, verdicts.get("alwaysFails"));
+        assertOutcome(Status.FAILED, verdicts.get("alwaysFails"));
         assertSays("It does not pass without Heddle either.", verdicts.get("alwaysFails"));
         assertSays("the difference is probably caused by Heddle", verdicts.get("failsInSimulatedTime"));
         assertSays("the test hangs", verdicts.get("hangs"));
         assertSays("the test hangs", verdicts.get("hangsAndIgnoresInterrupts"));
-        assertOutcome(Kind.SKIPPED, verdicts.get("isSkipped"));
-        assertOutcome(Kind.UNSUPPORTED, verdicts.get("connectsToADatabase"));
+        assertOutcome(Status.SKIPPED, verdicts.get("isSkipped"));
+        assertOutcome(Status.UNSUPPORTED, verdicts.get("connectsToADatabase"));
         assertSays("connected to localhost:5432", verdicts.get("connectsToADatabase"));
-        assertOutcome(Kind.PASSED, verdicts.get("passes"));
+        assertOutcome(Status.PASSED, verdicts.get("passes"));
         assertEquals(3, verdicts.get("passes").executions().count());
     }
 
@@ -104,20 +104,20 @@ class SuiteRunTest {
     void aRejectedFixtureRejectsItsTests() {
         Map<String, TestVerdict> verdicts = test("NeedsADatabase", 3, RunControl.NONE);
         assertSays("started the program docker", verdicts.get(TestProgress.FIXTURE));
-        assertOutcome(Kind.UNSUPPORTED, verdicts.get("readsARow"));
+        assertOutcome(Status.UNSUPPORTED, verdicts.get("readsARow"));
     }
 
     @Test
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "2s")
     void aLivelockFailsAndItsThreadEnds() {
         Map<String, TestVerdict> verdicts = test("Endless", 2, RunControl.NONE);
-        assertOutcome(Kind.FAILED, verdicts.get("computesForever"));
+        assertOutcome(Status.FAILED, verdicts.get("computesForever"));
         assertSays("livelock: the test has been running without blocking", verdicts.get("computesForever"));
         assertSays("Endless.java:", verdicts.get("computesForever"));
-        assertOutcome(Kind.FAILED, verdicts.get("napsForever"));
+        assertOutcome(Status.FAILED, verdicts.get("napsForever"));
         assertSays("livelock: the test has kept a core busy", verdicts.get("napsForever"));
-        assertOutcome(Kind.UNSUPPORTED, verdicts.get("needsTheRealDate"));
-        assertOutcome(Kind.PASSED, verdicts.get("passes"));
+        assertOutcome(Status.UNSUPPORTED, verdicts.get("needsTheRealDate"));
+        assertOutcome(Status.PASSED, verdicts.get("passes"));
         assertFalse(isInTest("Endless"));
     }
 
@@ -125,10 +125,10 @@ class SuiteRunTest {
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
     void aPreemptionDoesNotMakeATestUnsupported() {
         Map<String, TestVerdict> verdicts = test("LocksInVector", 30, RunControl.NONE);
-        assertOutcome(Kind.PASSED, verdicts.get("sound"));
+        assertOutcome(Status.PASSED, verdicts.get("sound"));
         assertTrue(notCovered.toString().contains("further schedules of " + PACKAGE + "LocksInVector#sound"),
                 notCovered::toString);
-        assertOutcome(Kind.FLAKY, verdicts.get("deadlocks"));
+        assertOutcome(Status.FLAKY, verdicts.get("deadlocks"));
         assertSays("deadlock: main waits for a JDK lock held by reader, and reader waits for main",
                 verdicts.get("deadlocks"));
     }
@@ -137,27 +137,27 @@ class SuiteRunTest {
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
     void aTestIsNotSearchedWithoutAnEarlierTestThatItNeeds() {
         Map<String, TestVerdict> verdicts = test("SharesState", 30, RunControl.NONE);
-        verdicts.values().forEach(verdict -> assertOutcome(Kind.PASSED, verdict));
+        verdicts.values().forEach(verdict -> assertOutcome(Status.PASSED, verdict));
         assertTrue(notCovered.toString().contains("SharesState#reads"), notCovered::toString);
         assertEquals(30, verdicts.get("standsAlone").executions().count());
     }
 
     @Test
     void leftoverTasksDoNotFailTheNextTest() {
-        assertOutcome(Kind.PASSED, test("LeavesBusyTasks", 1, RunControl.NONE).get("sleeps"));
+        assertOutcome(Status.PASSED, test("LeavesBusyTasks", 1, RunControl.NONE).get("sleeps"));
     }
 
     @Test
     void leftoverThreadsDoNotFailTheNextTest() {
         Map<String, TestVerdict> verdicts = test("LeavesBusyThreads", 2, RunControl.NONE);
-        assertOutcome(Kind.PASSED, verdicts.get("leavesThreads"));
-        assertOutcome(Kind.PASSED, verdicts.get("sleeps"));
+        assertOutcome(Status.PASSED, verdicts.get("leavesThreads"));
+        assertOutcome(Status.PASSED, verdicts.get("sleeps"));
     }
 
     @Test
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "2s")
     void theResultSaysIfThreadsCouldNotBeChecked() {
-        assertOutcome(Kind.PASSED, test("ComputesAfterTests", 2, RunControl.NONE).get("passes"));
+        assertOutcome(Status.PASSED, test("ComputesAfterTests", 2, RunControl.NONE).get("passes"));
         assertTrue(notCovered.contains("threads that die or stay blocked in " + PACKAGE
                 + "ComputesAfterTests (a thread kept computing after the tests)"), notCovered::toString);
     }
@@ -190,13 +190,13 @@ class SuiteRunTest {
     void aRejectedTestRunsForRealOnlyIfTheBuildHasNoOtherRun() {
         System.setProperty("outside", directory.toString());
         Map<String, TestVerdict> beside = test("Outside", 1, RunControl.NONE);
-        assertOutcome(Kind.UNSUPPORTED, beside.get("passesOutside"));
+        assertOutcome(Status.UNSUPPORTED, beside.get("passesOutside"));
         assertSays("It does not pass without Heddle either.", beside.get("fails"));
         assertFalse(Files.exists(directory.resolve("passes")));
 
         Map<String, TestVerdict> instead = judge("Outside", 1);
-        assertOutcome(Kind.PASSED, instead.get("passesOutside"));
-        assertOutcome(Kind.FAILED, instead.get("failsOutside"));
+        assertOutcome(Status.PASSED, instead.get("passesOutside"));
+        assertOutcome(Status.FAILED, instead.get("failsOutside"));
         assertSays("without Heddle", instead.get("failsOutside"));
         assertSays("expected: <1> but was: <0>", instead.get("failsOutside"));
         assertSays("the test terminated its JVM", instead.get("exitsOutside"));
@@ -213,19 +213,19 @@ class SuiteRunTest {
 
     @Test
     void overloadedMethodsAreNotReportedAsSkipped() {
-        assertEquals(List.of(Kind.PASSED, Kind.PASSED, Kind.PASSED),
-                judge("Overloaded", 1).values().stream().map(TestVerdict::outcome).toList());
+        assertEquals(List.of(Status.PASSED, Status.PASSED, Status.PASSED),
+                judge("Overloaded", 1).values().stream().map(TestVerdict::status).toList());
     }
 
     @Test
     void aRejectedFixtureMaySkipItsTestsOnThePlainRuntime() {
-        assertOutcome(Kind.SKIPPED, judge("OptionalDatabase", 1).get("readsARow"));
+        assertOutcome(Status.SKIPPED, judge("OptionalDatabase", 1).get("readsARow"));
     }
 
     @Test
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "6s")
     void aLivelockInOnlyTheFixedOrderIsFlaky() {
-        assertOutcome(Kind.FLAKY, test("RacyLoop", 10, RunControl.NONE).get("dependsOnChance"));
+        assertOutcome(Status.FLAKY, test("RacyLoop", 10, RunControl.NONE).get("dependsOnChance"));
     }
 
     @Test
@@ -242,7 +242,7 @@ class SuiteRunTest {
     void aLoopInAnotherThreadFails() {
         TestVerdict verdict = test("Background", 1, RunControl.NONE).get("leavesALoopBehind");
 
-        assertOutcome(Kind.FAILED, verdict);
+        assertOutcome(Status.FAILED, verdict);
         assertSays("leaves a busy thread running", verdict);
     }
 }

@@ -9,8 +9,8 @@ import dev.heddle.runner.result.ResultFile;
 import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.result.SuiteSummary;
 import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
-import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.TestVerdict.Warning;
 import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
@@ -67,8 +67,8 @@ class ThreadWarningsTest {
 
     @Test
     void aSettingMakesWarningsFail() throws ClassNotFoundException {
-        assertEquals(Kind.FLAKY, run(List.of("sometimesDies"),
-                Map.of("heddle.failOnWarnings", "true", "heddle.jobs", "1")).get(0).outcome());
+        assertEquals(Status.FLAKY, run(List.of("sometimesDies"),
+                Map.of("heddle.failOnWarnings", "true", "heddle.jobs", "1")).get(0).status());
     }
 
     @Test

@@ -21,8 +21,8 @@ import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.settings.SuiteBudget;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
-import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.runner.verdict.Verdict;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
@@ -113,7 +113,7 @@ class WholeBuildTest {
         assertEquals(1, verdicts.get("adds").executions().count());
         assertEquals(1, verdicts.get("sleeps").executions().count());
         assertEquals(30, verdicts.get("joins").executions().count());
-        assertEquals(Kind.FLAKY, verdicts.get(FLAKY).outcome());
+        assertEquals(Status.FLAKY, verdicts.get(FLAKY).status());
     }
 
     @Test
@@ -122,7 +122,7 @@ class WholeBuildTest {
 
         assertEquals(1, verdicts.remove("formats").executions().count());
         assertEquals(30, verdicts.remove("readsTheClock").executions().count());
-        verdicts.values().forEach(verdict -> assertEquals(Kind.FLAKY, verdict.outcome(), verdict.test()));
+        verdicts.values().forEach(verdict -> assertEquals(Status.FLAKY, verdict.status(), verdict.test()));
     }
 
     @Test
@@ -136,7 +136,7 @@ class WholeBuildTest {
     void theDefaultBudgetGivesASecondScheduleEvenIfItsTimeIsOver() {
         TestVerdict verdict = run("Mixed", TIMED.with(SuiteBudget.DEFAULT.forModule(0))).get("joins");
 
-        assertEquals(Kind.PASSED, verdict.outcome());
+        assertEquals(Status.PASSED, verdict.status());
         assertEquals(2, verdict.executions().count());
     }
 
@@ -164,7 +164,7 @@ class WholeBuildTest {
 
         assertEquals(30, verdicts.get("joins").executions().count());
         assertEquals(1, verdicts.get(FLAKY).executions().count());
-        assertEquals(Kind.PASSED, verdicts.get(FLAKY).outcome());
+        assertEquals(Status.PASSED, verdicts.get(FLAKY).status());
         assertTrue(notes.toString().contains("are run by 1 of 4 tests"), notes::toString);
     }
 
@@ -199,7 +199,7 @@ class WholeBuildTest {
         List<TestVerdict> verdicts = List.copyOf(run("Mixed", new InterleavingPlan(1, null, 30, 1)).values());
         String markdown = Files.readString(new RunSummary(verdicts, directory).writeMarkdown(Verdict.PASS));
 
-        assertEquals(2, verdicts.stream().filter(test -> test.outcome() == Kind.INCONCLUSIVE).count());
+        assertEquals(2, verdicts.stream().filter(test -> test.status() == Status.INCONCLUSIVE).count());
         assertTrue(markdown.contains("2 inconclusive") && markdown.contains("the time ran out"), markdown);
     }
 
@@ -207,14 +207,14 @@ class WholeBuildTest {
     void aTestThatAnotherNeedsIsNotLeftOut() {
         Map<String, TestVerdict> verdicts = run("InSequence", TIMED);
 
-        assertEquals(Kind.PASSED, verdicts.get("second").outcome());
+        assertEquals(Status.PASSED, verdicts.get("second").status());
         assertEquals(30, verdicts.get("first").executions().count());
     }
 
     @Test
     void aTestThatAFixtureNeedsIsNotLeftOut() {
-        assertEquals(List.of(Kind.PASSED, Kind.PASSED),
-                run("CountsItsTests", TIMED).values().stream().map(TestVerdict::outcome).toList());
+        assertEquals(List.of(Status.PASSED, Status.PASSED),
+                run("CountsItsTests", TIMED).values().stream().map(TestVerdict::status).toList());
     }
 
     @Test
@@ -251,11 +251,11 @@ class WholeBuildTest {
         assertEquals(1, run.classProgress().failingTests());
 
         System.setProperty("disturbed", "false");
-        assertEquals(Kind.PASSED, run.judge(executor()).get(0).outcome());
+        assertEquals(Status.PASSED, run.judge(executor()).get(0).status());
 
         // The order would fail if it ran once more.
         System.setProperty("disturbed", "true");
-        assertEquals(Kind.PASSED, run.judge(executor()).get(0).outcome());
+        assertEquals(Status.PASSED, run.judge(executor()).get(0).status());
     }
 
     private TestVerdict replay(Interleaving interleaving, String test) {
@@ -280,7 +280,7 @@ class WholeBuildTest {
         Interleaving fixed = Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed#joins"));
         TestVerdict stale = replay(fixed.with(List.of(new Preempt(TestNode.NAME, "Mixed.java:999", 1))), "joins");
 
-        assertEquals(Kind.INCONCLUSIVE, stale.outcome());
+        assertEquals(Status.INCONCLUSIVE, stale.status());
         assertEquals(List.of("the schedule no longer matches: the code did not reach Mixed.java:999 as recorded; search"
                 + " again to confirm a fix"), stale.details());
         assertEquals(List.of(), replay(fixed, "joins").details());
@@ -305,7 +305,7 @@ class WholeBuildTest {
 
     @Test
     void aTestWithoutRowsIsSkipped() {
-        assertEquals(Kind.SKIPPED, run("WithoutRows", UNTIMED).get("nothing").outcome());
+        assertEquals(Status.SKIPPED, run("WithoutRows", UNTIMED).get("nothing").status());
     }
 
     @Test
@@ -324,7 +324,7 @@ class WholeBuildTest {
 
         Map<String, TestVerdict> verdicts =
                 run("Mixed", new InterleavingPlan(2, null, 1, InterleavingPlan.UNTIMED), accepted(false), 1);
-        assertEquals(Kind.KNOWN, verdicts.get(FLAKY).outcome());
+        assertEquals(Status.KNOWN, verdicts.get(FLAKY).status());
         assertEquals(Verdict.PASS, Verdict.ofTests(List.copyOf(verdicts.values()), false, ""));
     }
 
@@ -336,12 +336,12 @@ class WholeBuildTest {
         AcceptedFailures known = accepted(false);
         assertEquals(List.of(Set.of("AssertionFailedError at Regressing.pays+4")),
                 known.entries().values().stream().map(AcceptedFailures.Entry::failures).toList());
-        assertEquals(Kind.KNOWN, run("Regressing", TIMED, known, 1).get("pays").outcome());
+        assertEquals(Status.KNOWN, run("Regressing", TIMED, known, 1).get("pays").status());
 
         System.setProperty("regression", "true");
         for (InterleavingPlan plan : List.of(UNTIMED, TIMED)) {
             TestVerdict verdict = run("Regressing", plan, known, 1).get("pays");
-            assertEquals(Kind.FLAKY, verdict.outcome());
+            assertEquals(Status.FLAKY, verdict.status());
             assertTrue(verdict.lines().toString().contains("charged twice"), verdict.lines()::toString);
         }
     }
@@ -364,8 +364,8 @@ class WholeBuildTest {
         AcceptedFailures growing = accepted(true);
         growing.update(List.copyOf(run("RarelyPasses", fixed, growing, 1).values()), directory);
 
-        assertEquals(List.of(Kind.KNOWN), run("RarelyPasses", fixed, accepted(false), 1).values()
-                .stream().map(TestVerdict::outcome).toList());
+        assertEquals(List.of(Status.KNOWN), run("RarelyPasses", fixed, accepted(false), 1).values()
+                .stream().map(TestVerdict::status).toList());
     }
 
     @Test
@@ -380,7 +380,7 @@ class WholeBuildTest {
 
         TestVerdict verdict = new ClassVerdicts(test, new FailureFiles(options, listener), () -> false)
                 .of(search, executor()).verdicts().get(0);
-        assertEquals(Kind.KNOWN, verdict.outcome());
+        assertEquals(Status.KNOWN, verdict.status());
         assertTrue(verdict.reason().cause().startsWith("It passes if "), verdict::toString);
     }
 
@@ -392,8 +392,8 @@ class WholeBuildTest {
 
         AcceptedFailures known = accepted(false);
         Map<String, TestVerdict> verdicts = run("Mixed", UNTIMED, known, 1);
-        assertEquals(Kind.FIXED, verdicts.get("joins").outcome());
-        assertEquals(Kind.FLAKY, verdicts.get(FLAKY).outcome());
+        assertEquals(Status.FIXED, verdicts.get("joins").status());
+        assertEquals(Status.FLAKY, verdicts.get(FLAKY).status());
 
         known.update(List.copyOf(verdicts.values()), directory);
         assertEquals(Map.of(), accepted(false).entries());
@@ -405,8 +405,8 @@ class WholeBuildTest {
         growing.update(List.copyOf(run("Mixed", UNTIMED, growing, 1).values()), directory);
         Files.writeString(growing.file(), Files.readString(growing.file()).replace("Thread-", "Renamed-"));
 
-        assertEquals(Kind.KNOWN, run("Mixed", new InterleavingPlan(1, null, 1, InterleavingPlan.UNTIMED),
-                accepted(false), 1).get(FLAKY).outcome());
+        assertEquals(Status.KNOWN, run("Mixed", new InterleavingPlan(1, null, 1, InterleavingPlan.UNTIMED),
+                accepted(false), 1).get(FLAKY).status());
     }
 
     @Test
@@ -414,8 +414,8 @@ class WholeBuildTest {
         Files.writeString(directory.resolve("accepted-failures.txt"),
                 PACKAGE + "BrokenFixture#" + TestProgress.FIXTURE);
 
-        assertEquals(Kind.FAILED,
-                run("BrokenFixture", UNTIMED, accepted(false), 1).get(TestProgress.FIXTURE).outcome());
+        assertEquals(Status.FAILED,
+                run("BrokenFixture", UNTIMED, accepted(false), 1).get(TestProgress.FIXTURE).status());
     }
 
     @Test
@@ -428,7 +428,7 @@ class WholeBuildTest {
 
     @Test
     void mergingKeepsTheVerdictsAndNeedsAllParts() throws IOException {
-        TestVerdict flaky = new TestVerdict("A", "a\tb\\n", Kind.FLAKY, new TestVerdict.Executions(9, 2, 4L, 0.5),
+        TestVerdict flaky = new TestVerdict("A", "a\tb\\n", Status.FLAKY, new TestVerdict.Executions(9, 2, 4L, 0.5),
                 "fails", List.of("one", "two"), new TestVerdict.Saved(directory.resolve("a.schedule"), null, "replay"));
         Path first = saved(0, new Shard(1, 2), List.of(flaky));
         Path second = saved(0, new Shard(2, 2), List.of());

@@ -9,9 +9,9 @@ import dev.heddle.runner.RunContext;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.Verification;
-import dev.heddle.runner.Verification.Status;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.verdict.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +81,7 @@ class ReplayCheckTest {
     void aReplayThatWasInterruptedProvesNothing() {
         ReplayCheck.Verified verified = verified(() -> replays > 0);
         assertEquals(directory.resolve("found.schedule"), verified.file());
-        assertEquals(Status.NONE, verified.result().status());
+        assertEquals(Status.SKIPPED, verified.result().status());
     }
 
     @Test
@@ -89,7 +89,7 @@ class ReplayCheckTest {
         ReplayCheck.Verified verified = verified(() -> true);
         assertEquals(0, replays);
         assertEquals(directory.resolve("found.schedule"), verified.file());
-        assertEquals(Status.NONE, verified.result().status());
+        assertEquals(Status.SKIPPED, verified.result().status());
     }
 
     @Test

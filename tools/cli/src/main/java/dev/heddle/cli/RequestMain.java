@@ -16,6 +16,7 @@ import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.result.ResultFile;
 import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.result.TestCase;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,13 +53,13 @@ public final class RequestMain {
             return new TerminalHost(environment, request, ClassPathOption.of(request.classPath()), listener)
                     .run(new BuildObserver(output, request, listener));
         } catch (UsageException | HookError e) {
-            return RunResult.ofError(ExitCode.USAGE, ErrorReporter.oneLine(e.getMessage()));
+            return RunResult.ofError(Status.INVALID, ErrorReporter.oneLine(e.getMessage()));
         } catch (UncontrolledException e) {
             Problem.Unsupported action = Problem.Unsupported.of(e.behavior());
             action.details().forEach(output::note);
-            return RunResult.ofError(ExitCode.UNSUPPORTED, action.headline());
+            return RunResult.ofError(Status.UNSUPPORTED, action.headline());
         } catch (Throwable e) {
-            return RunResult.ofError(ExitCode.INTERNAL, new ErrorReporter(output).bugReport(e));
+            return RunResult.ofError(Status.INTERNAL_ERROR, new ErrorReporter(output).bugReport(e));
         }
     }
 

@@ -4,9 +4,7 @@ import dev.heddle.cli.report.FuzzReport;
 import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
-import dev.heddle.runner.result.CaseResult;
 import dev.heddle.runner.result.FailureSummary;
 import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.result.RunResult;
@@ -15,6 +13,7 @@ import dev.heddle.runner.result.SuiteSummary;
 import dev.heddle.runner.result.TestCase;
 import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.verdict.SharedCauses;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +27,7 @@ import java.util.stream.Stream;
 record ResultPrinter(Output output) {
 
     void testCase(TestCase ended) {
-        if (ended.result().kind() == CaseResult.Kind.PASSED) {
+        if (ended.result().status() == Status.PASSED) {
             output.detail(ended.headline());
         } else {
             output.line(ended.headline());
@@ -97,7 +96,7 @@ record ResultPrinter(Output output) {
             search.coverage().page().ifPresent(page -> output.detail("all failures are in " + page));
         }
         report.errors().forEach(output::remark);
-        search.primary().filter(failure -> failure.exit() != ExitCode.USAGE && failure.bestSchedule().isPresent())
+        search.primary().filter(failure -> failure.status() != Status.INVALID && failure.bestSchedule().isPresent())
                 .ifPresent(failure -> {
                     output.detail("replay it with");
                     output.verbatim(replay.apply(failure));

@@ -10,6 +10,7 @@ import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.result.ResultFile;
 import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.result.SuiteSummary;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
 import java.io.IOException;
@@ -166,8 +167,8 @@ class MergeCommandTest {
     @Test
     void aPartOfAnotherVersionIsRefusedInOneLine() throws IOException {
         Path part = onlyPart();
-        Files.writeString(part, "{\"heddleResult\":9,\"outcome\":{}}");
-        assertRefused(part + " has format version 9, but this release of Heddle requires version 8;"
+        Files.writeString(part, "{\"heddleResult\":99,\"outcome\":{}}");
+        assertRefused(part + " has format version 99, but this release of Heddle requires version 9;"
                 + " use the same version");
         assertEquals(1, merge().err().lines().count());
     }
@@ -254,7 +255,7 @@ class MergeCommandTest {
     }
 
     private static void savePassedTest(Path out) throws IOException {
-        List<TestVerdict> tests = List.of(TestVerdict.notRun("A", "a", TestVerdict.Kind.PASSED, ""));
+        List<TestVerdict> tests = List.of(TestVerdict.notRun("A", "a", Status.PASSED, ""));
         ResultFile.write(RunResult.ofSuite(Verdict.PASS, Shard.WHOLE, new SuiteSummary(0, tests)), out);
     }
 

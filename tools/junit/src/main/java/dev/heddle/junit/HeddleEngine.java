@@ -215,7 +215,7 @@ public final class HeddleEngine implements TestEngine {
                 reportNew(method, verdict, listener);
             }
         }
-        listener.executionFinished(method, own.stream().min(Comparator.comparing(TestVerdict::outcome))
+        listener.executionFinished(method, own.stream().min(Comparator.comparing(TestVerdict::status))
                 .map(HeddleEngine::result).orElse(TestExecutionResult.successful()));
     }
 
@@ -229,11 +229,13 @@ public final class HeddleEngine implements TestEngine {
     }
 
     private static TestExecutionResult result(TestVerdict verdict) {
-        return switch (verdict.outcome().status()) {
-            case FAILED -> TestExecutionResult.failed(EmbeddedSuite.failure(verdict));
-            case SKIPPED -> TestExecutionResult.aborted(new TestAbortedException(verdict.headline()));
-            case PASSED -> TestExecutionResult.successful();
-        };
+        if (verdict.failsBuild()) {
+            return TestExecutionResult.failed(EmbeddedSuite.failure(verdict));
+        }
+        if (verdict.hasPassed()) {
+            return TestExecutionResult.successful();
+        }
+        return TestExecutionResult.aborted(new TestAbortedException(verdict.headline()));
     }
 
     /**

@@ -56,7 +56,7 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
         Class<?> outer = type;
         TestVerdict worst = once(List.of(outer, test), context,
                 () -> EmbeddedSuite.withAcceptedTestsRun(outer, List.of(test), own)).stream()
-                .min(Comparator.comparing(TestVerdict::outcome))
+                .min(Comparator.comparing(TestVerdict::status))
                 .orElseThrow(() -> new TestAbortedException("the schedule being replayed belongs to another test"));
         if (worst.failsBuild()) {
             throw EmbeddedSuite.failure(worst);

@@ -56,7 +56,7 @@ class BuildSummaryTest {
 
         List<Path> parts = List.of(OUT.resolve(new Shard(1, 2).fileName()), OUT.resolve(new Shard(2, 2).fileName()));
         assertEquals(List.of("first PASSED"), merged(parts).stream()
-                .map(verdict -> verdict.test() + " " + verdict.outcome()).toList());
+                .map(verdict -> verdict.test() + " " + verdict.status()).toList());
     }
 
     private static List<TestVerdict> merged(List<Path> files) {

@@ -1,8 +1,8 @@
 package dev.heddle.trial;
 
-import static dev.heddle.runner.verdict.TestStatus.FAILED;
-import static dev.heddle.runner.verdict.TestStatus.PASSED;
-import static dev.heddle.runner.verdict.TestStatus.SKIPPED;
+import static dev.heddle.report.junit.TestReport.Status.FAILED;
+import static dev.heddle.report.junit.TestReport.Status.PASSED;
+import static dev.heddle.report.junit.TestReport.Status.SKIPPED;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,11 +12,11 @@ import dev.heddle.api.Scenario;
 import dev.heddle.junit.HeddleTest;
 import dev.heddle.junit.Simulated;
 import dev.heddle.junit.SimulatedRunner;
+import dev.heddle.report.junit.TestReport;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.embedded.EmbeddedSuite;
 import dev.heddle.runner.result.MergedTests;
 import dev.heddle.runner.result.ResultFile;
-import dev.heddle.runner.verdict.TestStatus;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -301,12 +301,12 @@ class EntriesTest {
                 result.getFailures().stream().map(failure -> failure.getDescription().getMethodName()).toList());
     }
 
-    private static Map<String, TestStatus> inTask(String... arguments) {
+    private static Map<String, TestReport.Status> inTask(String... arguments) {
         return inTask(InTask.class, arguments);
     }
 
     /** Runs a class as a build's task does, and returns its results. An argument is a setting or a test's name. */
-    private static Map<String, TestStatus> inTask(Class<?> type, String... arguments) {
+    private static Map<String, TestReport.Status> inTask(Class<?> type, String... arguments) {
         Map<String, String> settings = Stream.of(arguments).filter(argument -> argument.startsWith("-D"))
                 .map(argument -> argument.substring(2).split("="))
                 .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
@@ -316,7 +316,7 @@ class EntriesTest {
         running.failureOfRun().ifPresent(failure -> {
             throw new IllegalStateException(failure);
         });
-        return verdicts.stream().collect(Collectors.toMap(TestVerdict::test, verdict -> verdict.outcome().status()));
+        return verdicts.stream().collect(Collectors.toMap(TestVerdict::test, verdict -> verdict.status().inReport()));
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.heddle.api.Scenario;
 import dev.heddle.junit.HeddleTest;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.embedded.EmbeddedSuite;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +47,8 @@ class OwnTaskTest {
     void aSearchIsNotNestedInASimulation() {
         // A method with @HeddleTest is no existing test, and gets no verdict.
         List<TestVerdict> verdicts = simulate("checks", "isAnnotated");
-        assertEquals(List.of(TestVerdict.Kind.UNSUPPORTED),
-                verdicts.stream().map(TestVerdict::outcome).toList(), verdicts::toString);
+        assertEquals(List.of(Status.UNSUPPORTED),
+                verdicts.stream().map(TestVerdict::status).toList(), verdicts::toString);
         assertTrue(verdicts.stream().allMatch(verdict -> verdict.lines().toString().contains("cannot be nested")),
                 verdicts::toString);
         assertTrue(verdicts.get(0).lines().toString().contains("exclude the test"), verdicts::toString);

@@ -304,7 +304,7 @@ abstract class HeddleMojo extends AbstractMojo {
         for (TestCase one : result.cases()) {
             cases.add(one.inReport());
             String line = name + ", " + one.headline();
-            switch (one.result().kind().status()) {
+            switch (one.result().status().inReport()) {
                 case PASSED, WARNING -> getLog().info(line);
                 case SKIPPED -> getLog().warn(line);
                 case FAILED -> TextLayout.ofBuild().wrap(List.of(line)).forEach(getLog()::error);

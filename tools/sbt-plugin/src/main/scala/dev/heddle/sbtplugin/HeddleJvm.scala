@@ -81,7 +81,7 @@ private final case class HeddleJvm(project: ProjectRef, base: File, jars: Seq[Fi
   private def show(result: RunResult): Unit = {
     if (result.isError) log.error(result.verdict.reason)
     result.cases.forEach { one =>
-      one.result.kind.status match {
+      one.result.status.inReport match {
         case Status.PASSED | Status.WARNING => log.info(one.headline)
         case Status.SKIPPED => log.warn(one.headline)
         case Status.FAILED | Status.ERROR => log.error(one.headline)

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.runner.embedded.EmbeddedSuite;
 import dev.heddle.runner.suite.SuiteOptions;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
-import dev.heddle.runner.verdict.TestVerdict.Kind;
 import dev.heddle.system.suite.TestSelection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,8 +43,8 @@ class OutcomesTest {
         }
     }
 
-    private static void assertOutcome(Kind expected, TestVerdict verdict) {
-        assertEquals(expected, verdict.outcome(), String.join("\n", verdict.lines()));
+    private static void assertOutcome(Status expected, TestVerdict verdict) {
+        assertEquals(expected, verdict.status(), String.join("\n", verdict.lines()));
     }
 
     private static void assertSays(String text, TestVerdict verdict) {
@@ -56,9 +56,9 @@ class OutcomesTest {
         "R13EarlyLatch", "R14LateCancel", "R15MockNotAwaited"})
     void aRaceIsFoundAndItsFixPasses(String name) {
         Map<String, TestVerdict> verdicts = judge("ordinary." + name, 30);
-        assertOutcome(Kind.FLAKY, verdicts.get("racy"));
+        assertOutcome(Status.FLAKY, verdicts.get("racy"));
         assertSays("It passes if", verdicts.get("racy"));
-        assertOutcome(Kind.PASSED, verdicts.get("fixed"));
+        assertOutcome(Status.PASSED, verdicts.get("fixed"));
     }
 
     @ParameterizedTest
@@ -69,7 +69,7 @@ class OutcomesTest {
         Collection<TestVerdict> verdicts = judge(name, 10).values();
         assertFalse(verdicts.isEmpty());
         for (TestVerdict verdict : verdicts) {
-            assertOutcome(Kind.PASSED, verdict);
+            assertOutcome(Status.PASSED, verdict);
             assertEquals(10, verdict.executions().count());
         }
     }
@@ -79,7 +79,7 @@ class OutcomesTest {
         "actorMeetsItsDeadline"})
     void aBusyActorIsNoLivelock(String test) {
         TestVerdict verdict = judge("kits.BusyActors#" + test, 3).get(test);
-        assertOutcome(Kind.PASSED, verdict);
+        assertOutcome(Status.PASSED, verdict);
         assertEquals(3, verdict.executions().count());
     }
 
@@ -96,14 +96,14 @@ class OutcomesTest {
     @Test
     @Tag("nightly")
     void aBusyActorIsNoLivelockWhileAnotherFailureIsConfirmed() {
-        judge("kits.BusyActors", 3).values().forEach(verdict -> assertOutcome(Kind.PASSED, verdict));
+        judge("kits.BusyActors", 3).values().forEach(verdict -> assertOutcome(Status.PASSED, verdict));
     }
 
     @Test
     @Tag("nightly")
     void nearlyAllRareRacesAreFound() {
         Set<String> found = judge("rare.RareRaces", 100).values().stream()
-                .filter(verdict -> verdict.outcome() == Kind.FLAKY).map(TestVerdict::test).collect(Collectors.toSet());
+                .filter(verdict -> verdict.status() == Status.FLAKY).map(TestVerdict::test).collect(Collectors.toSet());
         assertTrue(found.size() >= 14, found.toString());
         assertTrue(found.containsAll(Set.of("pipedResultIsOvertaken", "updateIsLost", "atomicIsReadAndThenSet")),
                 found.toString());
@@ -125,28 +125,28 @@ class OutcomesTest {
 
     @Test
     void aLongVerificationStaysWithinTheLimits() {
-        assertOutcome(Kind.PASSED, judge("kits.LongVerification", 1).get("isNeverCalled"));
+        assertOutcome(Status.PASSED, judge("kits.LongVerification", 1).get("isNeverCalled"));
     }
 
     @Test
     void aCallToAMockCanBePreempted() {
         Map<String, TestVerdict> verdicts = judge("kits.SharedMock", 30);
-        assertOutcome(Kind.FLAKY, verdicts.get("inline"));
-        assertOutcome(Kind.FLAKY, verdicts.get("subclass"));
+        assertOutcome(Status.FLAKY, verdicts.get("inline"));
+        assertOutcome(Status.FLAKY, verdicts.get("subclass"));
     }
 
     @Test
     void theFixedOrderDoesNotFlake() {
         for (String seed : List.of("1", "2", "3")) {
-            assertOutcome(Kind.PASSED, judge("ordinary.R15MockNotAwaited", 1, "heddle.seed", seed).get("racy"));
+            assertOutcome(Status.PASSED, judge("ordinary.R15MockNotAwaited", 1, "heddle.seed", seed).get("racy"));
         }
     }
 
     @Test
     void scalaTestRunsThroughTheInterfaceOfSbt() {
         Map<String, TestVerdict> verdicts = judge("kits.InScalaTest", 30);
-        assertOutcome(Kind.PASSED, verdicts.get("a future is awaited"));
-        assertOutcome(Kind.FLAKY, verdicts.get("a future is not awaited"));
+        assertOutcome(Status.PASSED, verdicts.get("a future is awaited"));
+        assertOutcome(Status.FLAKY, verdicts.get("a future is not awaited"));
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.heddle.harness.search.ledger.Matrix;
 import dev.heddle.harness.search.ledger.TrialStatus;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.Verification;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.result.FailureSummary;
@@ -57,7 +56,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
     private static String message(RunResult run) {
         Verdict verdict = run.verdict();
         Optional<FailureSummary> cause =
-                run.search().flatMap(SearchSummary::primary).filter(failure -> failure.exit() == verdict.exit());
+                run.search().flatMap(SearchSummary::primary).filter(failure -> failure.status() == verdict.status());
         return switch (verdict.exit()) {
             case ExitCode.OK, ExitCode.VIOLATION -> null;
             case ExitCode.INTERRUPTED -> "interrupted";
@@ -186,7 +185,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
         result.failures().stream().filter(failing -> failing.minimized().isPresent() && !isFurtherFinding(failing))
                 .forEach(failing -> lines.addAll(minimizedLines(failing)));
         result.failures().stream().map(failing -> failing.found().schedule())
-                .filter(found -> found.verification().status() == Verification.Status.CONFIRMED)
+                .filter(found -> found.verification().isConfirmed())
                 .flatMap(found -> found.file().stream())
                 .forEach(file -> lines.add(file.getFileName() + " was reproduced in a fresh JVM"));
         lines.addAll(signatures());

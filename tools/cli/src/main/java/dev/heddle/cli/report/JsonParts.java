@@ -10,8 +10,8 @@ import dev.heddle.runner.result.CaseResult;
 import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.result.SavedSchedule;
 import dev.heddle.runner.result.TestCase;
+import dev.heddle.runner.verdict.Status;
 import java.util.List;
-import java.util.Locale;
 
 /** The parts that the JSON results of several commands share. */
 public final class JsonParts {
@@ -96,7 +96,7 @@ public final class JsonParts {
         CaseResult result = replayed.result();
         return new Json()
                 .put("schedule", replayed.schedule())
-                .put("outcome", result.kind().name().toLowerCase(Locale.ROOT))
+                .put("outcome", result.status() == Status.FAILED ? "violated" : result.status().id())
                 .put("message", result.message())
                 .put("violation", result.violation().map(JsonParts::violation))
                 .put("details", result.details());

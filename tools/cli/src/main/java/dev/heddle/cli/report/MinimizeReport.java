@@ -23,11 +23,11 @@ public record MinimizeReport(MinimizerSummary result) {
             return abandoned.reason();
         }
         return switch (verification().status()) {
-            case NONE, CONFIRMED -> null;
             case DIVERGED -> "a strict replay of the minimized schedule in a fresh JVM did not reproduce the violation";
             case UNSUPPORTED ->
                 "in a strict replay of the minimized schedule in a fresh JVM, the target performed an"
                         + " operation that cannot be controlled";
+            default -> null;
         };
     }
 
@@ -105,7 +105,7 @@ public record MinimizeReport(MinimizerSummary result) {
         if (effort.oneMinimal()) {
             headline.add("1-minimal");
         }
-        if (verification().status() == Verification.Status.CONFIRMED) {
+        if (verification().isConfirmed()) {
             headline.add("reproduced in a fresh JVM");
         }
         return headline.toString();

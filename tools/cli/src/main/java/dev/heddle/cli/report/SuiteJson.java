@@ -4,6 +4,7 @@ import dev.heddle.report.json.Json;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.result.SuiteSummary;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.util.List;
 
@@ -25,13 +26,21 @@ public final class SuiteJson {
     private static Json json(TestVerdict verdict) {
         Json test = new Json()
                 .put("name", verdict.name())
-                .put("outcome", verdict.outcome().jsonValue())
-                .put("known", verdict.outcome() == TestVerdict.Kind.KNOWN)
-                .put("accepted", verdict.outcome() == TestVerdict.Kind.ACCEPTED)
-                .put("fixed", verdict.outcome() == TestVerdict.Kind.FIXED);
+                .put("outcome", outcome(verdict.status()))
+                .put("known", verdict.status() == Status.KNOWN)
+                .put("accepted", verdict.status() == Status.ACCEPTED)
+                .put("fixed", verdict.status() == Status.FIXED);
         return withFailure(test, verdict).put("warnings", verdict.warnings().stream()
                 .map(warning -> withFailure(new Json().put("type", warning.type()), verdict.asFailure(warning)))
                 .toList());
+    }
+
+    private static String outcome(Status status) {
+        return switch (status.ignoringAcceptance()) {
+            case UNSUPPORTED -> "rejected";
+            case NEEDS_DOCKER -> Status.SKIPPED.id();
+            default -> status.ignoringAcceptance().id();
+        };
     }
 
     private static Json withFailure(Json json, TestVerdict verdict) {
