@@ -22,8 +22,6 @@ import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.minimizer.engine.TraceFormatter;
 import dev.heddle.report.explanation.Explanation;
-import dev.heddle.runner.obligation.Waivers;
-import dev.heddle.runner.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,11 +59,6 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
 
         private Result differing(int run) {
             return new Result(outcome, skippedEvents, deliveries, record, executed, run, caveats);
-        }
-
-        /** Returns the verdict for a replay that showed no violation. */
-        public Verdict verdict(Waivers waivers) {
-            return Verdict.ofReplay(caveats.remarks(), waivers);
         }
 
         /** Returns a note if the schedule was recorded with different server versions, or an empty list otherwise. */

@@ -1,6 +1,5 @@
 package dev.heddle.runner.embedded;
 
-import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.runner.Replay;
@@ -8,6 +7,11 @@ import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.ScenarioSource;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.Verifier;
+import dev.heddle.runner.obligation.Waivers;
+import dev.heddle.runner.result.CaseResult;
+import dev.heddle.runner.result.Problem;
+import dev.heddle.runner.run.ReplayJudge;
+import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.verdict.Status;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,23 +33,24 @@ final class FreshLoaderVerifier implements Verifier {
         // Each replay has its own classes, because the static state of a library outlives an execution.
         try (ScenarioSource source = EmbeddedHost.guarded(() -> new ScenarioSource(scenario, classPath))) {
             ResolvedTarget target = EmbeddedHost.open(source, schedule.header());
-            return verdictOn(Replay.strict(schedule).run(target.target(), target.invariants()).outcome(), schedule);
+            ReplayJudge judge = new ReplayJudge(ScheduleFile.of(file, schedule), Waivers.NONE, false).comparingHashes();
+            Replay replay = judge.comparesHashes() ? Replay.recording(schedule) : Replay.strict(schedule);
+            return verification(judge.asReproduction(replay.run(target.target(), target.invariants())));
         } catch (Exception | HookError e) {
             return new Verification(Status.DIVERGED, e.toString());
         }
     }
 
-    private static Verification verdictOn(Outcome outcome, Schedule schedule) {
-        if (outcome instanceof Outcome.Unsupported unsupported) {
-            if (unsupported.uncontrolled().exceedsLimit()) {
-                // The limit depends on the machine, so reaching it does not disprove the violation.
-                return Verification.NONE;
-            }
-            return new Verification(Status.UNSUPPORTED, unsupported.uncontrolled().what());
+    private static Verification verification(CaseResult replayed) {
+        if (replayed.unsupportedAction().filter(Problem.Unsupported::exceedsLimit).isPresent()) {
+            // The limit depends on the machine, so reaching it does not disprove the violation.
+            return Verification.NONE;
         }
-        boolean isReproduced = outcome instanceof Outcome.Violated violated
-                && violated.violation().sameSignature(schedule.header().violation());
-        return isReproduced ? Verification.CONFIRMED : new Verification(Status.DIVERGED, "");
+        return switch (replayed.status()) {
+            case FAILED -> Verification.CONFIRMED;
+            case UNSUPPORTED -> new Verification(Status.UNSUPPORTED, replayed.message());
+            default -> new Verification(Status.DIVERGED, "");
+        };
     }
 
     @Override

@@ -29,6 +29,16 @@ public sealed interface RunTask {
     record Schedules(List<Path> files) implements RunTask {}
 
     /**
+     * A saved schedule that is expected to show its recorded violation.
+     *
+     * @param lenient true to skip events that are not possible
+     * @param times the number of runs, which must all agree
+     * @param explained true to explain a violation, which takes extra replays
+     * @param traced true to pass all steps to the observer, as text
+     */
+    record Reproduction(Path file, boolean lenient, int times, boolean explained, boolean traced) implements RunTask {}
+
+    /**
      * Existing tests, in a JVM of Heddle's own.
      *
      * @param reports the directory for JUnit XML

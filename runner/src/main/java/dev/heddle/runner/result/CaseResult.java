@@ -16,16 +16,17 @@ import java.util.stream.Stream;
  * @param message one line, or empty if the case passed
  * @param lines the explanation and the next steps; if the case passed, the limits of what it checked
  * @param page the report page of a failure
+ * @param replay the details of a replay that was meant to show a recorded violation
  */
 public record CaseResult(Status status, String message, List<String> lines, Optional<Problem> problem,
-        Optional<Path> page) {
+        Optional<Path> page, Optional<ReplaySummary> replay) {
     private static final int MAX_LINES = 200;
     /** The number of lines shown from the start and from the end of long output. */
     private static final int HEAD = 60;
     private static final int TAIL = 20;
 
     public static CaseResult of(Status status, String message, List<String> lines) {
-        return new CaseResult(status, message, lines, Optional.empty(), Optional.empty());
+        return new CaseResult(status, message, lines, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public static CaseResult passed(List<String> notes) {
@@ -54,17 +55,30 @@ public record CaseResult(Status status, String message, List<String> lines, Opti
         return problem.filter(Problem.Violated.class::isInstance).map(Problem.Violated.class::cast);
     }
 
+    public Optional<Problem.Unsupported> unsupportedAction() {
+        return problem.filter(Problem.Unsupported.class::isInstance).map(Problem.Unsupported.class::cast);
+    }
+
     /** Returns the lines that follow the message. They end with the place where the report page is now. */
     public List<String> details() {
         return Stream.concat(lines.stream(), page.map(file -> "report: " + file).stream()).toList();
     }
 
     public CaseResult shownIn(Optional<Path> report) {
-        return new CaseResult(status, message, lines, problem, report);
+        return new CaseResult(status, message, lines, problem, report, replay);
     }
 
     public CaseResult causedBy(Problem cause) {
-        return new CaseResult(status, message, lines, Optional.of(cause), page);
+        return new CaseResult(status, message, lines, Optional.of(cause), page, replay);
+    }
+
+    public CaseResult summarizedBy(ReplaySummary summary) {
+        return new CaseResult(status, message, lines, problem, page, Optional.of(summary));
+    }
+
+    /** Returns this result with a different status and message. */
+    public CaseResult as(Status otherStatus, String otherMessage) {
+        return new CaseResult(otherStatus, otherMessage, lines, problem, page, replay);
     }
 
     /** Returns a failure in three parts: the problem, the explanation, and what to do. */
@@ -80,14 +94,14 @@ public record CaseResult(Status status, String message, List<String> lines, Opti
     /**
      * Returns the failure for a target with uncontrolled behavior.
      *
-     * @param replay the command that replays the execution
+     * @param command the command that replays the execution
      */
-    public static CaseResult unsupported(Problem.Unsupported uncontrolled, String where, String replay) {
+    public static CaseResult unsupported(Problem.Unsupported uncontrolled, String where, String command) {
         List<String> next = new ArrayList<>();
         if (uncontrolled.hangs()) {
             next.add("a thread that hangs inside the JDK or a language runtime keeps running until the JVM exits");
         }
-        next.addAll(replaying(replay));
+        next.addAll(replaying(command));
         return failed(Status.UNSUPPORTED, List.of(uncontrolled.headline(), "  " + where), uncontrolled.details(), next)
                 .causedBy(uncontrolled);
     }
@@ -109,14 +123,15 @@ public record CaseResult(Status status, String message, List<String> lines, Opti
 
     /** Returns this result with the given lines appended. */
     public CaseResult with(List<String> more) {
-        return new CaseResult(status, message, Stream.concat(lines.stream(), more.stream()).toList(), problem, page);
+        List<String> all = Stream.concat(lines.stream(), more.stream()).toList();
+        return new CaseResult(status, message, all, problem, page, replay);
     }
 
     /** Returns this failure with the given lines appended to its explanation. */
     public CaseResult noting(List<String> notes) {
         List<String> all = new ArrayList<>(lines);
         all.addAll(lines.lastIndexOf(""), notes);
-        return new CaseResult(status, message, all, problem, page);
+        return new CaseResult(status, message, all, problem, page, replay);
     }
 
     /** Returns the message and the details, wrapped for a build's log. */

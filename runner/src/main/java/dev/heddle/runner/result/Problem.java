@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The reason why an execution failed, as plain data. */
+/** The reason why an execution or a test case did not pass, as plain data. */
 public sealed interface Problem {
 
     /** Returns a one-line description. */
@@ -72,6 +72,9 @@ public sealed interface Problem {
                     .filter(frame -> ApplicationCode.contains(frame.getClassName())).map(Frame::of).toList());
         }
     }
+
+    /** A schedule that no longer matches the code, so that its replay cannot tell a fix from any other change. */
+    record Stale(String headline) implements Problem {}
 
     /** A {@link StackTraceElement} as plain data. */
     record Frame(String className, String method, String file, int line) {

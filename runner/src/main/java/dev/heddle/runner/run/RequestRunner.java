@@ -35,6 +35,10 @@ public record RequestRunner(RunHost host, RunObserver observer) {
             List<TestCase> cases = new ScheduleCases(request, host, observer).replay(schedules.files());
             return RunResult.ofCases(Shard.WHOLE, cases, Optional.empty());
         }
+        if (task instanceof RunTask.Reproduction reproduction) {
+            TestCase only = new ScheduleCases(request, host, observer).reproduce(reproduction);
+            return RunResult.ofCases(Shard.WHOLE, List.of(only), Optional.empty());
+        }
         ExistingTestsRun existing = new ExistingTestsRun(request, host, observer);
         return task instanceof RunTask.Tests tests ? existing.run(tests) : existing.run((RunTask.EmbeddedTests) task);
     }

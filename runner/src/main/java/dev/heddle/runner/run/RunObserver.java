@@ -1,6 +1,7 @@
 package dev.heddle.runner.run;
 
 import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.result.CaseResult;
 import dev.heddle.runner.result.FailureSummary;
 import dev.heddle.runner.result.TestCase;
 import dev.heddle.runner.suite.SuiteRun;
@@ -24,6 +25,12 @@ public interface RunObserver extends SuiteRun.Verdicts {
 
     /** Called with the headline of a saved schedule's violation, before it is explained. */
     default void reproduced(String headline) {}
+
+    /** Called with the result of a reproduction, before its violation is explained. */
+    default void replayed(CaseResult unexplained) {}
+
+    /** Called with the text of the trace that a reproduction has asked for, even if the scenario then throws. */
+    default void traced(String trace) {}
 
     /** Called with a message if a failure was to be kept as a regression schedule. Its test case repeats it. */
     default void kept(String message) {}

@@ -71,7 +71,7 @@ final class ScenarioRun {
         observer.caseStarted(settings.caseName());
         long startNanos = WallClock.nanos();
         Optional<SearchSummary> search = isSearchNeeded(cases) ? Optional.of(search()) : Optional.empty();
-        CaseResult judged = search.map(this::judge).orElse(CaseResult.skipped(
+        CaseResult judged = search.map(this::resultOf).orElse(CaseResult.skipped(
                 "the search was skipped, because a regression schedule fails; fix that first, or set keepGoing",
                 List.of()));
         double seconds = (WallClock.nanos() - startNanos) / 1e9;
@@ -144,10 +144,10 @@ final class ScenarioRun {
         });
     }
 
-    private CaseResult judge(SearchSummary search) {
-        SearchJudge judge =
-                new SearchJudge(search, values.get(Settings.REGRESSIONS), values.get(Settings.KEEP), observer);
-        return host.context().control().stopRequested() ? judge.judgeInterrupted() : judge.judge();
+    private CaseResult resultOf(SearchSummary search) {
+        SearchCase ended =
+                new SearchCase(search, values.get(Settings.REGRESSIONS), values.get(Settings.KEEP), observer);
+        return host.context().control().stopRequested() ? ended.interrupted() : ended.result();
     }
 
     /** Returns false within a test, whose framework reports the verdict. Several tests may search one scenario. */

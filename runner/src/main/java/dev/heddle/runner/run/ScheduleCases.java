@@ -1,12 +1,12 @@
 package dev.heddle.runner.run;
 
-import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.loading.PlainClassLoader;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.RunListener;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.obligation.Waivers;
 import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.CaseResult;
@@ -18,12 +18,14 @@ import dev.heddle.runner.schedule.ScenarioName;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.runner.verdict.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The test cases for saved schedules. A mistake in one schedule does not stop the others. */
@@ -31,17 +33,44 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
 
     /** Replays schedules on the targets that they name, with the invariants that the settings select. */
     List<TestCase> replay(List<Path> files) {
-        SearchSettings settings = new SearchSettings(request.settings());
         Path directory = directoryOfAll(regressions(), files);
         List<TestCase> cases = new ArrayList<>();
         for (Path file : files) {
             cases.add(testCase(file.toString(), file, () -> {
-                ScheduleFile saved = ScheduleFile.read(file.toString());
-                Header header = settings.withChecks(saved.schedule().header());
-                return judge(saved.withHeader(header), header.target(), directory.relativize(normal(file)).toString());
+                ScheduleFile saved = readWithChecks(file);
+                String name = directory.relativize(normal(file)).toString();
+                return replayAsTest(saved, saved.schedule().header().target(), name);
             }));
         }
         return cases;
+    }
+
+    /** Replays a schedule to show its recorded violation. The settings may select other invariants and seeded bugs. */
+    TestCase reproduce(RunTask.Reproduction task) {
+        return testCase(task.file().toString(), task.file(), () -> {
+            ScheduleFile saved = withGivenBugs(readWithChecks(task.file()));
+            // A replay that skips events or has other bugs is expected to differ from the recorded hashes.
+            boolean mayDiffer = task.lenient() || request.settings().has(Settings.BUGS);
+            return withTarget(saved, saved.schedule().header().target(), target -> {
+                RunListener listener = host.context().listener();
+                listener.begins("replaying " + task.file().getFileName());
+                ReplayJudge judge = ReplayJudge.of(saved, target, request.settings());
+                return new ReproductionCase(task, mayDiffer ? judge : judge.comparingHashes(), target, listener)
+                        .run(observer);
+            });
+        });
+    }
+
+    private ScheduleFile readWithChecks(Path file) {
+        ScheduleFile saved = ScheduleFile.read(file.toString());
+        return saved.withHeader(new SearchSettings(request.settings()).withChecks(saved.schedule().header()));
+    }
+
+    private ScheduleFile withGivenBugs(ScheduleFile saved) {
+        if (!request.settings().has(Settings.BUGS)) {
+            return saved;
+        }
+        return saved.withHeader(saved.schedule().header().withBugs(new SearchSettings(request.settings()).bugs()));
     }
 
     /** Replays a scenario's regression schedules, each with the settings that it has recorded. */
@@ -67,7 +96,7 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
                 throw new UsageException(file + " belongs to " + target + ", but this test checks " + scenario.id()
                         + "; specify a schedule for this scenario, or correct the schedule's target");
             }
-            return judge(saved, scenario.id(), name);
+            return replayAsTest(saved, scenario.id(), name);
         });
     }
 
@@ -101,14 +130,23 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
     }
 
     /** @param name the schedule's relative path, after which its report page is named */
-    private CaseResult judge(ScheduleFile saved, String target, String name) {
+    private CaseResult replayAsTest(ScheduleFile saved, String target, String name) {
         Path page = request.out().resolve(name + ".html");
         RunFiles.deleteEarlier(page.getParent(), page.getFileName().toString()::equals);
-        return host.withTarget(target, saved.schedule().header(), opened -> {
+        return withTarget(saved, target, opened -> {
             host.context().listener().begins("replaying " + name);
-            Waivers waivers = request.settings().waivers(opened.target().declarations());
-            return new ScheduleJudge(saved, opened, host.context(), page, waivers).judge(observer);
+            ReplayJudge judge = ReplayJudge.of(saved, opened, request.settings());
+            return new RegressionCase(judge, opened, host.context(), page).run(observer);
         });
+    }
+
+    /** Opens the target of a schedule for some work. The message of a mistake names the schedule. */
+    private CaseResult withTarget(ScheduleFile saved, String target, Function<ResolvedTarget, CaseResult> work) {
+        try {
+            return host.withTarget(target, saved.schedule().header(), work);
+        } catch (UsageException | HookError e) {
+            throw new UsageException(e.getMessage(), e).about(saved.name());
+        }
     }
 
     private TestCase testCase(String name, Path file, Supplier<CaseResult> work) {
@@ -117,9 +155,11 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
         CaseResult result;
         try {
             result = work.get();
-        } catch (UsageException | HookError | UncontrolledException e) {
-            UsageException located = new UsageException(e.getMessage(), e).about(file.toString());
-            result = CaseResult.invalid(Problem.Mistake.of(located));
+        } catch (UsageException e) {
+            result = CaseResult.invalid(Problem.Mistake.of(e));
+        } catch (UncontrolledException e) {
+            Problem.Unsupported action = Problem.Unsupported.of(e.behavior());
+            result = CaseResult.of(Status.UNSUPPORTED, action.headline(), action.details()).causedBy(action);
         }
         TestCase ended = new TestCase(name, Optional.of(file), (WallClock.nanos() - startNanos) / 1e9, result);
         observer.caseEnded(ended);

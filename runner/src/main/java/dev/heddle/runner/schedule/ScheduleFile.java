@@ -29,7 +29,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
     /** Reads a schedule file. An unreadable file causes a {@link UsageException}. */
     public static ScheduleFile read(String name) {
         try {
-            Path path = Path.of(name);
+            Path path = pathOf(name);
             if (!Files.exists(path)) {
                 throw new UsageException("cannot find file '" + name + "'");
             } else if (!Files.isRegularFile(path)) {
@@ -43,6 +43,20 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
             throw new UsageException(e.getMessage(), e);
         } catch (IOException e) {
             throw new UsageException("cannot read '" + name + "': " + FileErrors.words(e), e);
+        }
+    }
+
+    /** Returns the file to which Heddle has just written a schedule, without reading it. */
+    public static ScheduleFile of(Path file, Schedule schedule) {
+        String text = ScheduleFormat.write(schedule);
+        return new ScheduleFile(file.toString(), schedule, linesOfEvents(text.lines().toList()),
+                ScheduleOrigin.of(text));
+    }
+
+    /** Returns the path that a user has named. An invalid path causes a {@link UsageException}. */
+    public static Path pathOf(String name) {
+        try {
+            return Path.of(name);
         } catch (InvalidPathException e) {
             throw new UsageException("'" + name + "' is not a valid path", e);
         }
@@ -102,6 +116,10 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
             }
         }
         return lines;
+    }
+
+    public Path path() {
+        return Path.of(name);
     }
 
     public ScheduleFile withHeader(Header header) {

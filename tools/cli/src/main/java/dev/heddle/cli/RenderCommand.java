@@ -4,22 +4,25 @@ import dev.heddle.cli.help.CommandHelp;
 import dev.heddle.cli.help.ListedUnder;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.report.JsonParts;
-import dev.heddle.cli.report.ReplayVerdict;
-import dev.heddle.harness.run.Outcome;
+import dev.heddle.cli.report.ReplayReport;
 import dev.heddle.report.JsonEvents;
+import dev.heddle.report.SpaceTime;
+import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.json.Json;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
-import dev.heddle.runner.explain.RecordedReplay;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.result.CaseResult;
+import dev.heddle.runner.run.ReplayJudge;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.OptionGroup;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.runner.verdict.Status;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +45,8 @@ abstract sealed class RenderCommand extends Subcommand {
     @Mixin
     ClassPathOption classPath;
 
+    private record Replayed(ReplayReport report, RecordedExecution execution) {}
+
     RenderCommand() {
         super(Settings.about(Setting.Topic.CHECKS));
     }
@@ -58,37 +63,42 @@ abstract sealed class RenderCommand extends Subcommand {
             TextFile.check(OUT, out, file);
         }
         ScheduleFile source = readSchedule(file);
-        RecordedReplay replay = replay(source);
-        ReplayVerdict verdict = ReplayVerdict.of(source, replay.result());
+        if (source.schedule().events().isEmpty()) {
+            throw new UsageException(file + ": the schedule has no events; specify one saved by 'fuzz'");
+        }
+        Replayed replayed = replay(source);
+        ReplayReport report = replayed.report();
         // Showing a violation counts as success.
-        int exit = verdict.exit() == ExitCode.VIOLATION ? ExitCode.OK : verdict.exit();
-        Json result = JsonParts.result(verdict.outcome(), exit, verdict.message())
-                .put("schedule", file).put("violation", verdict.violation());
-        if (isComplete(replay.result())) {
-            render(replay.execution(), result);
+        int exit = report.exit() == ExitCode.VIOLATION ? ExitCode.OK : report.exit();
+        Json result = JsonParts.result(ExitCode.outcome(report.exit()), exit, report.message())
+                .put("schedule", file).put("violation", report.violation());
+        if (isComplete(report)) {
+            render(replayed.execution(), result);
         } else {
-            verdict.lines().forEach(output()::note);
+            output().note(report.headline());
+            report.details().forEach(output()::note);
             output().result(result);
         }
         return exit;
     }
 
-    private static boolean isComplete(Replay.Result replay) {
-        return replay.outcome() instanceof Outcome.Violated || replay.outcome() instanceof Outcome.Passed;
+    private static boolean isComplete(ReplayReport report) {
+        return report.result().status() != Status.DIVERGED && report.result().status() != Status.UNSUPPORTED;
     }
 
-    private RecordedReplay replay(ScheduleFile source) {
-        if (source.schedule().events().isEmpty()) {
-            throw new UsageException(file + ": the schedule has no events; specify one saved by 'fuzz'");
-        }
+    private Replayed replay(ScheduleFile source) {
         String name = Path.of(file).getFileName().toString().replaceFirst("\\.schedule$", "");
         try (ResolvedTarget target = environment().open(source.schedule().header(), classPath)) {
             status().begins("replaying " + name);
-            return source.followed(() -> RecordedReplay.of(name, source.schedule(), target, result -> {
-                if (isComplete(result)) {
-                    announce(ReplayVerdict.of(source, result).lines().get(0));
-                }
-            }));
+            Replay.Result result = source.followed(() -> target.record(source.schedule()));
+            CaseResult judged = ReplayJudge.of(source, target, settings()).asReproduction(result);
+            ReplayReport report = new ReplayReport(file, judged);
+            if (isComplete(report)) {
+                announce(report.headline());
+            }
+            SpaceTime diagram = new SpaceTime(source.schedule(), result.record(), result.outcome());
+            Explanation explanation = result.explanation(target);
+            return new Replayed(report, RecordedExecution.of(name, diagram, explanation, target::sourceOf));
         } catch (UsageException e) {
             throw e.about(file);
         }

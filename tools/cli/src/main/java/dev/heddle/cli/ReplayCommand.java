@@ -5,34 +5,26 @@ import dev.heddle.cli.help.ListedUnder;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.ReplayReport;
-import dev.heddle.cli.report.ReplayVerdict;
-import dev.heddle.harness.schedule.Header;
-import dev.heddle.harness.world.error.HookError;
-import dev.heddle.harness.world.error.UncontrolledException;
-import dev.heddle.minimizer.engine.TraceFormatter;
-import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.Replay;
-import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
+import dev.heddle.runner.result.CaseResult;
+import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.result.RunResult;
+import dev.heddle.runner.run.RunObserver;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.OptionGroup;
-import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.Setting;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.Verdict;
-import dev.heddle.runner.verify.SecondHashes;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -113,18 +105,13 @@ final class ReplayCommand extends Subcommand {
         }
         List<ReplayReport> reports = new ArrayList<>();
         for (String file : files) {
-            ReplayReport report = replayOrError(file);
+            ReplayReport report = new ReplayReport(file, reproduce(file));
             reports.add(report);
-            if (report instanceof ReplayReport.NotReplayed) {
-                output().remark(report.message());
-            } else {
-                // The headline was printed before the explanation was ready.
-                report.lines().stream().skip(1).forEach(output()::detail);
-            }
+            print(report);
         }
         ReplayReport deciding = Collections.min(reports, Comparator.comparingInt(one -> ExitCode.rank(one.exit())));
         output().result(JsonParts.result(deciding.exit(), deciding.message())
-                .put("explanation", deciding.explanation().lines())
+                .put("explanation", deciding.explanation())
                 .put("notCovered", deciding.notCovered())
                 .put("schedules", reports.stream().map(ReplayReport::json).toList()));
         return deciding.exit();
@@ -135,86 +122,64 @@ final class ReplayCommand extends Subcommand {
             throw new UsageException("--as-test cannot be combined with --lenient, --times, --trace, --no-explanation"
                     + " or --bug; remove one");
         }
-        RunTask task = new RunTask.Schedules(files.stream().map(Path::of).toList());
-        RunRequest request = new RunRequest(task, classPath.paths(), settings(), Path.of("runs"));
-        TerminalListener listener = new TerminalListener(output(), status(), false);
-        RunResult result = new TerminalHost(environment(), request, classPath, listener)
-                .run(new TerminalObserver(output(), request));
+        RunRequest request = request(new RunTask.Schedules(files.stream().map(ScheduleFile::pathOf).toList()));
+        RunResult result = run(request, new TerminalObserver(output(), request));
         Verdict verdict = result.verdict();
         output().result(JsonParts.result(verdict.exit(), verdict.passed() ? null : verdict.reason())
                 .put("regressions", result.replays().stream().map(JsonParts::replay).toList()));
         return verdict.exit();
     }
 
-    private ReplayReport replayOrError(String file) {
+    /** Runs a request for one schedule, so that an error, such as running out of memory, does not stop the others. */
+    private CaseResult reproduce(String file) {
         try {
-            return replay(file);
-        } catch (UsageException | HookError e) {
-            return new ReplayReport.NotReplayed(file, ExitCode.USAGE, e.getMessage());
-        } catch (UncontrolledException e) {
-            ReplayReport report = new ReplayReport.UnsupportedTarget(file, e.behavior());
-            printHeadline(report);
-            return report;
-        } catch (Throwable e) {
-            // An error in one schedule, such as running out of memory, does not stop the others.
-            return new ReplayReport.NotReplayed(file, ExitCode.INTERNAL, new ErrorReporter(output()).internal(e));
-        }
-    }
-
-    private ReplayVerdict replay(String file) throws IOException {
-        ScheduleFile source = withGivenBugs(readSchedule(file));
-        Header header = source.schedule().header();
-        try (ResolvedTarget resolved = environment().open(header, classPath)) {
-            status().begins("replaying " + Path.of(file).getFileName());
-            boolean comparesHashes = hasComparableHashes(file);
-            Replay replay = new Replay(source.schedule(), lenient, times, trace != null || comparesHashes);
-            Replay.Result result = source.followed(
-                    () -> replay.run(resolved.target(), resolved.invariants(), this::writeTrace));
-            Optional<String> difference = comparesHashes ? differenceFromHashes(source, result) : Optional.empty();
-            ReplayVerdict verdict = difference.isPresent()
-                    ? ReplayVerdict.of(source, result, ExitCode.DIVERGED, difference.get())
-                    : ReplayVerdict.of(source, result, settings().waivers(resolved.target().declarations()));
-            printHeadline(verdict);
-
-            Explanation explanation = noExplanation ? Explanation.NONE : result.explanation(resolved);
-            output().layout().addLocations(explanation, resolved::sourcePath);
-            if (trace != null && result.record() != null) {
-                writeTrace(TraceFormatter.text(header, explanation.lines(), result.record()));
-            }
-            // An execution that differs from the recorded one does not explain the recorded violation.
-            return difference.isPresent() ? verdict : verdict.with(explanation);
+            RunTask task =
+                    new RunTask.Reproduction(ScheduleFile.pathOf(file), lenient, times, !noExplanation, trace != null);
+            return run(request(task), observerOf(file)).cases().get(0).result();
         } catch (UsageException e) {
-            throw e.about(file);
+            return CaseResult.invalid(Problem.Mistake.of(e));
+        } catch (Throwable e) {
+            return CaseResult.of(Status.INTERNAL_ERROR, new ErrorReporter(output()).internal(e), List.of());
         }
     }
 
-    private ScheduleFile withGivenBugs(ScheduleFile source) {
-        if (!settings().has(Settings.BUGS)) {
-            return source;
-        }
-        return source.withHeader(source.schedule().header().withBugs(new SearchSettings(settings()).bugs()));
+    private RunRequest request(RunTask task) {
+        return new RunRequest(task, classPath.paths(), settings(), Path.of("runs"));
     }
 
-    /** A replay that skips events or has other bugs is expected to differ from the recorded hashes. */
-    private boolean hasComparableHashes(String file) {
-        return !lenient && !settings().has(Settings.BUGS) && Files.exists(SecondHashes.beside(Path.of(file)));
+    private RunResult run(RunRequest request, RunObserver observer) {
+        TerminalListener listener = new TerminalListener(output(), status(), false);
+        return new TerminalHost(environment(), request, classPath, listener).run(observer);
     }
 
-    private static Optional<String> differenceFromHashes(ScheduleFile source, Replay.Result result) throws IOException {
-        if (result.record() == null) {
-            return Optional.empty();
+    private RunObserver observerOf(String file) {
+        return new RunObserver() {
+            @Override
+            public void replayed(CaseResult unexplained) {
+                printHeadline(new ReplayReport(file, unexplained));
+            }
+
+            @Override
+            public void traced(String text) {
+                TextFile.write(environment(), "--trace", trace, text);
+            }
+        };
+    }
+
+    private void print(ReplayReport report) {
+        if (report.isError()) {
+            output().remark(report.message());
+            return;
         }
-        return Optional.ofNullable(SecondHashes.difference(Path.of(source.name()), source.schedule(), result.record()));
+        // After a replay, the observer has printed the headline without waiting for the explanation.
+        if (report.result().replay().isEmpty()) {
+            printHeadline(report);
+        }
+        report.details().forEach(output()::detail);
     }
 
     private void printHeadline(ReplayReport report) {
         output().layout().addPath(Path.of(report.file()));
-        output().line(report.lines().get(0));
-    }
-
-    private void writeTrace(String text) {
-        if (trace != null) {
-            TextFile.write(environment(), "--trace", trace, text);
-        }
+        output().line(report.headline());
     }
 }

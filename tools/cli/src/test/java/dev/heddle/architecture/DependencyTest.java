@@ -212,6 +212,13 @@ class DependencyTest {
     }
 
     @Test
+    void onlyTheRunnerStartsAReplay() {
+        noClasses().that().resideInAPackage("dev.heddle.cli..")
+                .should().callMethodWhere(target(owner(nameMatching("dev\\.heddle\\.runner\\.Replay"))))
+                .check(CLASSES);
+    }
+
+    @Test
     void noModuleDependsOnTheCommandLine() {
         noClasses().that().resideOutsideOfPackage("dev.heddle.cli..")
                 .should().dependOnClassesThat(resideInAPackage("dev.heddle.cli.."))

@@ -40,6 +40,10 @@ public final class Routes {
         return refused().waives("served:POST /private/*");
     }
 
+    static Scenario staleIsWaived() {
+        return refused().waives("replayed:moved.schedule");
+    }
+
     static Scenario refusedInSession() {
         return service().client("ann", session -> {
             session.http().get("/health").expect(200);

@@ -277,6 +277,16 @@ class ReplayCommandTest {
     }
 
     @Test
+    void aMistakeIsReportedAlikeInARegressionSchedule() throws IOException {
+        Path misspelt = file("misspelt.schedule", VIOLATING.replace("boot n3", "boot n7"));
+        for (Object schedule : List.of(misspelt, directory.resolve("absent.schedule"), "no\0path")) {
+            CliRun asTest = replay(schedule, "--as-test", "--json");
+            assertEquals(ExitCode.USAGE, asTest.exit(), asTest.toString());
+            assertEquals(replay(schedule, "--json").json().get("message"), asTest.json().get("message"));
+        }
+    }
+
+    @Test
     void aClassPathIsRefusedWhereItHasNoEffect() {
         for (String command : List.of("replay", "minimize", "report", "audit", "debug")) {
             CliRun run = CliRun.toy(command, violating.toString(), "--classpath", "target/classes");

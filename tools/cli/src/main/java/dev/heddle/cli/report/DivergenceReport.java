@@ -3,21 +3,15 @@ package dev.heddle.cli.report;
 import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.schedule.Similarity;
 import dev.heddle.report.json.Json;
-import dev.heddle.runner.schedule.ScheduleFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Describes the first event of a schedule that could not be replayed. */
-record DivergenceReport(ScheduleFile file, Divergence divergence) {
+record DivergenceReport(Divergence divergence) {
     private static final int MAX_SHOWN = 12;
     /** The maximum length of strings that are compared for similarity. */
     private static final int MAX_COMPARED = 400;
-
-    /** Returns a line with the event's number, file and line. */
-    String headline() {
-        return "diverged at event " + divergence.event() + " (" + file.location(divergence.event()) + ")";
-    }
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
@@ -35,10 +29,11 @@ record DivergenceReport(ScheduleFile file, Divergence divergence) {
         return lines;
     }
 
-    Json json() {
+    /** @param line the event's line in its file */
+    Json json(int line) {
         return new Json()
                 .put("event", divergence.event())
-                .put("line", file.line(divergence.event()))
+                .put("line", line)
                 .put("expectedEvent", divergence.expected())
                 .put("hindrance", divergence.blockedReason())
                 .put("nearest", nearest().orElse(null))

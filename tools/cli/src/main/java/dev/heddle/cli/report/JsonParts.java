@@ -72,25 +72,6 @@ public final class JsonParts {
                 .put("nodes", schedule.nodes());
     }
 
-    /** Returns all members of a schedule's result, so that each result has the same keys in the same order. */
-    static Json schedule(ReplayReport report) {
-        return new Json()
-                .put("schedule", report.file())
-                .put("origin", null)
-                .put("outcome", ExitCode.outcome(report.exit()))
-                .put("exit", report.exit())
-                .put("message", report.message())
-                .put("expected", null)
-                .put("violation", null)
-                .put("explanation", report.explanation().lines())
-                .put("details", report.lines())
-                .put("divergence", null)
-                .put("rejected", null)
-                .put("deliveries", null)
-                .put("skipped", null)
-                .put("skippedEvents", List.of());
-    }
-
     /** Returns the result of a schedule that was replayed as a test. */
     public static Json replay(TestCase replayed) {
         CaseResult result = replayed.result();

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -267,11 +268,11 @@ class EarnedPassTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/private/7, 0", "/private/old/7, 14"})
-    void aScheduleIsStaleIfItsRouteHasMoved(String path, int exit) throws IOException {
+    @CsvSource({"refused, /private/7, 0", "refused, /private/old/7, 14", "staleIsWaived, /private/old/7, 0"})
+    void aScheduleIsStaleIfItsRouteHasMoved(String scenario, String path, int exit) throws IOException {
         Path schedule = Files.writeString(out.resolve("moved.schedule"), """
                 heddle-schedule 2
-                target: dev.heddle.cases.Routes#refused
+                target: dev.heddle.cases.Routes#%s
                 nodes: 1
                 network: fifo
                 seed: 1
@@ -279,11 +280,14 @@ class EarnedPassTest {
 
                 at 1s command c1 -> n1 POST %s
                 at 5s end
-                """.formatted(path));
+                """.formatted(scenario, path));
 
-        CliRun run = CliRun.withTestClasses("replay", "--as-test", schedule.toString());
-
-        assertEquals(exit, run.exit(), run::toString);
+        for (String command : List.of("replay --as-test", "replay", "report", "export")) {
+            CliRun run = CliRun.withTestClasses(
+                    Stream.concat(Stream.of(command.split(" ")), Stream.of(schedule.toString()))
+                            .toArray(String[]::new));
+            assertEquals(exit, run.exit(), () -> command + ": " + run);
+        }
     }
 
     @Test

@@ -21,46 +21,46 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The rules that turn a search result into a test case result.
+ * The test case of a search. It has the status of the search, and adds an explanation and the next steps.
  *
  * @param regressions the directory in which the user keeps schedules
  * @param keep true to copy a failing schedule into that directory, false to show the command that copies it
  */
-record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObserver observer) {
+record SearchCase(SearchSummary search, Path regressions, boolean keep, RunObserver observer) {
     private static final List<String> NOT_DETERMINISTIC = List.of(
             "The schedule does not reproduce this violation with freshly loaded classes: the actors are not"
                     + " deterministic.",
             "The usual cause is state that outlives an execution: an object that the scenario method created,"
                     + " or a file. Run 'heddle audit' to find it.");
 
-    /** Evaluates a search that has run to its end. */
-    CaseResult judge() {
-        if (result.status() == Status.INVALID) {
-            return CaseResult.invalid(result.mistakes().get(0));
+    /** Returns the result of a search that has run to its end. */
+    CaseResult result() {
+        if (search.status() == Status.INVALID) {
+            return CaseResult.invalid(search.mistakes().get(0));
         }
-        if (result.status() == Status.INCONCLUSIVE) {
-            return CaseResult.inconclusive(result.whyInconclusive());
+        if (search.status() == Status.INCONCLUSIVE) {
+            return CaseResult.inconclusive(search.whyInconclusive());
         }
-        if (result.failures().isEmpty()) {
+        if (search.failures().isEmpty()) {
             return success();
         }
-        FailureSummary primary = result.primary().orElseThrow();
+        FailureSummary primary = search.primary().orElseThrow();
         List<String> others = new ArrayList<>();
-        result.failures().stream().filter(other -> other != primary && !other.endsSearch())
+        search.failures().stream().filter(other -> other != primary && !other.endsSearch())
                 .forEach(other -> others.add("also: " + other.problem().headline()));
-        result.warningCount().ifPresent(others::add);
-        if (result.failures().size() + result.warnings().size() > 1) {
-            result.coverage().page().ifPresent(page -> others.add("all failures are in " + page));
+        search.warningCount().ifPresent(others::add);
+        if (search.failures().size() + search.warnings().size() > 1) {
+            search.coverage().page().ifPresent(page -> others.add("all failures are in " + page));
         }
-        return failure(primary).causedBy(primary.problem()).noting(result.caveats().ofFailure()).with(others)
-                .shownIn(result.report());
+        return failure(primary).causedBy(primary.problem()).noting(search.caveats().ofFailure()).with(others)
+                .shownIn(search.report());
     }
 
-    /** Reports a search that was stopped, with its failure if it had found one. */
-    CaseResult judgeInterrupted() {
+    /** Returns the result of a search that was stopped, with its failure if it had found one. */
+    CaseResult interrupted() {
         List<String> details = new ArrayList<>();
-        if (!result.failures().isEmpty()) {
-            CaseResult soFar = judge();
+        if (!search.failures().isEmpty()) {
+            CaseResult soFar = result();
             details.add(soFar.message());
             details.addAll(soFar.details());
         }
@@ -68,17 +68,17 @@ record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObse
     }
 
     private CaseResult success() {
-        List<String> notes = new ArrayList<>(result.reach());
-        notes.add(0, result.conclusion() + " in " + Quantity.of(result.tally().executions(), "execution"));
-        result.pointer().ifPresent(notes::add);
-        result.warnings().forEach(warning -> notes.addAll(warning.warningLines()));
-        result.warningCount().ifPresent(notes::add);
+        List<String> notes = new ArrayList<>(search.reach());
+        notes.add(0, search.conclusion() + " in " + Quantity.of(search.tally().executions(), "execution"));
+        search.pointer().ifPresent(notes::add);
+        search.warnings().forEach(warning -> notes.addAll(warning.warningLines()));
+        search.warningCount().ifPresent(notes::add);
         return CaseResult.passed(notes);
     }
 
     private CaseResult failure(FailureSummary failing) {
         String origin = String.format(Locale.ROOT, "found by %s in execution %,d of seed %d", scenario().simpleName(),
-                failing.found().execution(), result.setup().subject().seed());
+                failing.found().execution(), search.setup().subject().seed());
         if (failing.problem() instanceof Problem.Unsupported unsupported) {
             return CaseResult.unsupported(unsupported, origin, failing.explained().replay());
         }
@@ -106,7 +106,7 @@ record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObse
     }
 
     private ScenarioName scenario() {
-        return ScenarioName.parse(result.setup().subject().target());
+        return ScenarioName.parse(search.setup().subject().target());
     }
 
     private static String length(FailureSummary failing) {
@@ -126,7 +126,7 @@ record SearchJudge(SearchSummary result, Path regressions, boolean keep, RunObse
     private List<String> keepOrAdvise(FailureSummary failing) {
         Path shortest = failing.bestSchedule().orElseThrow();
         String name = RegressionFile.name(
-                scenario().type(), failing.shortestViolation().invariant(), result.setup().subject().seed());
+                scenario().type(), failing.shortestViolation().invariant(), search.setup().subject().seed());
         try {
             return keepOrAdvise(shortest, RegressionFile.of(regressions, name, Files.readString(shortest)));
         } catch (IOException e) {

@@ -1,0 +1,215 @@
+package dev.heddle.runner.run;
+
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.Divergence;
+import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.schedule.Event;
+import dev.heddle.harness.schedule.event.At;
+import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.runner.Replay;
+import dev.heddle.runner.ResolvedTarget;
+import dev.heddle.runner.UsageException;
+import dev.heddle.runner.obligation.ObligationType;
+import dev.heddle.runner.obligation.Waivers;
+import dev.heddle.runner.result.CaseResult;
+import dev.heddle.runner.result.Problem;
+import dev.heddle.runner.result.ReplaySummary;
+import dev.heddle.runner.schedule.ScheduleFile;
+import dev.heddle.runner.settings.SettingValues;
+import dev.heddle.runner.verdict.Status;
+import dev.heddle.runner.verdict.Verdict;
+import dev.heddle.runner.verify.SecondHashes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The rules that give the replay of a scenario's schedule its status.
+ *
+ * <p>A replay answers one of two questions. The commands that show a schedule, and a search that verifies its failure,
+ * ask whether the recorded violation occurs: {@link #asReproduction}. A regression schedule asks whether any violation
+ * occurs: {@link #asRegression}. Both answers start from the same judgment of the execution.
+ *
+ * @param comparesHashes true if the execution must match the {@link SecondHashes} beside the schedule
+ */
+public record ReplayJudge(ScheduleFile saved, Waivers waivers, boolean comparesHashes) {
+    /** Returns a judge that accepts what the user and the scenario have waived, and that compares no hashes. */
+    public static ReplayJudge of(ScheduleFile saved, ResolvedTarget target, SettingValues settings) {
+        return new ReplayJudge(saved, settings.waivers(target.target().declarations()), false);
+    }
+
+    /** Returns a judge that compares the hashes if the schedule has any. It then needs a recorded replay. */
+    public ReplayJudge comparingHashes() {
+        return new ReplayJudge(saved, waivers, Files.exists(SecondHashes.beside(saved.path())));
+    }
+
+    /** Judges whether a replay shows the recorded violation. If none is recorded, any violation counts. */
+    public CaseResult asReproduction(Replay.Result replay) {
+        CaseResult result = judge(replay);
+        if (result.status() == Status.FAILED) {
+            result = withViolation(result, ((Outcome.Violated) replay.outcome()).violation());
+        } else if (result.status() != Status.UNSUPPORTED && result.status() != Status.DIVERGED) {
+            result = withoutViolation(result);
+        }
+        return result.summarizedBy(ReplaySummary.of(saved, replay));
+    }
+
+    private CaseResult withViolation(CaseResult result, Violation violation) {
+        String what = violation.invariant() + ": " + violation.detail();
+        if (recorded().isEmpty()) {
+            return result.as(Status.FAILED, "violated " + what);
+        }
+        if (violation.sameSignature(recorded())) {
+            return result.as(Status.FAILED, "violated as recorded, " + what);
+        }
+        return result.as(Status.NOT_REPRODUCED,
+                "a violation other than the recorded one (" + recorded() + ") occurred, " + what);
+    }
+
+    private CaseResult withoutViolation(CaseResult result) {
+        String objection = result.status().failsBuild() ? "; but " + result.message() : "";
+        if (recorded().isEmpty()) {
+            return result.as(result.status(), "no violation, and none was expected" + objection);
+        }
+        return result.as(Status.NOT_REPRODUCED,
+                "the recorded violation (" + recorded() + ") did not occur" + objection);
+    }
+
+    /** Judges whether the strict replay of a regression schedule violates nothing. */
+    CaseResult asRegression(Replay.Result strict) {
+        CaseResult result = judgeUnlessAtDefect(strict);
+        if (result.status() == Status.PASSED && !strict.otherServers().isEmpty()) {
+            return CaseResult.skipped("shows no violation, but may not have replayed exactly", List.of());
+        }
+        return result;
+    }
+
+    /**
+     * Returns true if a regression schedule that diverges gets a lenient replay. A schedule that records a violation
+     * was kept because of a bug, and once that is fixed, the code often behaves differently.
+     */
+    boolean allowsLenientReplay(Divergence divergence) {
+        boolean missesCall = At.pointOf(event(divergence.event())).isPresent();
+        return !recorded().isEmpty() || missesCall;
+    }
+
+    /**
+     * Judges the lenient replay that follows a divergence. If it violates nothing, but has to leave out an event, the
+     * schedule is stale.
+     */
+    CaseResult asRegression(Divergence divergence, Replay.Result lenient) {
+        CaseResult result = judgeUnlessAtDefect(lenient);
+        if (result.status() != Status.PASSED) {
+            return result;
+        }
+        Optional<Event> lost = lostEvent(divergence, lenient);
+        if (lost.isPresent()) {
+            return stale(whyLost(lost.get()));
+        }
+        return CaseResult.skipped(
+                "shows no violation, but no longer replays exactly: it diverges at event " + divergence.event(),
+                List.of("  expected: " + divergence.expected()));
+    }
+
+    /** A known defect is not the user's bug, so it fails only the schedule that has recorded it. */
+    private CaseResult judgeUnlessAtDefect(Replay.Result replay) {
+        if (replay.outcome() instanceof Outcome.Violated violated && violated.defect().isPresent()
+                && !violated.violation().sameSignature(recorded())) {
+            return stale("it now ends at the " + violated.defect().get().signature());
+        }
+        return judge(replay);
+    }
+
+    /** Returns the first event that did not happen, even in the lenient replay. A repair may simply not be needed. */
+    private Optional<Event> lostEvent(Divergence divergence, Replay.Result lenient) {
+        // A preemption is never skipped, but waits in vain for its line.
+        Stream<Event> unreached =
+                Stream.of(event(divergence.event())).filter(event -> At.plain(event) instanceof Preempt);
+        return Stream.concat(lenient.skippedEvents().stream().map(this::event), unreached)
+                .filter(event -> !At.plain(event).isRepair()).findFirst();
+    }
+
+    private static String whyLost(Event lost) {
+        return At.pointOf(lost).map(point -> "the call '" + point.call().words() + "' never comes")
+                .orElse("'" + At.plain(lost).line() + "' can no longer happen");
+    }
+
+    /** Judges an execution, whichever violation its schedule has recorded. */
+    private CaseResult judge(Replay.Result replay) {
+        Outcome outcome = replay.outcome();
+        if (outcome instanceof Outcome.Faulty faulty) {
+            throw faulty.error();
+        }
+        if (outcome instanceof Outcome.Unsupported unsupported) {
+            // The execution has ended early, so a difference from its hashes would only hide the cause.
+            Problem.Unsupported action = Problem.Unsupported.of(unsupported.uncontrolled());
+            return CaseResult.of(Status.UNSUPPORTED, action.what(), List.of()).causedBy(action);
+        }
+        CaseResult result = outcome instanceof Outcome.Violated violated ? failure(violated) : byEvidence(replay);
+        return whyDiverged(replay).map(reason -> result.as(Status.DIVERGED, reason)).orElse(result);
+    }
+
+    private static CaseResult failure(Outcome.Violated violated) {
+        Problem.Violated violation = Problem.Violated.of(violated.violation());
+        return CaseResult.of(Status.FAILED, violation.headline(), List.of()).causedBy(violation);
+    }
+
+    private CaseResult byEvidence(Replay.Result replay) {
+        Verdict verdict = Verdict.ofReplay(replay.caveats().remarks(), waivers);
+        if (!verdict.passed()) {
+            return CaseResult.of(verdict.status(), verdict.reason(), List.of());
+        }
+        return Remark.Topic.OBSOLETE_COMMAND.textsIn(replay.caveats().remarks()).stream().findFirst()
+                .map(kind -> stale("the scenario no longer sends '" + kind + "', and the system turns it away"))
+                .orElse(CaseResult.passed(List.of()));
+    }
+
+    private CaseResult stale(String cause) {
+        Problem.Stale stale = new Problem.Stale("the schedule is stale, because " + cause);
+        if (waivers.cover(ObligationType.REPLAYED, saved.path().getFileName().toString())) {
+            return CaseResult.skipped(stale.headline(), List.of());
+        }
+        return CaseResult.of(Status.INCONCLUSIVE, stale.headline(), List.of()).causedBy(stale);
+    }
+
+    private Optional<String> whyDiverged(Replay.Result replay) {
+        Optional<String> difference = differenceFromHashes(replay);
+        if (difference.isPresent()) {
+            return difference;
+        }
+        if (replay.outcome() instanceof Outcome.Diverged diverged) {
+            int event = diverged.divergence().event();
+            return Optional.of("diverged at event " + event + " (" + saved.location(event) + ")");
+        }
+        if (replay.differing() > 0) {
+            return Optional.of("run " + replay.differing() + " differs from run 1");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns a sentence if this judge compares hashes, and the replay differs from them. */
+    Optional<String> differenceFromHashes(Replay.Result replay) {
+        if (!comparesHashes) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.ofNullable(SecondHashes.difference(saved.path(), saved.schedule(), replay.record()));
+        } catch (IOException e) {
+            throw new UsageException("cannot read " + SecondHashes.beside(saved.path()) + ": " + FileErrors.words(e),
+                    e);
+        }
+    }
+
+    /** Returns the signature of the recorded violation, or an empty string. */
+    private String recorded() {
+        return saved.schedule().header().violation();
+    }
+
+    private Event event(int number) {
+        return saved.schedule().events().get(number - 1);
+    }
+}
