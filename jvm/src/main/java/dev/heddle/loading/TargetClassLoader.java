@@ -1,11 +1,11 @@
 package dev.heddle.loading;
 
 import dev.heddle.harness.support.library.ProjectSettings;
-import dev.heddle.jvm.IdentityHashes;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.rewriting.ClassRewriter;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Scope;
+import dev.heddle.jvm.statics.IdentityHashes;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -91,7 +91,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
      */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        Object result = SimulatedJvm.outside(() -> {
+        Object result = Unsimulated.call(() -> {
             try {
                 return load(name);
             } catch (ClassNotFoundException missing) {
@@ -241,7 +241,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
 
     @Override
     public URL getResource(String name) {
-        URL own = SimulatedJvm.outside(() -> findResource(name));
+        URL own = Unsimulated.call(() -> findResource(name));
         return own != null || Origin.isLibraryResource(name) ? own : fallback.getResource(name);
     }
 
@@ -257,7 +257,7 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
     }
 
     private List<URL> urls(String name) throws IOException {
-        List<URL> urls = new ArrayList<>(SimulatedJvm.outside(() -> classPath.urls(name)));
+        List<URL> urls = new ArrayList<>(Unsimulated.call(() -> classPath.urls(name)));
         if (!Origin.isLibraryResource(name)) {
             urls.addAll(Collections.list(fallback.getResources(name)));
         }

@@ -3,10 +3,10 @@ package dev.heddle.loading;
 import dev.heddle.harness.invariant.coverage.CodeUnderTest;
 import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.harness.world.error.MissingClass;
-import dev.heddle.jvm.Instructions;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.agent.Agent;
+import dev.heddle.jvm.lang.Instructions;
 import dev.heddle.jvm.rewriting.Scope;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -184,7 +184,7 @@ public final class TargetClassPath implements AutoCloseable {
 
     /** Returns true if a class, given its dotted name, belongs to the application; see {@link Scopes}. */
     public boolean isApplication(String className) {
-        return SimulatedJvm.outside(() -> loader.scope(className) == Scope.APPLICATION);
+        return Unsimulated.call(() -> loader.scope(className) == Scope.APPLICATION);
     }
 
     /**

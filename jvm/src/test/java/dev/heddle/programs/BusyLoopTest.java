@@ -7,7 +7,7 @@ import static dev.heddle.jvm.testing.Simulation.transcript;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.jvm.AccessInstructions;
+import dev.heddle.jvm.lang.AccessInstructions;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import java.lang.invoke.VarHandle;

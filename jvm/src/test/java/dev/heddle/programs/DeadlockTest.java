@@ -8,8 +8,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.jvm.Pool;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.pool.Pool;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import java.util.concurrent.Executor;

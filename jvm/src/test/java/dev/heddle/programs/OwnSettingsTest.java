@@ -10,9 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -102,7 +102,7 @@ class OwnSettingsTest {
     void aLevelSurvivesTheRealCollector() {
         assertEachNotes("FINE", () -> {
             Logger.getLogger("unreferenced").setLevel(Level.FINE);
-            SimulatedJvm.runOutside(System::gc);
+            Unsimulated.run(System::gc);
             note(Logger.getLogger("unreferenced").getLevel());
         });
     }

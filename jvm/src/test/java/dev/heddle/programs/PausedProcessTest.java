@@ -6,7 +6,7 @@ import static dev.heddle.programs.TcpPrograms.done;
 import static dev.heddle.programs.TcpPrograms.outcome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import dev.heddle.jvm.testing.Simulation.Program;

@@ -8,10 +8,10 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import dev.heddle.jvm.testing.Simulation.Program;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.lang.ref.ReferenceQueue;
 import java.nio.channels.Selector;
 import java.time.Clock;
@@ -469,7 +469,7 @@ class WaitingTest {
         assertEquals("removed 0", transcript(() -> {
             Map<Object, Long> map = collidingKeys();
             Thread writer = Thread.currentThread();
-            SimulatedJvm.runOutside(() -> {
+            Unsimulated.run(() -> {
                 Semaphore reading = new Semaphore(0);
                 new Thread(() -> map.get(new SlowKey(() -> {
                     reading.release();

@@ -3,7 +3,7 @@ package dev.heddle.awkward;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.jvm.AccessInstructions;
+import dev.heddle.jvm.lang.AccessInstructions;
 import org.junit.jupiter.api.Test;
 
 /** Sound tests whose threads call a mock in a loop. */

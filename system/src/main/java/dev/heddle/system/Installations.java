@@ -3,7 +3,7 @@ package dev.heddle.system;
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.Program;
 import dev.heddle.api.ScenarioSpec;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.system.codec.Addresses;
@@ -76,9 +76,9 @@ final class Installations {
 
     private Installation install(Program program, boolean server) {
         List<Path> classPath = ProgramPaths.of(program);
-        TargetClassPath classes = SimulatedJvm.outside(
+        TargetClassPath classes = Unsimulated.call(
                 () -> TargetClassPath.ofProgram(scenario.loader(), classPath, program.mainClass(), server));
-        Method main = SimulatedJvm.outside(() -> mainMethod(classes, program.mainClass()));
+        Method main = Unsimulated.call(() -> mainMethod(classes, program.mainClass()));
         Plugin plugin = Plugin.of(classes);
         if (plugin.addresses() != Addresses.NONE) {
             scenario.definition().translations

@@ -2,7 +2,7 @@ package dev.heddle.system;
 
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.system.codec.Addresses;
 import dev.heddle.system.definition.Definition;

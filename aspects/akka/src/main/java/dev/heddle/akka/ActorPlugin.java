@@ -9,7 +9,7 @@ import dev.heddle.akka.process.TestHost;
 import dev.heddle.akka.shared.SharedSystem;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.system.Plugin;
 import dev.heddle.system.cluster.OneAtATime;
 import dev.heddle.system.codec.Addresses;

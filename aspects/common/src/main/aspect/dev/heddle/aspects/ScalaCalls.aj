@@ -1,6 +1,6 @@
 package dev.heddle.aspects;
 
-import dev.heddle.jvm.FutureCalls;
+import dev.heddle.jvm.concurrent.FutureCalls;
 import dev.heddle.libraries.GlobalContext;
 import dev.heddle.libraries.ScalaFutures;
 import dev.heddle.loading.Advises;

@@ -5,8 +5,8 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.impl.ConfigImpl;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.machine.StaticCalls;
+import dev.heddle.jvm.thread.Carrier;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.Map;
@@ -57,7 +57,7 @@ public final class ConfigCache {
     public static Config get(ClassLoader loader, String name, Callable<Config> compute) {
         Properties properties = StaticCalls.systemProperties();
         Map<String, String> environment = System.getenv();
-        return SimulatedJvm.withoutEffect(() -> {
+        return Carrier.withoutEffect(() -> {
             Key key = new Key(loader, name, new HashMap<>(properties), environment);
             Config known = KNOWN.get(key);
             if (known == null) {

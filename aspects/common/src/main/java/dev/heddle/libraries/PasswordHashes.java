@@ -1,6 +1,6 @@
 package dev.heddle.libraries;
 
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Carrier;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +22,7 @@ public final class PasswordHashes {
      * @param inputs all that the hash depends on: the password, the salt and the parameters
      */
     public static byte[] of(Object[] inputs, Supplier<byte[]> compute) {
-        return SimulatedJvm.withoutEffect(() -> {
+        return Carrier.withoutEffect(() -> {
             String key = Arrays.deepToString(inputs);
             byte[] hash = KNOWN.get(key);
             if (hash == null) {

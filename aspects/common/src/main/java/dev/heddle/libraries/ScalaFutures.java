@@ -1,6 +1,6 @@
 package dev.heddle.libraries;
 
-import dev.heddle.jvm.FutureCalls;
+import dev.heddle.jvm.concurrent.FutureCalls;
 import dev.heddle.system.reflection.Internals;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,8 +1,8 @@
 package dev.heddle.libraries;
 
 import dev.heddle.harness.world.log.ApplicationLog;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.loading.TargetClassPath;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -45,7 +45,7 @@ public final class Slf4jLoggers {
         if (carrier.runsSharedInitializer()) {
             return false;
         }
-        boolean hasOwnJvm = carrier.process().environment() != null;
+        boolean hasOwnJvm = SimulatedProcess.of(carrier).environment() != null;
         return hasOwnJvm;
     }
 
@@ -134,7 +134,7 @@ public final class Slf4jLoggers {
         if (level.equals("DEBUG") || level.equals("TRACE")) {
             return;
         }
-        FormattingTuple formatted = SimulatedJvm.withoutEffect(() -> format(method, arguments));
+        FormattingTuple formatted = Carrier.withoutEffect(() -> format(method, arguments));
         log.add(level, String.valueOf(formatted.getMessage()), formatted.getThrowable());
     }
 

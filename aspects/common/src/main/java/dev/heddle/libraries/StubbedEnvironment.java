@@ -1,7 +1,7 @@
 package dev.heddle.libraries;
 
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.Carrier;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.heddle.libraries;
 
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.container.ContainerSpec;
 import dev.heddle.system.container.ImageName;
 import dev.heddle.system.container.SimulatedContainer;

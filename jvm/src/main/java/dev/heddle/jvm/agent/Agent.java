@@ -3,20 +3,11 @@ package dev.heddle.jvm.agent;
 import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.harness.support.text.BareHashes;
 import dev.heddle.harness.world.log.ApplicationLog;
-import dev.heddle.jvm.AccessInstructions;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.DirectMemory;
-import dev.heddle.jvm.FutureCalls;
-import dev.heddle.jvm.IdentityHashes;
-import dev.heddle.jvm.Instructions;
-import dev.heddle.jvm.PoolCalls;
-import dev.heddle.jvm.ReflectiveAccess;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedThread;
-import dev.heddle.jvm.StackCalls;
-import dev.heddle.jvm.ThreadCalls;
-import dev.heddle.jvm.ThreadListCalls;
-import dev.heddle.jvm.WaitCalls;
+import dev.heddle.jvm.concurrent.FutureCalls;
+import dev.heddle.jvm.concurrent.PoolCalls;
+import dev.heddle.jvm.concurrent.ThreadCalls;
+import dev.heddle.jvm.concurrent.ThreadListCalls;
+import dev.heddle.jvm.concurrent.WaitCalls;
 import dev.heddle.jvm.files.MachinePaths;
 import dev.heddle.jvm.files.MappedMemory;
 import dev.heddle.jvm.files.NativeBytes;
@@ -28,6 +19,12 @@ import dev.heddle.jvm.io.FileCalls;
 import dev.heddle.jvm.io.PathCalls;
 import dev.heddle.jvm.io.StreamCalls;
 import dev.heddle.jvm.io.WatchCalls;
+import dev.heddle.jvm.lang.AccessInstructions;
+import dev.heddle.jvm.lang.DirectMemoryCalls;
+import dev.heddle.jvm.lang.HashCalls;
+import dev.heddle.jvm.lang.Instructions;
+import dev.heddle.jvm.lang.ReflectiveAccess;
+import dev.heddle.jvm.lang.StackCalls;
 import dev.heddle.jvm.machine.ClockCalls;
 import dev.heddle.jvm.machine.CollectorCalls;
 import dev.heddle.jvm.machine.ConditionCalls;
@@ -43,8 +40,23 @@ import dev.heddle.jvm.machine.SettingCalls;
 import dev.heddle.jvm.machine.SocketCalls;
 import dev.heddle.jvm.machine.StaticCalls;
 import dev.heddle.jvm.machine.TlsCalls;
+import dev.heddle.jvm.process.DirectMemory;
+import dev.heddle.jvm.process.SimulatedJvm;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Handlers;
 import dev.heddle.jvm.rewriting.JdkRewriter;
+import dev.heddle.jvm.spin.LoopAccessLimit;
+import dev.heddle.jvm.stack.StackBottom;
+import dev.heddle.jvm.statics.IdentityHashes;
+import dev.heddle.jvm.statics.StaticState;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.ThreadRuntime;
+import dev.heddle.jvm.thread.ThreadStarts;
+import dev.heddle.jvm.thread.ThreadView;
+import dev.heddle.jvm.thread.ThreadWaits;
+import dev.heddle.jvm.thread.Unsimulated;
+import dev.heddle.jvm.thread.WaitNotes;
 import java.io.FileDescriptor;
 import java.lang.instrument.Instrumentation;
 import java.security.Security;
@@ -65,9 +77,9 @@ public final class Agent {
 
     /** All methods that rewritten code calls. */
     public static final Handlers HANDLERS = new Handlers(INSTRUCTIONS, Stream.concat(FILES.stream(), Stream.of(
-            ClockCalls.class, CollectorCalls.class, FutureCalls.class, GeneratedClasses.class, IdentityHashes.class,
+            ClockCalls.class, CollectorCalls.class, FutureCalls.class, GeneratedClasses.class, HashCalls.class,
             ConditionCalls.class, IndirectCalls.class, InterfaceCalls.class, LoadingCalls.class, LoggingCalls.class,
-            DirectMemory.class, MetricCalls.class, NativeLibraries.class, OutsideCalls.class, PoolCalls.class,
+            DirectMemoryCalls.class, MetricCalls.class, NativeLibraries.class, OutsideCalls.class, PoolCalls.class,
             RandomCalls.class, ReflectiveAccess.class, SettingCalls.class, SocketCalls.class, StackCalls.class,
             StaticCalls.class, ThreadCalls.class, ThreadListCalls.class, TlsCalls.class, WaitCalls.class)).toList());
 
@@ -166,7 +178,7 @@ public final class Agent {
     /** Initializes the classes that look up JDK fields, so that a missing field is noticed immediately. */
     private static void findFields() {
         try {
-            SimulatedJvm.usersOfJdkFields().forEach(Agent::initialize);
+            ThreadRuntime.usersOfJdkFields().forEach(Agent::initialize);
             initialize(RandomCalls.class, Descriptors.class, MachinePaths.class, MappedMemory.class, NativeBytes.class);
             FILES.forEach(Agent::initialize);
         } catch (ExceptionInInitializerError e) {
@@ -179,8 +191,8 @@ public final class Agent {
      * these handlers must not need a class loader in turn.
      */
     private static void loadWhatClassLoadingCalls() {
-        IdentityHashes.beforeHashCode(new Object());
-        IdentityHashes.beforeIdentityHashCode(Thread.State.NEW);
+        HashCalls.beforeHashCode(new Object());
+        HashCalls.beforeIdentityHashCode(Thread.State.NEW);
         Instructions.enterMonitor(new Object());
         Instructions.caught(new Error());
         AccessInstructions.synchronizeInside(null, "", false, "");
@@ -192,7 +204,9 @@ public final class Agent {
         SettingCalls.field(null, "");
         CollectorCalls.beforeReference(new Object());
         initialize(SpecialCase.class, IndirectCalls.class, ReflectiveAccess.class, SimulatedThread.class,
-                SimulatedJvm.class, WaitCalls.class);
+                SimulatedJvm.class, SimulatedProcess.class, ThreadRuntime.class, Unsimulated.class, StackBottom.class,
+                StaticState.class, DirectMemory.class, ThreadWaits.class, WaitNotes.class, ThreadView.class,
+                ThreadStarts.class, LoopAccessLimit.class);
     }
 
     private static void initialize(Class<?>... types) {

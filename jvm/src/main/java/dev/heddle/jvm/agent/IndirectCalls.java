@@ -1,6 +1,6 @@
 package dev.heddle.jvm.agent;
 
-import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.lang.Instructions;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;

@@ -1,10 +1,10 @@
 package dev.heddle.jvm.io;
 
-import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.files.ErrnoException;
 import dev.heddle.jvm.files.MappedMemory;
 import dev.heddle.jvm.files.NativeBytes;
 import dev.heddle.jvm.files.OpenFile;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
 import java.io.FileDescriptor;
@@ -166,7 +166,7 @@ public final class ChannelCalls {
     @Intercept.Read("sun.nio.ch.FileLockTable.lockMap")
     public static Object locksOfProcess(Object real) {
         return Descriptors.usesFiles()
-                ? Carrier.current().fileOwner().singleton(FileLock.class, ConcurrentHashMap::new)
+                ? SimulatedProcess.fileOwner().singleton(FileLock.class, ConcurrentHashMap::new)
                 : real;
     }
 

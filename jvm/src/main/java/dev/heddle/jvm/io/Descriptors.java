@@ -1,15 +1,17 @@
 package dev.heddle.jvm.io;
 
 import dev.heddle.harness.world.disk.ProcessEnded;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.files.Device;
 import dev.heddle.jvm.files.Errno;
 import dev.heddle.jvm.files.ErrnoException;
 import dev.heddle.jvm.files.OpenFile;
 import dev.heddle.jvm.files.SimulatedFileSystem;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Memory;
+import dev.heddle.jvm.statics.RandomBits;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -50,7 +52,7 @@ public final class Descriptors {
 
     /** Returns true if the calling code reads this path from a simulated file system. */
     static boolean readsSimulated(String path) {
-        return usesFiles() && !Carrier.current().fileOwner().machine().files().isLibrary(path);
+        return usesFiles() && !SimulatedProcess.fileOwner().machine().files().isLibrary(path);
     }
 
     /** Returns the file system of the calling code. Requires {@link #usesFiles} to be true. */
@@ -58,7 +60,7 @@ public final class Descriptors {
         requireAlive();
         Carrier carrier = Carrier.current();
         carrier.dependsOnProcess();
-        return carrier.fileOwner().machine().files();
+        return SimulatedProcess.fileOwner().machine().files();
     }
 
     /** Terminates the code of a node that crashed in an earlier operation. */
@@ -87,14 +89,14 @@ public final class Descriptors {
             return FIRST + device.source.ordinal();
         }
         int number = FIRST_OF_FILES + Math.floorMod(OPENED.getAndIncrement(), Integer.MAX_VALUE - FIRST_OF_FILES);
-        Carrier.current().fileOwner().releaseAtEnd(() -> close(number));
+        SimulatedProcess.fileOwner().releaseAtEnd(() -> close(number));
         OPEN.put(number, file);
         return number;
     }
 
     /** Closes a descriptor. The garbage collector may do so at any time, so this has no effect on the simulation. */
     static void close(int number) {
-        SimulatedJvm.runOutside(() -> OPEN.remove(number));
+        Unsimulated.run(() -> OPEN.remove(number));
     }
 
     static OpenFile file(int number) throws ErrnoException {
@@ -130,7 +132,7 @@ public final class Descriptors {
     private static void randomize(byte[] bytes) {
         Carrier carrier = Carrier.current();
         if (carrier != null) {
-            new Random(carrier.draw()).nextBytes(bytes);
+            new Random(RandomBits.draw(carrier)).nextBytes(bytes);
             return;
         }
         try (InputStream real = new FileInputStream("/dev/urandom")) {

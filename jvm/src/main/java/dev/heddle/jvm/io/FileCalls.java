@@ -1,14 +1,15 @@
 package dev.heddle.jvm.io;
 
-import dev.heddle.jvm.Carrier;
 import dev.heddle.jvm.files.Directory;
 import dev.heddle.jvm.files.ErrnoException;
 import dev.heddle.jvm.files.Inode;
 import dev.heddle.jvm.files.Location;
 import dev.heddle.jvm.files.RegularFile;
 import dev.heddle.jvm.files.SimulatedFileSystem;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
+import dev.heddle.jvm.thread.Carrier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -175,6 +176,6 @@ public final class FileCalls {
     @Intercept.Body(value = "java.io.File.deleteOnExit", when = "usesFiles")
     public static void deleteOnExit(File file) {
         Carrier.current().dependsOnProcess();
-        Carrier.current().fileOwner().shutdownHooks().deleteAfterwards(new File(path(file)));
+        SimulatedProcess.fileOwner().shutdownHooks().deleteAfterwards(new File(path(file)));
     }
 }

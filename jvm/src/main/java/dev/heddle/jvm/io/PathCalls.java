@@ -1,6 +1,5 @@
 package dev.heddle.jvm.io;
 
-import dev.heddle.jvm.AccessInstructions;
 import dev.heddle.jvm.files.Directory;
 import dev.heddle.jvm.files.Errno;
 import dev.heddle.jvm.files.ErrnoException;
@@ -8,6 +7,7 @@ import dev.heddle.jvm.files.Inode;
 import dev.heddle.jvm.files.Location;
 import dev.heddle.jvm.files.NativeBytes;
 import dev.heddle.jvm.files.SymbolicLink;
+import dev.heddle.jvm.lang.AccessInstructions;
 import dev.heddle.jvm.rewriting.Intercept;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;

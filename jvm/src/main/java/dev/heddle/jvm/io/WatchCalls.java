@@ -1,10 +1,11 @@
 package dev.heddle.jvm.io;
 
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.WaitingThreads;
 import dev.heddle.jvm.files.Directory;
 import dev.heddle.jvm.files.SimulatedWatchService;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.WaitingThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
@@ -28,7 +29,7 @@ public final class WatchCalls {
     public static WatchService newWatchService() {
         Carrier.current().dependsOnProcess();
         SimulatedWatchService service = new SimulatedWatchService(new WaitingThreads());
-        Carrier.current().fileOwner().releaseAtEnd(service::abandon);
+        SimulatedProcess.fileOwner().releaseAtEnd(service::abandon);
         return service;
     }
 

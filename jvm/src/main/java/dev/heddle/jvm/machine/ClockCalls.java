@@ -1,10 +1,10 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
-import dev.heddle.jvm.ThreadCalls;
+import dev.heddle.jvm.concurrent.ThreadCalls;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
@@ -29,7 +29,7 @@ public final class ClockCalls {
             return System.nanoTime();
         }
         carrier.dependsOnProcess();
-        SimulatedProcess process = carrier.process();
+        SimulatedProcess process = SimulatedProcess.of(carrier);
         return ThreadCalls.runsNode() ? process.monotonicNanos() : process.machine().monotonicNanos();
     }
 
@@ -49,7 +49,7 @@ public final class ClockCalls {
 
     private static long wallNanos(Carrier carrier) {
         carrier.dependsOnProcess();
-        return carrier.process().machine().wallNanos();
+        return SimulatedProcess.of(carrier).machine().wallNanos();
     }
 
     private static void poll() {

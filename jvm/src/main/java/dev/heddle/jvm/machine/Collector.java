@@ -1,9 +1,9 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.WaitingThreads;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.JdkRewriter;
+import dev.heddle.jvm.thread.Unsimulated;
+import dev.heddle.jvm.thread.WaitingThreads;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Method;
@@ -51,8 +51,8 @@ final class Collector {
             return;
         }
         List<Watched> all = watched;
-        SimulatedProcess.current().jvm().forgetAccesses();
-        SimulatedJvm.runOutside(() -> collectReally(all));
+        SimulatedProcess.current().jvm().accesses().forgetObjects();
+        Unsimulated.run(() -> collectReally(all));
         watched = all.stream().filter(one -> one.object != null).collect(Collectors.toCollection(ArrayList::new));
         waiting.signal();
         for (Watched one : all) {

@@ -1,11 +1,11 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.jvm.Instructions;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
-import dev.heddle.jvm.ThreadCalls;
+import dev.heddle.jvm.concurrent.ThreadCalls;
+import dev.heddle.jvm.lang.Instructions;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.lang.ref.Cleaner;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
@@ -28,7 +28,7 @@ public final class CollectorCalls {
 
     @Intercept.Call(value = "java.lang.ref.Cleaner.create", by = Intercept.Callers.CODE_UNDER_TEST)
     public static Cleaner newCleaner() {
-        return Instructions.isSimulated() ? SimulatedJvm.outside(() -> Idle.CLEANER) : Cleaner.create();
+        return Instructions.isSimulated() ? Unsimulated.call(() -> Idle.CLEANER) : Cleaner.create();
     }
 
     @Intercept.Call(value = "java.lang.ref.Cleaner.create", by = Intercept.Callers.CODE_UNDER_TEST)

@@ -2,8 +2,8 @@ package dev.heddle.jvm.machine;
 
 import static dev.heddle.jvm.rewriting.Intercept.Callers.CODE_UNDER_TEST;
 
-import dev.heddle.jvm.WaitCalls;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.thread.ThreadWaits;
 import java.util.Date;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -45,7 +45,7 @@ public final class ConditionCalls {
 
     /** Returns true after a spurious wake-up, for which the lock has been released and taken again. */
     private static boolean wakesSpuriously(Condition condition) {
-        if (condition.getClass().getClassLoader() != null || !WaitCalls.wakesSpuriously()) {
+        if (condition.getClass().getClassLoader() != null || !ThreadWaits.wakesSpuriously()) {
             return false;
         }
         try {

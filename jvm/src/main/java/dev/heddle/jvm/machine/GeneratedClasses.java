@@ -1,9 +1,9 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.RewriterOwner;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.lang.invoke.MethodHandles;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
@@ -56,7 +56,7 @@ public final class GeneratedClasses {
      */
     private static Class<?> once(ClassLoader loader, byte[] bytes, Definer definer) throws Throwable {
         LoadingCalls.watch(loader);
-        Object result = SimulatedJvm.outside(() -> {
+        Object result = Unsimulated.call(() -> {
             try {
                 return knownOrNew(classesOf(loader), ByteBuffer.wrap(bytes),
                         original -> definer.define(rewrite(loader, original)));

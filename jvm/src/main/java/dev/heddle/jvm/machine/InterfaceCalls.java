@@ -1,11 +1,11 @@
 package dev.heddle.jvm.machine;
 
 import dev.heddle.harness.world.delivery.Node;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedProcess;
 import dev.heddle.jvm.net.Hosts;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
+import dev.heddle.jvm.thread.Carrier;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;

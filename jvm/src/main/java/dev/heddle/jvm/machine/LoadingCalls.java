@@ -1,14 +1,14 @@
 package dev.heddle.jvm.machine;
 
 import dev.heddle.harness.support.library.SpecialCase;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.JdkRewriter;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.SerialVersion;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
@@ -49,7 +49,7 @@ public final class LoadingCalls {
             known = known.getParent();
         }
         if (known == null) {
-            SimulatedJvm.runOutside(() -> JdkRewriter.addPluginLoader(loader, Carrier::refuseClass));
+            Unsimulated.run(() -> JdkRewriter.addPluginLoader(loader, Carrier::refuseClass));
         }
     }
 
@@ -89,7 +89,7 @@ public final class LoadingCalls {
 
     /** Returns true if code under test asks for the system class loader, directly or through a JDK loader. */
     public static boolean asksForClassPath() {
-        return Carrier.current() != null && SimulatedJvm.outside(() -> StackWalker
+        return Carrier.current() != null && Unsimulated.call(() -> StackWalker
                 .getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
                         .dropWhile(type -> type != ClassLoader.class).dropWhile(LoadingCalls::isPartOfLoader).limit(1)
@@ -120,7 +120,7 @@ public final class LoadingCalls {
     @Intercept.Body(value = "java.io.ObjectStreamClass.computeDefaultSUID", when = "isRewritten")
     public static long serialVersion(Class<?> type) {
         return Serializable.class.isAssignableFrom(type)
-                ? SimulatedJvm.outside(() -> SerialVersion.of(read(classFile(type))))
+                ? Unsimulated.call(() -> SerialVersion.of(read(classFile(type))))
                 : 0;
     }
 }

@@ -1,9 +1,9 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.jvm.Instructions;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.lang.Instructions;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.JdkRewriter;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.lang.reflect.Constructor;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -70,7 +70,7 @@ public final class LoggingCalls {
      * for this logger.
      */
     private static Logger newGlobalLogger() {
-        return SimulatedJvm.outside(() -> {
+        return Unsimulated.call(() -> {
             try {
                 Constructor<Logger> constructor = Logger.class.getDeclaredConstructor(String.class);
                 constructor.setAccessible(true);
@@ -109,7 +109,7 @@ public final class LoggingCalls {
     /** Returns a logger from the real manager, because the JDK keeps its loggers in fields that all processes share. */
     @Intercept.Body(value = FINDER + ".getLogger", when = "isForJdk")
     public static Object loggerOfJdk(Object finder, String name, Module module) {
-        return SimulatedJvm.outside(() -> ((System.LoggerFinder) finder).getLogger(name, module));
+        return Unsimulated.call(() -> ((System.LoggerFinder) finder).getLogger(name, module));
     }
 
     /** Replaces the JDK's cache of the application's loggers. */

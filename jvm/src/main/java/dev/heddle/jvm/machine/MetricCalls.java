@@ -1,11 +1,11 @@
 package dev.heddle.jvm.machine;
 
 import dev.heddle.harness.support.random.Mix64;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.Instructions;
-import dev.heddle.jvm.SimulatedMachine;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.lang.Instructions;
+import dev.heddle.jvm.process.SimulatedMachine;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.thread.Carrier;
 import java.lang.management.MemoryUsage;
 import java.time.Duration;
 import java.time.Instant;

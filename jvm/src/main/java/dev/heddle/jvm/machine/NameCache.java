@@ -1,8 +1,8 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.WaitingThreads;
 import dev.heddle.jvm.net.NameServer;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.WaitingThreads;
 import java.net.InetAddress;
 import java.security.Security;
 import java.util.HashMap;

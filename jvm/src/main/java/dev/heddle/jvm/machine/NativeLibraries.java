@@ -1,11 +1,12 @@
 package dev.heddle.jvm.machine;
 
 import dev.heddle.harness.support.library.SpecialCase;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.Instructions;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.io.Descriptors;
+import dev.heddle.jvm.lang.Instructions;
+import dev.heddle.jvm.process.Denials;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
@@ -74,14 +75,14 @@ public final class NativeLibraries {
         String file = library.substring(library.lastIndexOf('/') + 1);
         if (Stream.of(System.getProperty(ALLOWED, "").split(",")).map(String::strip)
                 .noneMatch(name -> !name.isEmpty() && file.contains(name))) {
-            throw new UnsatisfiedLinkError(Carrier.deny("loaded native code",
+            throw new UnsatisfiedLinkError(Denials.deny("loaded native code",
                     "configure the library to use its Java implementation; if it has no side effects, add " + file
                             + " (or part of that name) to the system property " + ALLOWED));
         }
     }
 
     private static void once(Class<?> caller, String name, Runnable load) {
-        SimulatedJvm.runOutside(() -> {
+        Unsimulated.run(() -> {
             synchronized (LOADED) {
                 Set<String> loaded = LOADED.computeIfAbsent(caller.getClassLoader(), loader -> new HashSet<>());
                 if (!loaded.contains(name)) {

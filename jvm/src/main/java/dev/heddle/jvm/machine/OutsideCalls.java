@@ -3,14 +3,15 @@ package dev.heddle.jvm.machine;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.Instructions;
-import dev.heddle.jvm.ShutdownHooks;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
-import dev.heddle.jvm.ThreadCalls;
+import dev.heddle.jvm.concurrent.ThreadCalls;
 import dev.heddle.jvm.io.Descriptors;
+import dev.heddle.jvm.lang.Instructions;
+import dev.heddle.jvm.process.Denials;
+import dev.heddle.jvm.process.ShutdownHooks;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,12 +68,12 @@ public final class OutsideCalls {
             String program = command[0].replaceFirst(".*/", "");
             String what = "started the program " + program;
             if (DOCKER_PROGRAMS.contains(program)) {
-                UncontrolledBehavior blocked = Carrier.recordDenial(what,
+                UncontrolledBehavior blocked = Denials.recordDenial(what,
                         "start the container with Testcontainers; see docs/reference/testcontainers.md");
                 SimulatedProcess.current().jvm().port().remark(new Remark(Remark.Topic.MISSING_IMAGE, blocked.what()));
-                throw new IOException(Carrier.NOT_PERMITTED);
+                throw new IOException(Denials.NOT_PERMITTED);
             }
-            throw new IOException(Carrier.deny(what, "put the command behind an interface, and use an in-memory fake"));
+            throw new IOException(Denials.deny(what, "put the command behind an interface, and use an in-memory fake"));
         }
     }
 
@@ -92,7 +93,7 @@ public final class OutsideCalls {
     public static void beforeNativeService() {
         if (ThreadCalls.runsNode()) {
             throw new UnsupportedOperationException(
-                    Carrier.deny("used a JDK service that cannot be simulated",
+                    Denials.deny("used a JDK service that cannot be simulated",
                             "disable this application feature; see docs/boundary.md"));
         }
     }
@@ -101,7 +102,7 @@ public final class OutsideCalls {
     @Intercept.BeforeBody({"sun.rmi.transport.LiveRef.exportObject?", "sun.rmi.transport.LiveRef.getChannel?"})
     public static void beforeRemoteObject() throws IOException {
         if (ThreadCalls.runsNode()) {
-            throw new RemoteException(Carrier.deny("used RMI", "disable remote JMX and other uses of RMI"));
+            throw new RemoteException(Denials.deny("used RMI", "disable remote JMX and other uses of RMI"));
         }
     }
 
@@ -133,7 +134,7 @@ public final class OutsideCalls {
 
     private static void endProcess(int status, boolean orderly) {
         SimulatedThread thread = SimulatedThread.current();
-        if (thread != null && thread.process().exits(status, orderly)) {
+        if (thread != null && SimulatedProcess.of(thread).exits(status, orderly)) {
             throw new ProcessEnded();
         } else if (Instructions.isSimulated()) {
             throw Carrier.refusal("tried to exit the JVM", thread == null
@@ -170,7 +171,7 @@ public final class OutsideCalls {
         carrier.dependsOnProcess();
         return carrier.runsSharedInitializer() || carrier.process().node() == null
                 ? new ShutdownHooks()
-                : carrier.process().shutdownHooks();
+                : SimulatedProcess.of(carrier).shutdownHooks();
     }
 
     @Intercept.BeforeBody({"java.lang.System.setSecurityManager", "java.security.Policy.setPolicy?",

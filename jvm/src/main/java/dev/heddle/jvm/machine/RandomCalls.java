@@ -1,9 +1,11 @@
 package dev.heddle.jvm.machine;
 
 import dev.heddle.harness.support.random.Mix64;
-import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.Memory;
+import dev.heddle.jvm.statics.RandomBits;
+import dev.heddle.jvm.thread.Carrier;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ public final class RandomCalls {
     private RandomCalls() {}
 
     private static long draw() {
-        return Carrier.current().draw();
+        return RandomBits.draw(Carrier.current());
     }
 
     private static long state(Random random) {
@@ -85,7 +87,7 @@ public final class RandomCalls {
      */
     @Intercept.Body("java.util.concurrent.ThreadLocalRandom.nextSecondarySeed")
     public static int nextSecondarySeed() {
-        return (int) Carrier.current().drawAside();
+        return (int) RandomBits.drawAside(Carrier.current());
     }
 
     /** Fills an array with random bytes. {@link UUID#randomUUID} uses this method too. */
@@ -144,6 +146,6 @@ public final class RandomCalls {
             return Mix64.mix(1) >>> Integer.SIZE;
         }
         carrier.process().recordVariation();
-        return Mix64.mix(carrier.process().statics().seed() + 1) >>> Integer.SIZE;
+        return Mix64.mix(SimulatedProcess.of(carrier).statics().seed() + 1) >>> Integer.SIZE;
     }
 }

@@ -1,10 +1,10 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.Instructions;
-import dev.heddle.jvm.SimulatedMachine.Region;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.lang.Instructions;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.statics.Region;
+import dev.heddle.jvm.thread.Carrier;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -29,7 +29,8 @@ public final class SettingCalls {
     private static <T> T get(String name, Class<T> type, T unset) {
         Carrier carrier = Carrier.current();
         Object value =
-                carrier == null || carrier.runsSharedInitializer() ? null : carrier.process().statics().setting(name);
+                carrier == null || carrier.runsSharedInitializer() ? null
+                        : SimulatedProcess.of(carrier).statics().setting(name);
         if (value == null) {
             return unset;
         }
@@ -177,7 +178,7 @@ public final class SettingCalls {
     public static void setErr(PrintStream stream) {
         setStream("err", stream, System::setErr);
         if (Instructions.isSimulated()) {
-            SimulatedProcess.current().printsErrorsTo(stream == System.err ? null : stream);
+            SimulatedProcess.current().threads().printsErrorsTo(stream == System.err ? null : stream);
         }
     }
 

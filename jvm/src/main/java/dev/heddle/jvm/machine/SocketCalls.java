@@ -3,19 +3,21 @@ package dev.heddle.jvm.machine;
 import dev.heddle.harness.support.library.ProjectSettings;
 import dev.heddle.harness.world.Census;
 import dev.heddle.harness.world.delivery.Node;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.Instructions;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
-import dev.heddle.jvm.ThreadCalls;
-import dev.heddle.jvm.WaitingThreads;
+import dev.heddle.jvm.concurrent.ThreadCalls;
+import dev.heddle.jvm.lang.Instructions;
 import dev.heddle.jvm.net.Hosts;
 import dev.heddle.jvm.net.NameServer;
 import dev.heddle.jvm.net.SimulatedSockets;
 import dev.heddle.jvm.net.SocketOwner;
 import dev.heddle.jvm.net.TcpNetwork;
 import dev.heddle.jvm.net.WaitQueue;
+import dev.heddle.jvm.process.Denials;
+import dev.heddle.jvm.process.ExpectedPeers;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.WaitingThreads;
 import java.net.DatagramSocketImplFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -44,7 +46,7 @@ public final class SocketCalls {
         } else if (thread == null || thread.process().node() == null) {
             throw Carrier.refusal("opened a socket outside of a node", "open it from a node's code");
         }
-        return new ProcessSockets(thread.process(), thread.process().jvm().tcp());
+        return new ProcessSockets(SimulatedProcess.of(thread), SimulatedProcess.of(thread).jvm().tcp());
     }
 
     @Intercept.Body("java.nio.channels.spi.SelectorProvider.provider")
@@ -158,7 +160,7 @@ public final class SocketCalls {
             String location = address.getHostString() + ":" + address.getPort();
             String action = "connected to " + location + ", where no node or simulated service is listening";
             if (address.getPort() == POSTGRES_PORT && process.environment() != null && !process.hasPeers()) {
-                Carrier.deny(action, "to start a server for the tests, add postgres=jdbc:postgresql://" + location
+                Denials.deny(action, "to start a server for the tests, add postgres=jdbc:postgresql://" + location
                         + "/DATABASE to " + ProjectSettings.RESOURCE + "; see docs/reference/testcontainers.md");
             } else {
                 ExpectedPeers.of(process).expect(action, () -> !network().mayBeReal(address));
@@ -168,7 +170,7 @@ public final class SocketCalls {
 
         @Override
         public SocketException refuse(String action) {
-            return new SocketException(Carrier.deny(action + ", which Heddle does not simulate",
+            return new SocketException(Denials.deny(action + ", which Heddle does not simulate",
                     "put the connection behind an interface, and give the application an in-memory implementation"));
         }
     }

@@ -1,11 +1,11 @@
 package dev.heddle.jvm.machine;
 
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.Instructions;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.StaticState;
+import dev.heddle.jvm.lang.Instructions;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.statics.StaticState;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.lang.management.ManagementFactory;
 import java.lang.management.PlatformManagedObject;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ public final class StaticCalls {
             return null;
         }
         carrier.dependsOnProcess();
-        return carrier.process().statics();
+        return SimulatedProcess.of(carrier).statics();
     }
 
     @Intercept.Read("java.lang.System.props")
@@ -101,7 +101,7 @@ public final class StaticCalls {
 
     /** Creates the platform MBean server, and lets {@link MBeanServerFactory#findMBeanServer} find it. */
     private static MBeanServer addBeanServer() {
-        MBeanServer server = SimulatedJvm.outside(StaticCalls::newBeanServer);
+        MBeanServer server = Unsimulated.call(StaticCalls::newBeanServer);
         SettingCalls.beanServers(new ArrayList<>()).add(server);
         return server;
     }

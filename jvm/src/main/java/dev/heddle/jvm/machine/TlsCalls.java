@@ -1,9 +1,9 @@
 package dev.heddle.jvm.machine;
 
 import dev.heddle.harness.invariant.coverage.NetworkBehavior.Protocol;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.jvm.tls.Certificates;
 import java.io.FileInputStream;
 import java.io.IOException;

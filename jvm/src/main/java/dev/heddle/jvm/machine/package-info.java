@@ -1,2 +1,5 @@
-/** A process's view of its machine and its JVM: clocks, random bits, files, sockets, settings and class loaders. */
+/**
+ * The interceptions that give a process its view of its machine and its JVM: clocks, random bits, sockets, settings and
+ * class loaders.
+ */
 package dev.heddle.jvm.machine;

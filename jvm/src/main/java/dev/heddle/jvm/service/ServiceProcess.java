@@ -6,10 +6,10 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.NamedTask;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Timer;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.WaitingThreads;
 import dev.heddle.jvm.net.Connection;
 import dev.heddle.jvm.net.WaitQueue;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.WaitingThreads;
 import java.util.function.Function;
 
 /**

@@ -1,7 +1,7 @@
 package dev.heddle.jvm.tls;
 
 import dev.heddle.harness.support.random.Rng;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -88,7 +88,7 @@ public final class Certificates {
 
     /** Computes a value once for all executions, so it must not draw from any execution's generator. */
     private static <K, V> V cached(Map<K, V> cache, K key, Callable<V> factory) {
-        return SimulatedJvm.outside(() -> cache.computeIfAbsent(key, missing -> {
+        return Unsimulated.call(() -> cache.computeIfAbsent(key, missing -> {
             try {
                 return factory.call();
             } catch (Exception e) {

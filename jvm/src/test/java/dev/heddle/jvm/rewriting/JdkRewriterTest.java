@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.heddle.jvm.AccessInstructions;
-import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.lang.AccessInstructions;
+import dev.heddle.jvm.lang.Instructions;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.lang.reflect.InvocationHandler;

@@ -7,8 +7,8 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.StaticState;
+import dev.heddle.jvm.process.SimulatedJvm;
+import dev.heddle.jvm.statics.StaticState;
 
 /** The smallest adapter: a process for each incarnation of a node. */
 final class Processes implements TargetSystem {

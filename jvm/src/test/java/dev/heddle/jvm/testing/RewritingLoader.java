@@ -1,14 +1,14 @@
 package dev.heddle.jvm.testing;
 
 import dev.heddle.harness.support.library.ProjectSettings;
-import dev.heddle.jvm.IdentityHashes;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.agent.Agent;
 import dev.heddle.jvm.lines.BranchProbes;
 import dev.heddle.jvm.rewriting.ClassRewriter;
 import dev.heddle.jvm.rewriting.Classes;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Scope;
+import dev.heddle.jvm.statics.IdentityHashes;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -64,7 +64,7 @@ public final class RewritingLoader extends ClassLoader implements RewriterOwner 
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        Class<?> own = SimulatedJvm.outside(() -> define(name));
+        Class<?> own = Unsimulated.call(() -> define(name));
         return own != null ? own : getParent().loadClass(name);
     }
 

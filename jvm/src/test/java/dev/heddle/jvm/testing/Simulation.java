@@ -18,8 +18,8 @@ import dev.heddle.harness.search.strategy.RoundInterleaving;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.SimulatedThread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -131,7 +131,7 @@ public final class Simulation implements Target {
     /** Adds a line to the transcript. */
     public static void note(Object text) {
         SimulatedThread thread = SimulatedThread.current();
-        thread.process().jvm().port().log().addFrom(thread.owner(), Transcript.NOTE, String.valueOf(text));
+        SimulatedProcess.of(thread).jvm().port().log().addFrom(thread.owner(), Transcript.NOTE, String.valueOf(text));
     }
 
     /** Adds a line to the transcript that ends with the simulated time, in whole seconds. */

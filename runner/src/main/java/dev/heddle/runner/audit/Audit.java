@@ -4,7 +4,7 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.search.determinism.TraceComparison;
 import dev.heddle.harness.search.determinism.TraceComparison.Difference;
 import dev.heddle.harness.search.watchdog.HangGuard;
-import dev.heddle.jvm.SimulatedMachine.Region;
+import dev.heddle.jvm.statics.Region;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.FreshJvm;
 import java.io.IOException;

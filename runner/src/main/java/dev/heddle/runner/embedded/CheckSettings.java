@@ -3,7 +3,7 @@ package dev.heddle.runner.embedded;
 import dev.heddle.api.fuzz.Fuzzer;
 import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.BuildTool;
 import dev.heddle.runner.request.RunRequest;
@@ -98,7 +98,7 @@ public final class CheckSettings implements Fuzzer {
      * @throws UsageException for a mistake that belongs to no case
      */
     public void run(ScenarioInTest check, UnaryOperator<String> properties, CaseReporter reporter) {
-        SimulatedJvm.requireOutside("calls Heddle.fuzz", "simulations cannot be nested, and your normal test run"
+        Unsimulated.require("calls Heddle.fuzz", "simulations cannot be nested, and your normal test run"
                 + " already fuzzes this scenario; exclude the test from this run, or set acceptUnsupported");
         CallingTest test = check.test();
         RunTask task = new RunTask.Fuzz(new RunTask.NamedTarget(check.scenario().id(), Map.of()),

@@ -31,7 +31,7 @@ import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.harness.world.thread.LoopThrottle;
 import dev.heddle.harness.world.thread.LoopThrottle.Mode;
 import dev.heddle.harness.world.thread.TestNode;
-import dev.heddle.jvm.DeadlockDetector;
+import dev.heddle.jvm.thread.DeadlockDetector;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.UsageException;
 import dev.heddle.system.suite.TestFailure;

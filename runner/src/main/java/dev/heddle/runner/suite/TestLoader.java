@@ -3,9 +3,10 @@ package dev.heddle.runner.suite;
 import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.invariant.coverage.CodeUnderTest;
 import dev.heddle.harness.run.Target;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedMachine.Region;
-import dev.heddle.jvm.StaticState;
+import dev.heddle.jvm.process.SimulatedJvm;
+import dev.heddle.jvm.statics.Region;
+import dev.heddle.jvm.statics.StaticState;
+import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
@@ -84,6 +85,6 @@ final class TestLoader implements AutoCloseable {
     BooleanSupplier watch(ChangedLines changes) {
         BooleanSupplier hasRun = watches.computeIfAbsent(changes, code()::watch);
         code().reset();
-        return () -> SimulatedJvm.outside(hasRun::getAsBoolean);
+        return () -> Unsimulated.call(hasRun::getAsBoolean);
     }
 }

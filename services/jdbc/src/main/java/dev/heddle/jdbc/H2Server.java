@@ -2,10 +2,9 @@ package dev.heddle.jdbc;
 
 import dev.heddle.api.ServiceContext;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.process.SimulatedJvm;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.system.service.ServiceCalls;
 import java.lang.reflect.Field;
 import java.security.NoSuchAlgorithmException;
@@ -104,7 +103,7 @@ public final class H2Server {
 
     /** Returns the time from a clock that is never skewed by faults. */
     public static Instant databaseTime() {
-        return Instant.ofEpochSecond(0, Carrier.current().process().jvm().background().machine().wallNanos());
+        return Instant.ofEpochSecond(0, SimulatedProcess.current().jvm().background().machine().wallNanos());
     }
 
     private Connection open(String requested) throws SQLException {

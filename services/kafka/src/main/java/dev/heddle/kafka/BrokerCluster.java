@@ -3,7 +3,7 @@ package dev.heddle.kafka;
 import dev.heddle.api.kafka.KafkaBrokers;
 import dev.heddle.api.kafka.KafkaRecord;
 import dev.heddle.api.kafka.Produce;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

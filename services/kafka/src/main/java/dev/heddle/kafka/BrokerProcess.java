@@ -4,7 +4,7 @@ import dev.heddle.api.kafka.KafkaBrokers;
 import dev.heddle.api.kafka.KafkaRecord;
 import dev.heddle.api.kafka.Produce;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.tls.Certificates;
 import dev.heddle.system.reflection.Internals;
 import java.io.IOException;

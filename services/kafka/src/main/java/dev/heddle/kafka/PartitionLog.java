@@ -2,7 +2,7 @@ package dev.heddle.kafka;
 
 import dev.heddle.api.kafka.KafkaRecord;
 import dev.heddle.harness.support.text.Clause;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.process.SimulatedJvm;
 import dev.heddle.system.property.NodeDownException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.heddle.lockstep;
 
 import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ public final class RealWorld {
      * @throws HookError if the code throws a checked exception, which is not the application's fault
      */
     public static <T> T call(RealCall<T> code) {
-        return SimulatedJvm.outside(() -> Watchdog.excusing(() -> {
+        return Unsimulated.call(() -> Watchdog.excusing(() -> {
             // Interrupting the simulated thread would close real channels.
             boolean interrupted = Thread.interrupted();
             try {

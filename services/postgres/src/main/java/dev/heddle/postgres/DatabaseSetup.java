@@ -1,6 +1,6 @@
 package dev.heddle.postgres;
 
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +49,7 @@ public record DatabaseSetup(String database, Credentials owner, List<String> scr
      * @throws IllegalArgumentException if neither exists
      */
     public static String readScript(String name, ClassLoader loader) {
-        return SimulatedJvm.outside(() -> {
+        return Unsimulated.call(() -> {
             try (InputStream resource = loader.getResourceAsStream(name.replaceFirst("^(classpath:)?/?", ""))) {
                 return new String(resource != null ? resource.readAllBytes() : Files.readAllBytes(Path.of(name)),
                         StandardCharsets.UTF_8);

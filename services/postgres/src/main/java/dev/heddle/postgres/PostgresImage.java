@@ -2,7 +2,7 @@ package dev.heddle.postgres;
 
 import dev.heddle.harness.support.library.ProjectSettings;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.system.container.ContainerImage;
 import dev.heddle.system.container.LocalServer;

@@ -17,7 +17,7 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.command.SeededSource;
 import dev.heddle.system.command.SessionEnd;
 import java.net.ConnectException;
@@ -186,7 +186,7 @@ final class RunningSession implements Session {
      */
     <T, E extends Exception> T record(Object request, HttpSession http, Call<T, E> code) throws E {
         String text = request instanceof String plain ? plain
-                : SimulatedJvm.withoutEffect(() -> StableText.of(ObjectText.exact(request)));
+                : Carrier.withoutEffect(() -> StableText.of(ObjectText.exact(request)));
         String name = machine.name() + "/session-" + number;
         int operation = sessions.port.called(name, machine, text);
         sessions.commands.calls().add(operation, text, request, http);

@@ -17,9 +17,8 @@ import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.log.Note;
-import dev.heddle.jvm.FutureCalls;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.system.command.ClientCommands;
 import dev.heddle.system.command.SessionCalls;
 import dev.heddle.system.command.SessionEnd;
@@ -123,11 +122,11 @@ public final class Sessions {
     /** Reports a client's assertions that failed unnoticed, at the end of an execution. */
     public void reportLostAssertions(SimulatedProcess client) {
         String name = client.node().name();
-        if (FutureCalls.mayHaveLost(client)) {
+        if (client.futures().mayHaveLost()) {
             port.remark(new Remark(Remark.Topic.SOUGHT, "an assertion in the client " + name + " that failed in a"
                     + " future: Heddle cannot tell whether the client read that future or another one"));
         }
-        FutureCalls.lostIn(client)
+        client.futures().lost()
                 .ifPresent(thrown -> port
                         .remark(new Remark(Remark.Topic.LOST_ASSERTION, name, describe(thrown, client).location())));
     }

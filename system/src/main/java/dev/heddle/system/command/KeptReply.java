@@ -4,7 +4,7 @@ import dev.heddle.api.HttpReply;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.support.text.ObjectText;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.codec.CommandText;
 import dev.heddle.system.reflection.Scala;
 import java.util.Objects;
@@ -23,7 +23,7 @@ public abstract sealed class KeptReply {
 
     /** Retains a reply that a client has just received. */
     static KeptReply of(Object reply, CommandText copies) {
-        return SimulatedJvm.withoutEffect(() -> new OfSameVersion(reply, copies));
+        return Carrier.withoutEffect(() -> new OfSameVersion(reply, copies));
     }
 
     /** Retains a reply that could not be copied to the scenario's class of the same name. */

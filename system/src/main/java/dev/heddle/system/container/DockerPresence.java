@@ -2,8 +2,8 @@ package dev.heddle.system.container;
 
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.Carrier;
 import java.util.Set;
 
 /**

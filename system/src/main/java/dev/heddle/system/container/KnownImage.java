@@ -1,6 +1,6 @@
 package dev.heddle.system.container;
 
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.process.SimulatedJvm;
 import java.lang.reflect.Constructor;
 import java.util.Locale;
 import java.util.Optional;

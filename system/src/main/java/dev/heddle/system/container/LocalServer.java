@@ -2,7 +2,7 @@ package dev.heddle.system.container;
 
 import dev.heddle.harness.support.library.ProjectSettings;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 
 /** A server that existing tests expect at a fixed address, without starting it themselves. */

@@ -3,11 +3,11 @@ package dev.heddle.system.container;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.event.TaskKind;
 import dev.heddle.harness.world.delivery.NamedTask;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
-import dev.heddle.jvm.WaitingThreads;
 import dev.heddle.jvm.net.WaitQueue;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.WaitingThreads;
 import java.net.BindException;
 import java.util.concurrent.Callable;
 

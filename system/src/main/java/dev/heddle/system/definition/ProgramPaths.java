@@ -1,8 +1,8 @@
 package dev.heddle.system.definition;
 
 import dev.heddle.api.Program;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.machine.StaticCalls;
+import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.MavenArtifacts;
 import dev.heddle.loading.TargetClassPath;
@@ -34,7 +34,7 @@ public final class ProgramPaths {
 
     private static List<Path> find(Supplier<List<Path>> entries) {
         try {
-            return SimulatedJvm.outside(entries);
+            return Unsimulated.call(entries);
         } catch (LoadingException e) {
             throw new IllegalArgumentException(e.getMessage());
         }

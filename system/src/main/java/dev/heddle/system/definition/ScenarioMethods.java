@@ -2,8 +2,8 @@ package dev.heddle.system.definition;
 
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.rewriting.LambdaDigest;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
@@ -41,7 +41,7 @@ public final class ScenarioMethods {
                 String outer = enclosing(method.getName());
                 boolean shared = INITIALIZERS.contains(outer)
                         || methods.stream().filter(other -> enclosing(other.getName()).equals(outer)).count() > 1;
-                String name = shared ? outer + "-" + SimulatedJvm.outside(() -> LambdaDigest.of(method)) : outer;
+                String name = shared ? outer + "-" + Unsimulated.call(() -> LambdaDigest.of(method)) : outer;
                 // Only lambdas with identical code still need to be numbered.
                 String unique = name;
                 for (int i = 2; named.containsKey(unique); i++) {

@@ -5,7 +5,7 @@ import dev.heddle.api.ScenarioSpec;
 import dev.heddle.harness.inject.command.ListedRequest;
 import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.support.secret.Secrets;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.requests.httpfile.FileRequest;
 import dev.heddle.requests.httpfile.HttpFile;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class ListedFile {
     /** @throws IllegalArgumentException if the file cannot be read */
     public ListedFile(ScenarioSpec.RequestFile spec) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        file = SimulatedJvm.outside(() -> HttpFile.load(spec.name(), loader, Optional.ofNullable(spec.environment())));
+        file = Unsimulated.call(() -> HttpFile.load(spec.name(), loader, Optional.ofNullable(spec.environment())));
         file.secrets().forEach(Secrets::alwaysMask);
     }
 

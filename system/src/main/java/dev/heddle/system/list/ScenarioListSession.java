@@ -10,7 +10,7 @@ import dev.heddle.harness.invariant.outcome.ReadFacts;
 import dev.heddle.harness.support.text.ObjectDocument;
 import dev.heddle.harness.support.text.RequestKinds;
 import dev.heddle.harness.world.ListSession;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.command.KeptReply;
 import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.outcome.JsonDocuments;
@@ -91,7 +91,7 @@ public final class ScenarioListSession implements ListSession {
             return ReadFacts.ofHttp(name, http.status(), JsonDocuments.of(http.body()));
         }
         Map<String, Object> document = new TreeMap<>(Map.of("", RequestKinds.of(reply.text())));
-        document.put("value", SimulatedJvm.withoutEffect(() -> ObjectDocument.of(value)));
+        document.put("value", Carrier.withoutEffect(() -> ObjectDocument.of(value)));
         return Fact.ofDocument(new FactSource(FactSource.SourceKind.READ, name), document);
     }
 

@@ -5,7 +5,7 @@ import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.text.ObjectDocument;
 import dev.heddle.harness.world.host.AppVersion;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.journal.StoredObject;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -38,7 +38,7 @@ public final class StoredPayloads {
     private record Payload(String type, Object document) {
         static Payload of(Object object) {
             return new Payload(ApplicationCode.simpleName(object.getClass().getName().replaceFirst("\\$$", "")),
-                    SimulatedJvm.withoutEffect(() -> ObjectDocument.of(object)));
+                    Carrier.withoutEffect(() -> ObjectDocument.of(object)));
         }
     }
 

@@ -5,7 +5,7 @@ import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.host.AppVersion;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.system.codec.Translation;
 import dev.heddle.system.definition.Definition;
 

@@ -7,10 +7,10 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
 import dev.heddle.jvm.net.TcpNetwork;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.system.client.Sessions;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.list.FileCall;
@@ -143,7 +143,7 @@ final class CommandRouter {
         } else {
             fileRequests.send(call.request().get(), server.get(), () -> port.turnedAway(command.arrived().operation()),
                     response -> {
-                        SimulatedJvm.runOutside(() -> call.replied().accept(response));
+                        Unsimulated.run(() -> call.replied().accept(response));
                         String location = response.headers().get("Location");
                         reply(command.arrived(), new HttpReply(Integer.parseInt(response.word(1)), response.text(),
                                 location == null ? Map.of() : Map.of("Location", location)));

@@ -2,7 +2,7 @@ package dev.heddle.system.process;
 
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.requests.httpfile.ResolvedRequest;
 import dev.heddle.system.http.HttpMessage;
 import java.net.InetSocketAddress;

@@ -18,7 +18,7 @@ import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
-import dev.heddle.jvm.machine.ExpectedPeers;
+import dev.heddle.jvm.process.ExpectedPeers;
 import dev.heddle.jvm.tls.Certificates;
 import dev.heddle.system.definition.Definition;
 import java.io.IOException;

@@ -8,8 +8,7 @@ import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
-import dev.heddle.jvm.FutureCalls;
-import dev.heddle.jvm.machine.ExpectedPeers;
+import dev.heddle.jvm.process.ExpectedPeers;
 import dev.heddle.system.definition.Definition;
 import java.net.HttpURLConnection;
 import java.util.LinkedHashMap;
@@ -249,7 +248,7 @@ final class ProcessHealth {
     }
 
     private Optional<String> lostException() {
-        Optional<Throwable> lost = FutureCalls.lostIn(host.process());
+        Optional<Throwable> lost = host.process().futures().lost();
         if (lost.isEmpty() || isObserved()) {
             return Optional.empty();
         }

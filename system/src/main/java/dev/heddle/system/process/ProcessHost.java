@@ -14,7 +14,7 @@ import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.host.NodeProcess;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.system.cluster.ClusterEnvironment;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -57,7 +57,7 @@ public final class ProcessHost implements NodeProcess {
         health = new ProcessHealth(this, cluster.scenario(), world);
         process.onDenial(health::blocked);
         plugin = deployment.start(this);
-        process.onThreadEnd(this::restartIfEnded);
+        process.threads().onThreadEnd(this::restartIfEnded);
         holdDeadlinesUntilLaunch(process.node().incarnation());
     }
 

@@ -13,9 +13,9 @@ import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.host.AppVersion;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.system.client.Sessions;
 import dev.heddle.system.cluster.ClusterEnvironment;
 import dev.heddle.system.defect.KnownDefects;
@@ -147,7 +147,7 @@ public final class ProcessSystem extends ScenarioSystem {
     private void loggedException(String text) {
         Endpoint owner = SimulatedThread.currentOwner();
         if (owner != null && owner.node() != null && owner.node().up() && !owner.isOnServer()) {
-            SimulatedJvm.runOutside(() -> world.loggedExceptions().add(owner.node(), text));
+            Unsimulated.run(() -> world.loggedExceptions().add(owner.node(), text));
         }
     }
 

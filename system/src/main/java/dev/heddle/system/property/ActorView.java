@@ -6,9 +6,9 @@ import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.ObjectText;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.SimulatedJvm;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.Scope;
+import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.system.reflection.Scala;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -82,7 +82,7 @@ public record ActorView(Object actor, Object state, int starts) implements NodeV
         return value instanceof AutoCloseable && Stream.<Class<?>>iterate(value.getClass(), Objects::nonNull,
                 Class::getSuperclass).anyMatch(
                         type -> type.getClassLoader() instanceof RewriterOwner loader
-                                && SimulatedJvm.outside(() -> loader.scope(type.getName())) == Scope.LIBRARY);
+                                && Unsimulated.call(() -> loader.scope(type.getName())) == Scope.LIBRARY);
     }
 
     /** Returns a node's state as the end of a sentence about the node. */

@@ -14,7 +14,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.process.SimulatedJvm;
 import dev.heddle.system.codec.Translation;
 import dev.heddle.system.command.KeptReply;
 import dev.heddle.system.definition.Definition;

@@ -3,7 +3,7 @@ package dev.heddle.system.reflection;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.InjectedException;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import java.util.function.Supplier;
 
 /** A wrapper for calls to the user's code. It reports a failure with the name of the method that failed. */

@@ -1,6 +1,6 @@
 package dev.heddle.system.scenario;
 
-import dev.heddle.jvm.StaticState;
+import dev.heddle.jvm.statics.StaticState;
 import dev.heddle.system.definition.Definition;
 
 /**

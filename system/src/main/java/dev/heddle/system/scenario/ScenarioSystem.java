@@ -12,9 +12,10 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
-import dev.heddle.jvm.DeadlockDetector;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.StaticState;
+import dev.heddle.jvm.process.SimulatedJvm;
+import dev.heddle.jvm.statics.StaticState;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.DeadlockDetector;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.journal.Database;
 import dev.heddle.system.journal.StoredObject;
@@ -86,7 +87,7 @@ public abstract class ScenarioSystem implements TargetSystem {
         @Override
         public List<Map.Entry<String, Object>> actorStates() {
             return world.nodes().stream().filter(node -> node.up() && !node.isServer())
-                    .flatMap(node -> SimulatedJvm.withoutEffect(() -> statesOn(node)).stream()).toList();
+                    .flatMap(node -> Carrier.withoutEffect(() -> statesOn(node)).stream()).toList();
         }
 
         @Override

@@ -11,12 +11,13 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.disk.ProcessEnded;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
-import dev.heddle.jvm.WaitingThreads;
 import dev.heddle.jvm.net.WaitQueue;
+import dev.heddle.jvm.process.SimulatedJvm;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.Unsimulated;
+import dev.heddle.jvm.thread.WaitingThreads;
 import dev.heddle.system.outcome.OutcomeSource;
 import dev.heddle.system.outcome.PartnerCalls;
 import dev.heddle.system.reflection.Hooks;
@@ -120,7 +121,7 @@ public final class ServiceCalls implements ServiceContext {
                 : callAtomically(caller, service, method, arguments);
         // A call that throws or returns false was refused. Correct code repeats those, as with compare-and-set.
         if (comparesOutcomes && caller != null && !Boolean.FALSE.equals(result)) {
-            SimulatedJvm.runOutside(() -> recordCall(service + "." + method.getName(), arguments));
+            Unsimulated.run(() -> recordCall(service + "." + method.getName(), arguments));
         }
         if (result instanceof CompletionStage<?> stage) {
             return after(reply(service, method, arguments), stage);
@@ -153,7 +154,7 @@ public final class ServiceCalls implements ServiceContext {
             if (lost != null) {
                 served.completeExceptionally(lost);
             } else {
-                SimulatedJvm.runOutside(() -> queues.get(nameOf(service))
+                Unsimulated.run(() -> queues.get(nameOf(service))
                         .add(new ServiceQueue.Work(caller.node(), caller.node(), name, done)));
             }
         });
@@ -215,7 +216,7 @@ public final class ServiceCalls implements ServiceContext {
             throws Throwable {
         Runnable end = caller.withoutPreemption();
         try {
-            caller.process().jvm().races().ignoreIn(service.state().getClass());
+            SimulatedProcess.of(caller).jvm().races().ignoreIn(service.state().getClass());
             return Internals.call(method, service.state(), arguments);
         } finally {
             end.run();
@@ -247,7 +248,7 @@ public final class ServiceCalls implements ServiceContext {
     /** Returns the registered servers of the given type in the current scenario, or none outside of a scenario. */
     public static <T> Stream<T> registered(Class<T> type) {
         Carrier carrier = Carrier.current();
-        return carrier != null && carrier.process().jvm().attachment() instanceof ServiceCalls calls
+        return carrier != null && SimulatedProcess.of(carrier).jvm().attachment() instanceof ServiceCalls calls
                 ? calls.servers.stream().filter(type::isInstance).map(type::cast) : Stream.empty();
     }
 

@@ -4,7 +4,7 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.Task;
 import dev.heddle.harness.world.error.InjectedException;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -4,7 +4,7 @@ import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
-import dev.heddle.jvm.LeftoverWork;
+import dev.heddle.jvm.thread.LeftoverWork;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -23,12 +23,14 @@ import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.host.Impairment;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.thread.TestNode;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedMachine.Region;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
-import dev.heddle.jvm.StaticState;
+import dev.heddle.jvm.process.SimulatedJvm;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.rewriting.RewriterOwner;
+import dev.heddle.jvm.statics.Region;
+import dev.heddle.jvm.statics.StaticState;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.system.container.DockerPresence;
 import dev.heddle.system.container.LocalServer;
 import dev.heddle.system.suite.TestCheck;
@@ -173,7 +175,7 @@ final class TestSystem implements TargetSystem {
     /** Stops checking threads after one of them has made a call that behaves differently without Heddle. */
     private void cancelGracePeriod() {
         if (grace != null && progress != null) {
-            progress.threadsChecked(SimulatedJvm.withoutEffect(() -> watch.reportDeaths()));
+            progress.threadsChecked(Carrier.withoutEffect(() -> watch.reportDeaths()));
         }
     }
 
@@ -205,7 +207,7 @@ final class TestSystem implements TargetSystem {
             return;
         }
         // A framework starts its reporters before it runs any of the user's code.
-        if (!progress.isConcurrent() && SimulatedJvm.outside(TestSystem::isInReporter)) {
+        if (!progress.isConcurrent() && Unsimulated.call(TestSystem::isInReporter)) {
             reporters.add(pending.receiver().name());
         } else {
             progress.createdWork();
@@ -240,13 +242,13 @@ final class TestSystem implements TargetSystem {
         if (world.log().notes().areWanted() && thrown.stream().noneMatch(known -> known == failure)) {
             thrown.add(failure);
             thrown.subList(0, Math.max(0, thrown.size() - MAX_REMEMBERED)).clear();
-            note(SimulatedJvm.withoutEffect(() -> TestFailure.of(failure, program::location)));
+            note(Carrier.withoutEffect(() -> TestFailure.of(failure, program::location)));
         }
     }
 
     private void note(TestFailure failure) {
         world.log().notes().add(Note.Kind.FAILURE,
-                Clause.value(SimulatedJvm.withoutEffect(() -> failure.violation().kind())), "");
+                Clause.value(Carrier.withoutEffect(() -> failure.violation().kind())), "");
     }
 
     /** Ends the execution before the framework has run all tests. */

@@ -5,7 +5,7 @@ import dev.heddle.harness.run.Target;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.thread.TestNode;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestProgram;
 import java.util.List;

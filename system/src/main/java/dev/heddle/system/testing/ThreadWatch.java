@@ -3,9 +3,9 @@ package dev.heddle.system.testing;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.world.error.InjectedException;
-import dev.heddle.jvm.ApplicationThreads;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.thread.ApplicationThreads;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.system.suite.TestFailure;
 import dev.heddle.system.suite.TestProgram;
 import dev.heddle.system.suite.TestProgress;
@@ -64,7 +64,7 @@ final class ThreadWatch implements ApplicationThreads.Listener {
     }
 
     private void recordDeath(SimulatedThread thread, Throwable thrown) {
-        TestFailure death = SimulatedJvm.withoutEffect(
+        TestFailure death = Carrier.withoutEffect(
                 () -> isIntended(thrown) ? null : TestFailure.ofDeath(thread.name(), thrown, program::location));
         if (death != null) {
             deaths.put(thread, death);

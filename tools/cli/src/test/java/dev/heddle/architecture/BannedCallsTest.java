@@ -41,7 +41,7 @@ class BannedCallsTest {
 
     @Test
     void noSleeping() {
-        noClasses().that().resideOutsideOfPackage("dev.heddle.jvm")
+        noClasses().that().resideOutsideOfPackage("dev.heddle.jvm.concurrent")
                 .should().callMethod(Thread.class, "sleep", long.class)
                 .because("simulated time passes by timers, and the search waits for its workers")
                 .check(CLASSES);

@@ -7,11 +7,13 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAnnotation;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMember;
@@ -19,6 +21,8 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.heddle.jvm.rewriting.Intercept;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -36,6 +40,12 @@ class DependencyTest {
             .and(DescribedPredicate.not(named("LoggingAdapter", "Logging", "Timeout")))
             .or(named("ActorCell", "LocalActorRef", "InternalActorRef", "ActorSystemImpl", "RepointableActorRef",
                     "ActorRefProvider", "LocalActorRefProvider", "TimerSchedulerImpl"));
+
+    /** The packages of the simulated JVM that intercept calls. Each may depend on those after it, and on the model. */
+    private static final List<String> JVM_CALLS = List.of("agent", "machine", "io", "concurrent", "lang");
+    /** The other packages of the simulated JVM. Each may depend on those after it. */
+    private static final List<String> JVM_MODEL = List.of("service", "tls", "pool", "process", "memory", "statics",
+            "thread", "stack", "files", "net", "race", "spin", "rewriting", "lines");
 
     private static DescribedPredicate<JavaClass> named(String... simpleNames) {
         List<String> names = List.of(simpleNames);
@@ -63,15 +73,39 @@ class DependencyTest {
 
     @Test
     void eachLayerOfTheEngineDependsOnlyOnLowerLayers() {
-        List<String> layers = Stream.of("search", "run", "inject", "world", "invariant", "schedule", "support")
-                .map(layer -> "dev.heddle.harness." + layer + "..").toList();
-        classes().that().resideInAPackage("dev.heddle.harness.*..")
-                .should().resideInAnyPackage(layers.toArray(String[]::new))
+        assertLayers("dev.heddle.harness.*..", packages("dev.heddle.harness",
+                List.of("search", "run", "inject", "world", "invariant", "schedule", "support")));
+    }
+
+    @Test
+    void eachPackageOfTheSimulatedJvmDependsOnlyOnLowerPackages() {
+        List<String> layers = Stream.concat(JVM_CALLS.stream(), JVM_MODEL.stream()).toList();
+        assertLayers("dev.heddle.jvm..", packages("dev.heddle.jvm", layers));
+    }
+
+    @Test
+    void theModelOfTheJvmNeitherInterceptsCallsNorKnowsTheInterceptions() {
+        noClasses().that().resideInAnyPackage(packages("dev.heddle.jvm", JVM_MODEL))
+                .should().dependOnClassesThat(resideInAnyPackage(packages("dev.heddle.jvm", JVM_CALLS)))
                 .check(CLASSES);
-        for (int i = 1; i < layers.size(); i++) {
-            String[] higher = layers.subList(0, i).toArray(String[]::new);
-            noClasses().that().resideInAPackage(layers.get(i))
-                    .should().dependOnClassesThat(resideInAnyPackage(higher))
+        noMethods().that().areDeclaredInClassesThat().resideOutsideOfPackages(packages("dev.heddle.jvm", JVM_CALLS))
+                .should().beAnnotatedWith(DescribedPredicate.<JavaAnnotation<?>>describe("@Intercept",
+                        annotation -> annotation.getRawType().getName().startsWith(Intercept.class.getName() + "$")))
+                .check(CLASSES);
+    }
+
+    private static String[] packages(String parent, List<String> names) {
+        return names.stream().map(name -> parent + "." + name + "..").toArray(String[]::new);
+    }
+
+    /** Checks that all classes of some packages are in a layer, and that no layer depends on an earlier one. */
+    private static void assertLayers(String packages, String[] layers) {
+        classes().that().resideInAPackage(packages).and().doNotHaveSimpleName("package-info")
+                .should().resideInAnyPackage(layers)
+                .check(CLASSES);
+        for (int i = 1; i < layers.length; i++) {
+            noClasses().that().resideInAPackage(layers[i])
+                    .should().dependOnClassesThat(resideInAnyPackage(Arrays.copyOf(layers, i)))
                     .check(CLASSES);
         }
     }

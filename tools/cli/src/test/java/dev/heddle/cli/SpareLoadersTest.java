@@ -3,8 +3,8 @@ package dev.heddle.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.core.JsonToken;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.StaticState;
+import dev.heddle.jvm.process.SimulatedJvm;
+import dev.heddle.jvm.statics.StaticState;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.ScenarioSource;
 import java.net.URISyntaxException;

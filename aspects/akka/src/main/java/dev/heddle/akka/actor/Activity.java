@@ -3,7 +3,7 @@ package dev.heddle.akka.actor;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.thread.SimulatedThread;
 
 /** The adapter's per-thread state: the running actor, and the message or timer being forwarded. */
 public final class Activity {

@@ -18,10 +18,10 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.AccessInstructions;
-import dev.heddle.jvm.Pool;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.lang.AccessInstructions;
+import dev.heddle.jvm.pool.Pool;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.SimulatedThread;
 import java.util.concurrent.Executor;
 
 /** The methods called by the actor and dispatcher advice. */
@@ -191,7 +191,7 @@ public final class ActorAdvice {
     /** Called after a local actor has been created. */
     public static void afterCreation(InternalActorRef actor, Props props) {
         if (ActorHost.runsScenario()) {
-            LiveActor.track(actor, props, SimulatedThread.current().process());
+            LiveActor.track(actor, props, SimulatedProcess.current());
         }
     }
 

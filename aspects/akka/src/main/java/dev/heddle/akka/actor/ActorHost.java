@@ -16,8 +16,9 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.Response;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.process.SimulatedJvm;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.SimulatedThread;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -51,7 +52,7 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
     /** Returns the host whose code the calling thread is running, or null. */
     public static ActorHost current() {
         SimulatedThread thread = SimulatedThread.current();
-        return thread == null ? null : (ActorHost) thread.process().attachment();
+        return thread == null ? null : (ActorHost) SimulatedProcess.of(thread).attachment();
     }
 
     /** Returns true if the calling thread is running a scenario, for which Heddle replaces loggers and plugins. */

@@ -8,9 +8,11 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.load.Backlogs;
-import dev.heddle.jvm.QueueReports;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.pool.QueueReports;
+import dev.heddle.jvm.process.SimulatedJvm;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.system.reflection.Internals;
 import java.lang.reflect.Method;
 import java.util.Objects;
@@ -46,7 +48,7 @@ public final class BacklogAdvice {
         }
         Endpoint actor = SimulatedThread.currentOwner();
         if (actor != null) {
-            Port port = SimulatedThread.current().process().jvm().port();
+            Port port = SimulatedProcess.current().jvm().port();
             port.remark(OVERFLOW);
             port.backlogs().dropFrom("the stash of " + actor.name());
         }
@@ -61,15 +63,16 @@ public final class BacklogAdvice {
 
     private static boolean isWanted() {
         SimulatedThread thread = SimulatedThread.current();
-        return thread != null && thread.owner() != null && thread.process().jvm().port().backlogs().areWanted();
+        return thread != null && thread.owner() != null
+                && SimulatedProcess.of(thread).jvm().port().backlogs().areWanted();
     }
 
     private static void report(Object queue, IntSupplier size, String nameBeforeOwner, Object item) {
         SimulatedThread thread = SimulatedThread.current();
-        SimulatedJvm jvm = thread.process().jvm();
+        SimulatedJvm jvm = SimulatedProcess.of(thread).jvm();
         Backlogs.Label label = Backlogs.Label.of(nameBeforeOwner + thread.owner().name());
         Backlogs.Source source = new Backlogs.Source(queue, QueueReports.observing(jvm, size), () -> label);
-        SimulatedJvm.withoutEffect(() -> {
+        Carrier.withoutEffect(() -> {
             jvm.port().backlogs().add(source, () -> kindOf(item));
             return null;
         });

@@ -5,9 +5,9 @@ import akka.dispatch.ExecutorServiceDelegate;
 import akka.dispatch.ExecutorServiceFactory;
 import akka.dispatch.MessageDispatcher;
 import akka.dispatch.PinnedDispatcher;
-import dev.heddle.jvm.Pool;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.pool.Pool;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.system.reflection.Internals;
 import java.util.Arrays;
 import java.util.concurrent.Executor;
@@ -52,7 +52,7 @@ public final class DispatcherThreads {
     private ExecutorChoice choice() {
         if (choice == null) {
             ExecutorServiceDelegate configured = ((Dispatcher) dispatcher).executorService();
-            choice = SimulatedJvm.outside(() -> choose(configured));
+            choice = Unsimulated.call(() -> choose(configured));
         }
         return choice;
     }

@@ -10,7 +10,7 @@ import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.LostMessage.Reason;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Response;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.thread.SimulatedThread;
 
 /** An event stream subscriber that reports dead letters and unhandled messages. */
 public final class DroppedMessages extends AddressRef {

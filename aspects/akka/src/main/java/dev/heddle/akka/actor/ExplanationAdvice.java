@@ -19,8 +19,8 @@ import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class ExplanationAdvice {
 
     private static void note(Note.Kind kind, Function<Texts, Clause> clause) {
         Texts texts = ActorHost.current().texts();
-        StepNotes.note(kind, () -> SimulatedJvm.withoutEffect(() -> clause.apply(texts)));
+        StepNotes.note(kind, () -> Carrier.withoutEffect(() -> clause.apply(texts)));
     }
 
     /** Called when a handler begins or ends. A test kit's actors run within the handlers of their callers. */
@@ -109,7 +109,7 @@ public final class ExplanationAdvice {
 
     /** Called when a reply reaches an ask. It becomes a dead letter if the ask has timed out. */
     public static void onAskReply(PromiseActorRef ask) {
-        if (StepNotes.current() != null && !SimulatedJvm.withoutEffect(() -> ask.result().isCompleted())) {
+        if (StepNotes.current() != null && !Carrier.withoutEffect(() -> ask.result().isCompleted())) {
             StepNotes.current().complete(ask, null);
         }
     }
@@ -159,14 +159,14 @@ public final class ExplanationAdvice {
     private static Optional<String> stashedText(Object entry) {
         Object message = entry instanceof Envelope envelope ? envelope.message() : entry;
         Texts texts = ActorHost.current().texts();
-        return SimulatedJvm.withoutEffect(() -> Optional.ofNullable(PersistenceMessages.command(message))
+        return Carrier.withoutEffect(() -> Optional.ofNullable(PersistenceMessages.command(message))
                 .filter(Texts::isOwn).map(command -> texts.text(texts.state(command))));
     }
 
     /** Called before a typed stash gives up its first message. */
     public static void beforeUnstash(Object buffer) {
         if (StepNotes.current() != null) {
-            StepNotes.current().complete(buffer, SimulatedJvm.withoutEffect(((StashBuffer<?>) buffer)::head));
+            StepNotes.current().complete(buffer, Carrier.withoutEffect(((StashBuffer<?>) buffer)::head));
             noteAction(Clause.Type.CALL, "takes messages from its stash");
         }
     }
@@ -205,7 +205,7 @@ public final class ExplanationAdvice {
     /** Called before an actor terminates. A parent first waits for its children. */
     public static void beforeStop(Object cell) {
         if (isInApplication()) {
-            boolean waits = SimulatedJvm.withoutEffect(() -> ((ActorCell) cell).getChildren().iterator().hasNext());
+            boolean waits = Carrier.withoutEffect(() -> ((ActorCell) cell).getChildren().iterator().hasNext());
             noteAction(Clause.Type.STOP, waits ? "stops its children before itself" : "stops");
         }
     }
@@ -228,7 +228,7 @@ public final class ExplanationAdvice {
         }
         StepNotes notes = StepNotes.current();
         ActorSystemImpl system = ActorHost.current().system();
-        return SimulatedJvm.withoutEffect(() -> {
+        return Carrier.withoutEffect(() -> {
             long nanos = value.atKey("value").getDuration("value").toNanos();
             String name = Stream.ofNullable(system == null ? null : system.settings())
                     .flatMap(settings -> paths(settings.config().root(), value).stream()).map(full -> full.substring(1))

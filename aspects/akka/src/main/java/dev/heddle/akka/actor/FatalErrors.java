@@ -3,8 +3,8 @@ package dev.heddle.akka.actor;
 import akka.dispatch.MessageDispatcher;
 import akka.dispatch.MonitorableThreadFactory;
 import dev.heddle.harness.world.delivery.Node;
-import dev.heddle.jvm.SimulatedThread;
-import dev.heddle.jvm.UncaughtErrors;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.UncaughtErrors;
 import java.util.concurrent.ThreadFactory;
 import scala.util.control.NonFatal;
 

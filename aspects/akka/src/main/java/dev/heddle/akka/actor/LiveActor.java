@@ -4,7 +4,7 @@ import akka.actor.InternalActorRef;
 import akka.actor.Props;
 import akka.actor.StashSupport;
 import dev.heddle.harness.world.Census;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import java.util.Optional;
 
 /** An actor that is tracked for leak detection. */

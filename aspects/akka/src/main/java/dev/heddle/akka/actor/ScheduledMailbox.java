@@ -11,12 +11,13 @@ import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.Task;
 import dev.heddle.harness.world.delivery.Timer;
 import dev.heddle.harness.world.load.Backlogs;
-import dev.heddle.jvm.Pool;
-import dev.heddle.jvm.Pool.Job;
-import dev.heddle.jvm.QueueReports;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.pool.Pool;
+import dev.heddle.jvm.pool.Pool.Job;
+import dev.heddle.jvm.pool.QueueReports;
+import dev.heddle.jvm.process.SimulatedJvm;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
@@ -96,7 +97,7 @@ public final class ScheduledMailbox extends Job {
             // A timer's envelope holds one of Akka's wrappers, and a command's text may begin with a path.
             Supplier<String> kind =
                     () -> pending instanceof Timer ? pending.kind() : BacklogAdvice.kindOf(envelope.message());
-            SimulatedJvm.runOutside(() -> port.backlogs().add(actor.endpoint().node(), source, kind));
+            Unsimulated.run(() -> port.backlogs().add(actor.endpoint().node(), source, kind));
         }
     }
 

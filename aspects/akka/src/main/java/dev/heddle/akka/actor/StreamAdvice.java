@@ -8,7 +8,7 @@ import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.reflection.Internals;
 import java.lang.reflect.Field;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public final class StreamAdvice {
 
     /** Called before a message reaches a function that poses as an actor, as the source of a stream does. */
     public static void beforeTellToFunction(ActorRef function, Object message) {
-        if (isWanted() && SimulatedJvm.withoutEffect(() -> function.path().toString().contains("StreamSupervisor"))) {
+        if (isWanted() && Carrier.withoutEffect(() -> function.path().toString().contains("StreamSupervisor"))) {
             onOffer(message);
         }
     }
@@ -60,7 +60,7 @@ public final class StreamAdvice {
     /** Called when a producer hands an event to a {@code MergeHub}. An element then waits in the hub's buffer. */
     public static void onMergeHubEvent(Object hub, Object event) {
         if (isWanted() && event.getClass().getName().endsWith("$Element")) {
-            elementText(SimulatedJvm.withoutEffect(() -> Internals.read(event, "elem")))
+            elementText(Carrier.withoutEffect(() -> Internals.read(event, "elem")))
                     .ifPresent(text -> expectEmission(hub, event, text, "MergeHub"));
         }
     }
@@ -99,7 +99,7 @@ public final class StreamAdvice {
         }
         Matcher name = HUB_EVENT.matcher(event.getClass().getName());
         if (name.matches()) {
-            String numbers = SimulatedJvm.withoutEffect(() -> numbersIn(event));
+            String numbers = Carrier.withoutEffect(() -> numbersIn(event));
             StepNotes.current().add(Note.Kind.ACTION,
                     Clause.of("handles the %s's %s%s", name.group(1), name.group(2), numbers), name.group(1));
         }
@@ -120,10 +120,10 @@ public final class StreamAdvice {
         }
         Texts texts = ActorHost.current().texts();
         boolean isFrame = element.getClass().getName().contains(".ws.TextMessage");
-        if (isFrame && SimulatedJvm.withoutEffect(() -> hasStream(element))) {
+        if (isFrame && Carrier.withoutEffect(() -> hasStream(element))) {
             return Optional.of("a streamed (not strict) TextMessage");
         }
-        return SimulatedJvm.withoutEffect(() -> {
+        return Carrier.withoutEffect(() -> {
             if (!isFrame && !Texts.isOwn(element)) {
                 return Optional.empty();
             }

@@ -10,7 +10,7 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.journal.StoredObject.Serialized;
 import dev.heddle.system.journal.StoredObject.Unserialized;

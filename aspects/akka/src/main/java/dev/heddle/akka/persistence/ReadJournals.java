@@ -3,7 +3,7 @@ package dev.heddle.akka.persistence;
 import akka.actor.ExtendedActorSystem;
 import akka.persistence.query.ReadJournalProvider;
 import com.typesafe.config.Config;
-import dev.heddle.jvm.Instructions;
+import dev.heddle.jvm.lang.Instructions;
 import dev.heddle.jvm.rewriting.Memory;
 import dev.heddle.system.reflection.Internals;
 import java.lang.reflect.InvocationHandler;

@@ -2,7 +2,7 @@ package dev.heddle.akka.persistence;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -13,7 +13,7 @@ import dev.heddle.akka.actor.ActorClient;
 import dev.heddle.akka.actor.ClientRef;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.system.process.ArrivedCommand;
 import dev.heddle.system.process.ArrivedCommand.DeliveryTime;
 import dev.heddle.system.process.ClientMessages;

@@ -5,7 +5,7 @@ import akka.actor.CoordinatedShutdown;
 import com.typesafe.config.Config;
 import dev.heddle.akka.cluster.ConfigResults;
 import dev.heddle.akka.cluster.MemberList;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.cluster.NodeAddresses;
 import dev.heddle.system.cluster.SystemAddress;
 import dev.heddle.system.process.ProcessHost;
@@ -37,14 +37,14 @@ final class ActorSystems {
     /** Claims an address for a new actor system, and returns the application's configuration with that address. */
     Config claimAddress(ClassLoader loader, Config applicationConfig, String name) {
         NodeConfigs.Configuration configuration =
-                SimulatedJvm.withoutEffect(() -> nodeConfigs.configure(applicationConfig, loader));
+                Carrier.withoutEffect(() -> nodeConfigs.configure(applicationConfig, loader));
         configurations.put(name, configuration);
         RemotingSettings remoting = configuration.remoting;
         SystemAddress address = remoting.isEnabled()
                 ? addresses.claim(nodeConfigs.node, remoting.address(name), remoting.seedNodes(),
                         remoting.isClustered())
                 : null;
-        return SimulatedJvm.withoutEffect(() -> configuration.withAddress(address));
+        return Carrier.withoutEffect(() -> configuration.withAddress(address));
     }
 
     /** Called when an actor system has started. */

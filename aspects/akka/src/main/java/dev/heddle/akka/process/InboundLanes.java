@@ -5,7 +5,7 @@ import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.NamedTask;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.system.cluster.InboundPath;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.world.delivery.Node;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import java.util.List;
 import java.util.function.Function;
 

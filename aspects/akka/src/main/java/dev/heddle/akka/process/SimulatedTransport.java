@@ -34,7 +34,7 @@ import akka.serialization.Serialization$;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.internal.Payloads;
 import dev.heddle.akka.text.Texts;
-import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.cluster.RemoteSystem;
 import dev.heddle.system.cluster.SystemAddress;
 import dev.heddle.system.journal.StoredObject;

@@ -15,8 +15,8 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.harness.world.thread.TestNode;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.cluster.NodeAddresses;
 import dev.heddle.system.suite.TestProgram;
 import java.util.ArrayList;
@@ -165,7 +165,7 @@ public final class TestHost extends RemotingHost {
         }
         return message instanceof String text
                 ? '"' + text + '"'
-                : SimulatedJvm.withoutEffect(() -> texts().state(message));
+                : Carrier.withoutEffect(() -> texts().state(message));
     }
 
     /** Records the sends that the engine does not see: messages to probes or unstarted actors, and stop requests. */
@@ -182,7 +182,7 @@ public final class TestHost extends RemotingHost {
         } else if (!(message instanceof SystemMessage)
                 && !(receiver instanceof ActorCell cell && cell.dispatcher() instanceof Dispatcher)
                 && (pathOf(receiver).startsWith(USER) || pathOf(receiver).startsWith(PROBE))) {
-            String text = SimulatedJvm.withoutEffect(() -> texts().text(snapshot(message)));
+            String text = Carrier.withoutEffect(() -> texts().text(snapshot(message)));
             notes.add(Note.Kind.ACTION, Clause.send(text, name(receiver)), name(receiver));
         }
     }

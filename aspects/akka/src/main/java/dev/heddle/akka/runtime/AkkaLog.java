@@ -6,7 +6,7 @@ import akka.event.Logging.LogEvent;
 import akka.event.Logging.LogEventWithCause;
 import dev.heddle.harness.support.text.ObjectText;
 import dev.heddle.harness.world.log.ApplicationLog;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Carrier;
 
 /** The bridge from Akka's log events to the execution log. */
 public final class AkkaLog {
@@ -20,7 +20,7 @@ public final class AkkaLog {
         boolean isProblem = event instanceof Error || event instanceof Logging.Warning;
         if (log != null && event instanceof LogEvent logged && (log.recording() || isProblem)) {
             Throwable cause = event instanceof LogEventWithCause problem && hasCause(problem) ? problem.cause() : null;
-            log.add(LEVELS[logged.level()], SimulatedJvm.withoutEffect(() -> ObjectText.of(logged.message())), cause);
+            log.add(LEVELS[logged.level()], Carrier.withoutEffect(() -> ObjectText.of(logged.message())), cause);
         }
         return log != null;
     }

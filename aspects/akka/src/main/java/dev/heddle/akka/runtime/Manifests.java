@@ -1,6 +1,6 @@
 package dev.heddle.akka.runtime;
 
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +30,7 @@ public final class Manifests {
 
     /** Returns a stream for {@link #parse}. */
     public static InputStream open(URL url) {
-        return new Parsed(SimulatedJvm.outside(() -> BY_URL.computeIfAbsent(url.toString(), unknown -> read(url))));
+        return new Parsed(Unsimulated.call(() -> BY_URL.computeIfAbsent(url.toString(), unknown -> read(url))));
     }
 
     /** Returns the manifest for a stream from {@link #open}. Callers must not modify it. */

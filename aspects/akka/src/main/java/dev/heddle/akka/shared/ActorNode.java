@@ -14,7 +14,7 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.property.ActorView;
 import dev.heddle.system.reflection.Hooks;

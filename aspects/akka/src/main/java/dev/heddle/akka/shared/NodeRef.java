@@ -12,7 +12,7 @@ import dev.heddle.akka.actor.ActorHost;
 import dev.heddle.akka.actor.AkkaMessage;
 import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.harness.world.delivery.Endpoint;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.thread.SimulatedThread;
 import scala.collection.Iterator;
 
 /** The address of a node. It equals the reference of the node's actor in every incarnation. */

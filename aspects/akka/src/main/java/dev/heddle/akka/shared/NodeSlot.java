@@ -14,7 +14,7 @@ import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

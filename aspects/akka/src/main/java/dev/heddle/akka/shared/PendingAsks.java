@@ -4,7 +4,7 @@ import akka.dispatch.Envelope;
 import akka.pattern.PromiseActorRef;
 import dev.heddle.akka.actor.Receiver;
 import dev.heddle.harness.world.delivery.Endpoint;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -15,7 +15,7 @@ import dev.heddle.akka.actor.AkkaMessage;
 import dev.heddle.akka.actor.NoClusterException;
 import dev.heddle.akka.actor.Receiver;
 import dev.heddle.harness.world.disk.ProcessEnded;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.thread.SimulatedThread;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;

@@ -27,7 +27,7 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
-import dev.heddle.jvm.StaticState;
+import dev.heddle.jvm.statics.StaticState;
 import dev.heddle.system.journal.Database;
 import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.property.ActorView;

@@ -10,9 +10,9 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Timer;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
-import dev.heddle.jvm.Pool;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.pool.Pool;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.Carrier;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
@@ -111,14 +111,14 @@ final class AkkaTimer extends Timer implements Cancellable {
     }
 
     private boolean isReceiveTimeout() {
-        return !isInternal() && SimulatedJvm.withoutEffect(this::toEvent) instanceof Fire fire
+        return !isInternal() && Carrier.withoutEffect(this::toEvent) instanceof Fire fire
                 && fire.kind() == TimerKind.RECEIVE_TIMEOUT;
     }
 
     /** Records who cancels the timer: the application, or Akka when the actor stops or restarts. */
     private void noteCancellation(StepNotes notes) {
         Note.Site site = notes.site();
-        String name = SimulatedJvm.withoutEffect(plan.job.name());
+        String name = Carrier.withoutEffect(plan.job.name());
         notes.add(Note.Kind.SETBACK, describeCancellation(name, site), "", site);
     }
 

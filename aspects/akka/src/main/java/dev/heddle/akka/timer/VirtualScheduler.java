@@ -12,7 +12,7 @@ import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
-import dev.heddle.jvm.SimulatedThread;
+import dev.heddle.jvm.thread.SimulatedThread;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.heddle.libraries.testcontainers;
 
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.system.container.DockerPresence;
 import dev.heddle.system.reflection.Internals;
 import java.io.File;

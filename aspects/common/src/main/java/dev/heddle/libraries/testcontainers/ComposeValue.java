@@ -1,6 +1,6 @@
 package dev.heddle.libraries.testcontainers;
 
-import dev.heddle.jvm.Carrier;
+import dev.heddle.jvm.thread.Carrier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

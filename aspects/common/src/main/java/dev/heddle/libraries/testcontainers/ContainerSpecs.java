@@ -3,7 +3,7 @@ package dev.heddle.libraries.testcontainers;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Ports;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.system.container.ContainerSpec;
 import dev.heddle.system.reflection.Internals;
 import java.io.File;

@@ -1,8 +1,8 @@
 package dev.heddle.libraries.testcontainers;
 
 import dev.heddle.harness.support.file.ProjectDirectory;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.Unsimulated;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -13,13 +13,13 @@ record HostFiles(ProjectDirectory project) {
     /** Returns the files of the project to which a file belongs. */
     static HostFiles around(Path file) {
         Path absolute = file.toAbsolutePath();
-        return new HostFiles(SimulatedJvm.outside(() -> ProjectDirectory.around(absolute.resolveSibling(""))));
+        return new HostFiles(Unsimulated.call(() -> ProjectDirectory.around(absolute.resolveSibling(""))));
     }
 
     /** Returns the given path, or blocks the caller if the path leads out of the project. */
     Path require(Path file) {
         Path absolute = file.toAbsolutePath();
-        if (!SimulatedJvm.outside(() -> project.contains(absolute))) {
+        if (!Unsimulated.call(() -> project.contains(absolute))) {
             throw Carrier.refusal("started a container with " + file.getFileName() + ", whose real path is outside"
                     + " the project", "copy it into the project" + SEE);
         }
@@ -29,7 +29,7 @@ record HostFiles(ProjectDirectory project) {
     /** Like {@link #require}, for an entry of a mounted directory. Links to directories could form a cycle. */
     void requireEntry(Path entry) {
         Path absolute = require(entry).toAbsolutePath();
-        if (SimulatedJvm.outside(() -> Files.isSymbolicLink(absolute) && Files.isDirectory(absolute))) {
+        if (Unsimulated.call(() -> Files.isSymbolicLink(absolute) && Files.isDirectory(absolute))) {
             throw Carrier.refusal("started a container with " + entry.getFileName() + ", which is a link to a"
                     + " directory", "mount that directory itself" + SEE);
         }

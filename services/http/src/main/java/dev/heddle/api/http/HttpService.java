@@ -9,9 +9,9 @@ import dev.heddle.api.ServiceContext;
 import dev.heddle.harness.invariant.coverage.NetworkBehavior.Protocol;
 import dev.heddle.harness.support.text.RequestKinds;
 import dev.heddle.harness.world.delivery.Node;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.service.ServiceProcess;
+import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.jvm.tls.TlsServerStream;
 import dev.heddle.system.http.HttpMessage;
 import dev.heddle.system.outcome.PartnerCalls;
@@ -113,7 +113,7 @@ public final class HttpService<S extends Function<ServiceRequest, HttpReply>> im
             var request = new ServiceRequest(message.word(0), message.word(1), message.headers(), message.text());
             HttpReply reply = Hooks.required("the service " + url, () -> state.apply(request));
             calls.ifPresent(
-                    received -> SimulatedJvm.runOutside(() -> received.add(url.getHost(), message, reply.status())));
+                    received -> Unsimulated.run(() -> received.add(url.getHost(), message, reply.status())));
             return HttpMessage.of("HTTP/1.1 " + reply.status() + " ", reply.headers(), reply.body());
         } catch (Throwable thrown) {
             Hooks.failUnlessInjected("the service " + url, thrown);

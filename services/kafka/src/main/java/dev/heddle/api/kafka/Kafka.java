@@ -11,8 +11,8 @@ import dev.heddle.api.ServiceContext;
 import dev.heddle.api.States;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.error.HookError;
-import dev.heddle.jvm.SimulatedJvm;
-import dev.heddle.jvm.SimulatedProcess;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.system.definition.ProgramPaths;
 import dev.heddle.system.property.ReadStates;
@@ -222,7 +222,7 @@ public final class Kafka implements Service<Map<String, List<String>>> {
     static KafkaBrokers load(Program program, KafkaBrokers.Layout layout) {
         ClassLoader scenario = SimulatedProcess.current().jvm().loader();
         List<Path> classPath = ProgramPaths.of(program);
-        Class<?> type = SimulatedJvm.outside(() -> TargetClassPath.ofProgram(scenario, classPath, MAIN, true)
+        Class<?> type = Unsimulated.call(() -> TargetClassPath.ofProgram(scenario, classPath, MAIN, true)
                 .load("dev.heddle.kafka.BrokerCluster"));
         try {
             return (KafkaBrokers) type.getConstructor(KafkaBrokers.Layout.class).newInstance(layout);

@@ -2,8 +2,8 @@ package dev.heddle.api.kafka;
 
 import dev.heddle.api.Program;
 import dev.heddle.harness.search.watchdog.Watchdog;
-import dev.heddle.jvm.Carrier;
-import dev.heddle.jvm.SimulatedJvm;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.system.container.ContainerImage;
 import dev.heddle.system.container.SimulatedContainer;
 import java.net.InetSocketAddress;
@@ -84,7 +84,7 @@ final class KafkaImage implements ContainerImage {
     private static Program program() {
         try {
             // The first use downloads Kafka, which must not count as a hanging test.
-            return SimulatedJvm.outside(() -> Watchdog.excusing(() -> Kafka.withOwnJar(Kafka.fromMaven())));
+            return Unsimulated.call(() -> Watchdog.excusing(() -> Kafka.withOwnJar(Kafka.fromMaven())));
         } catch (IllegalArgumentException e) {
             throw Carrier.refusal("started a Kafka container, but the Kafka jars are missing", e.getMessage());
         }

@@ -1,0 +1,159 @@
+package dev.heddle.jvm.concurrent;
+
+import dev.heddle.jvm.lang.Instructions;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.rewriting.Intercept;
+import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.ThreadStarts;
+import dev.heddle.jvm.thread.ThreadView;
+import dev.heddle.jvm.thread.ThreadWaits;
+
+/** The thread lifecycle: start, interruption and termination, and the properties that other threads can see. */
+public final class ThreadCalls {
+    /** The flag of the same name in {@link Thread}. */
+    private static final int NO_INHERIT_THREAD_LOCALS = 1 << 2;
+
+    private ThreadCalls() {}
+
+    /** Waits for a thread's monitor. In Java 17 these methods are synchronized, so their bodies would be too late. */
+    @Intercept.BeforeCall({"java.lang.Thread.join", "java.lang.Thread.setName"})
+    public static void beforeLocking(Thread target) {
+        SimulatedThread caller = SimulatedThread.current();
+        if (caller != null && target != null) {
+            ThreadWaits.enterMonitor(caller, target);
+        }
+    }
+
+    /** Like {@link #beforeLocking}, but also gives the thread its hash. */
+    @Intercept.BeforeCall("java.lang.Thread.start")
+    public static void beforeStart(Thread target) {
+        if (runsNode()) {
+            Instructions.enterMonitor(target);
+        }
+    }
+
+    @Intercept.Call(value = "java.lang.Thread.start0", by = Intercept.Callers.JDK)
+    public static void start(Thread thread) {
+        ThreadStarts.start(thread);
+    }
+
+    @Intercept.BeforeBody("java.lang.Thread.exit")
+    public static void beforeExit() {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            thread.process().threads().exit(thread);
+        }
+    }
+
+    /**
+     * Returns true if the calling thread runs a simulated thread, and false if it is an observer or outside any
+     * simulation.
+     */
+    public static boolean runsNode() {
+        return SimulatedThread.current() != null;
+    }
+
+    @Intercept.Body(value = "java.lang.Thread.dispatchUncaughtException", when = "runsNode")
+    public static void uncaught(Thread thread, Throwable thrown) {
+        SimulatedThread dying = SimulatedThread.current();
+        dying.process().threads().dispatchUncaught(dying, thread, thrown);
+    }
+
+    @Intercept.Body("java.lang.Thread.setDefaultUncaughtExceptionHandler")
+    public static void setDefaultHandler(Thread.UncaughtExceptionHandler handler) {
+        Carrier.current().dependsOnProcess();
+        Carrier.current().process().threads().defaultHandler(handler);
+    }
+
+    @Intercept.Body("java.lang.Thread.getDefaultUncaughtExceptionHandler")
+    public static Thread.UncaughtExceptionHandler defaultHandler() {
+        Carrier.current().dependsOnProcess();
+        return Carrier.current().process().threads().defaultHandler();
+    }
+
+    /**
+     * Returns true if the calling thread runs a node's code, and the given thread is a different thread that has been
+     * started.
+     */
+    public static boolean isOther(Thread thread) {
+        return thread != Thread.currentThread() && runsNode() && thread.getState() != Thread.State.NEW;
+    }
+
+    /** Interrupts another thread of this simulation. Ignores all other threads. */
+    @Intercept.Body(value = "java.lang.Thread.interrupt", when = "isOther")
+    public static void interrupt(Thread target) {
+        ThreadWaits.interrupt(target);
+    }
+
+    @Intercept.Body(value = "java.lang.Thread.isInterrupted", when = "isOther")
+    public static boolean isInterrupted(Thread target) {
+        return ThreadView.isInterrupted(target);
+    }
+
+    @Intercept.Call("java.lang.Thread.isAlive")
+    public static boolean isAlive(Thread target) {
+        return ThreadView.isAlive(target);
+    }
+
+    @Intercept.Call("java.lang.Thread.isDaemon")
+    public static boolean isDaemon(Thread target) {
+        return ThreadView.isDaemon(target);
+    }
+
+    public static boolean isKnown(Thread target) {
+        return runsNode() && SimulatedThread.on(target) != null;
+    }
+
+    @Intercept.Body(value = "java.lang.Thread.getState|java.lang.Thread.threadState", when = "isKnown")
+    public static Thread.State state(Thread target) {
+        return ThreadView.state(target);
+    }
+
+    @Intercept.Call(value = "java.lang.Thread.getName", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static String name(Thread target) {
+        return ThreadView.name(target);
+    }
+
+    @Intercept.Call(value = "java.lang.Thread.setName", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static void rename(Thread target, String name) {
+        ThreadView.rename(target, name);
+    }
+
+    @Intercept.Call(value = {"java.lang.Thread.getId", "java.lang.Thread.threadId"},
+            by = Intercept.Callers.CODE_UNDER_TEST)
+    @SuppressWarnings("deprecation")
+    public static long id(Thread target) {
+        Carrier carrier = Carrier.current();
+        if (carrier == null) {
+            return target.getId();
+        }
+        SimulatedThread thread = SimulatedThread.on(target);
+        if (thread == null && target == Thread.currentThread()) {
+            // Engine and property code runs on any idle thread, so it always gets the same thread id.
+            return 1;
+        }
+        boolean isWorker = thread != null && !thread.isApplicationThread();
+        return SimulatedProcess.of(carrier).statics().threadId(isWorker ? thread : target);
+    }
+
+    /**
+     * Creates an ordinary thread in place of a virtual thread. That is enough, because only one thread runs at a time.
+     */
+    @Intercept.Body("java.lang.ThreadBuilders.newVirtualThread?")
+    public static Thread newVirtualThread(Object scheduler, String name, int characteristics, Runnable task) {
+        return new Virtual(task, name == null ? "" : name, (characteristics & NO_INHERIT_THREAD_LOCALS) == 0);
+    }
+
+    @Intercept.Call(value = "java.lang.Thread.isVirtual", by = Intercept.Callers.CODE_UNDER_TEST)
+    public static boolean isVirtual(Thread thread) {
+        return thread instanceof Virtual || thread.getClass().getName().equals("java.lang.VirtualThread");
+    }
+
+    private static final class Virtual extends Thread {
+        Virtual(Runnable task, String name, boolean inheritsThreadLocals) {
+            super(null, task, name, 0, inheritsThreadLocals);
+            setDaemon(true);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package dev.heddle.jvm.process;
+
+import java.util.Optional;
+
+/**
+ * The exceptions that the futures of one process have caught. They are lost unless the application retrieves them. A
+ * process that may have retrieved any of them is assumed to handle them all, because one read can cover many futures,
+ * as after {@code allOf}.
+ */
+public final class FailedFutures {
+    private Throwable first;
+    private boolean read;
+
+    FailedFutures() {}
+
+    public boolean isEmpty() {
+        return first == null;
+    }
+
+    /** Records the first reportable exception. */
+    public void recordFirst(Throwable thrown) {
+        first = thrown;
+    }
+
+    /** Records that the process looks at the outcome of a future that may have failed. */
+    public void recordRead() {
+        if (first != null) {
+            read = true;
+        }
+    }
+
+    /**
+     * Returns the first exception that a future caught before any fault, unless the process may have seen it. On
+     * a client machine, only failed assertions count, whenever they occur.
+     */
+    public Optional<Throwable> lost() {
+        return Optional.ofNullable(read ? null : first);
+    }
+
+    /**
+     * Returns true if a future has caught a reportable exception, and Heddle cannot tell whether the process saw it.
+     */
+    public boolean mayHaveLost() {
+        return read;
+    }
+}

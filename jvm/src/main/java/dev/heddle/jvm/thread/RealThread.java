@@ -1,0 +1,237 @@
+package dev.heddle.jvm.thread;
+
+import dev.heddle.harness.world.thread.ExecutionThreads;
+import dev.heddle.jvm.rewriting.Memory;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+
+/** The real thread that backs a {@link SimulatedThread}. */
+final class RealThread implements ExecutionThreads.Waiter {
+    private static final Memory UNSAFE = Memory.UNSAFE;
+    private static final long LOCALS_OFFSET = Memory.offset(Thread.class, "threadLocals");
+    private static final long INHERITABLE_OFFSET = Memory.offset(Thread.class, "inheritableThreadLocals");
+    private static final long INTERRUPTED_OFFSET = Memory.offset(Thread.class, "interrupted");
+    private static final Method START_METHOD = method(Thread.class, "start0");
+    private static final Method START_FAILED_METHOD = method(ThreadGroup.class, "threadStartFailed", Thread.class);
+    private static final Method TERMINATED_METHOD = method(ThreadGroup.class, "threadTerminated", Thread.class);
+    /** False from Java 19 on. Groups then keep no list of their threads, and lack the methods that remove one. */
+    private static final boolean GROUPS_TRACK_THREADS = TERMINATED_METHOD != null;
+    private static final long GROUP_OFFSET = GROUPS_TRACK_THREADS ? Memory.offset(Thread.class, "group") : 0;
+
+    private static final long OWNER_OFFSET = Memory.offset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
+    /**
+     * A placeholder owner for locks held by idle workers. The next worker on the same real thread must not own them.
+     */
+    private static final Thread IDLE_WORKER = new Thread(null, null, "an idle pool thread", 0, false);
+
+    private final SimulatedThread simulated;
+    private boolean borrowed;
+    private boolean started;
+    /** The thread-local variables that are swapped out: the worker's while it is idle, otherwise the lender's. */
+    private Object locals;
+    private Object inheritable;
+    private SimulatedThread outerMounted;
+    private SimulatedThread outerRunning;
+    private boolean lenderInterrupted;
+    private ClassLoader lenderLoader;
+    /** The {@code java.util.concurrent} locks that the worker has acquired. */
+    private final List<Object> owned = new ArrayList<>();
+
+    RealThread(SimulatedThread simulated) {
+        this.simulated = simulated;
+    }
+
+    /** Returns a private method, or null if this JDK lacks it. */
+    private static Method method(Class<?> type, String name, Class<?>... parameters) {
+        try {
+            Method method = type.getDeclaredMethod(name, parameters);
+            method.setAccessible(true);
+            return method;
+        } catch (NoSuchMethodException absent) {
+            return null;
+        }
+    }
+
+    /** Runs a simulated pool worker on the calling thread. */
+    void borrow(Carrier carrier) {
+        borrowed = true;
+        simulated.carrier = carrier;
+        outerMounted = carrier.mounted;
+        outerRunning = carrier.running;
+        carrier.mounted = simulated;
+        carrier.running = simulated;
+        lenderInterrupted = Thread.interrupted();
+        lenderLoader = carrier.thread.getContextClassLoader();
+        if (outerMounted == null || outerMounted.process != simulated.process) {
+            useLoader(simulated.process.loader);
+        }
+        swapLocals();
+        passLocks(IDLE_WORKER, carrier.thread);
+    }
+
+    void giveBack() {
+        Carrier carrier = simulated.carrier;
+        assert carrier.mounted == simulated : "nested workers end in reverse order";
+        swapLocals();
+        passLocks(carrier.thread, IDLE_WORKER);
+        // This call clears the worker's status, which the lender must not inherit.
+        boolean workerInterrupted = Thread.interrupted();
+        if (workerInterrupted || lenderInterrupted) {
+            UNSAFE.putBoolean(carrier.thread, INTERRUPTED_OFFSET, lenderInterrupted);
+        }
+        carrier.mounted = outerMounted;
+        carrier.running = outerRunning;
+        useLoader(lenderLoader);
+    }
+
+    private void useLoader(ClassLoader loader) {
+        if (simulated.carrier.thread.getContextClassLoader() != loader) {
+            simulated.carrier.thread.setContextClassLoader(loader);
+        }
+    }
+
+    /** Returns the real thread that holds a {@code java.util.concurrent} lock, or null. */
+    static Thread ownerOf(Object blocker) {
+        return blocker instanceof AbstractOwnableSynchronizer
+                ? (Thread) UNSAFE.getReference(blocker, OWNER_OFFSET)
+                : null;
+    }
+
+    /** Records that the running thread has taken a lock. */
+    void acquired(Object lock) {
+        if (borrowed) {
+            owned.add(lock);
+        }
+    }
+
+    /** Records that the running thread has released a lock. */
+    void released(Object lock) {
+        if (borrowed) {
+            owned.remove(lock);
+        }
+    }
+
+    private void passLocks(Thread from, Thread to) {
+        for (int i = owned.size() - 1; i >= 0; i--) {
+            if (UNSAFE.getReference(owned.get(i), OWNER_OFFSET) == from) {
+                UNSAFE.putReference(owned.get(i), OWNER_OFFSET, to);
+            } else {
+                // The lock has another owner or none by now.
+                owned.remove(i);
+            }
+        }
+    }
+
+    private void swapLocals() {
+        locals = swap(LOCALS_OFFSET, locals);
+        inheritable = swap(INHERITABLE_OFFSET, inheritable);
+    }
+
+    private Object swap(long field, Object value) {
+        Object old = UNSAFE.getReference(thread(), field);
+        if (old != value) {
+            UNSAFE.putReference(thread(), field, value);
+        }
+        return old;
+    }
+
+    /** Returns false if a worker is running nested inside another thread's code. */
+    boolean isOutermost() {
+        return outerMounted == null;
+    }
+
+    /** Returns true if the application created the thread. */
+    boolean isApplicationThread() {
+        return !borrowed;
+    }
+
+    /** Sets the real interrupt status of a thread that is about to run, without calling an overriding method. */
+    void restoreInterrupt() {
+        if (simulated.interrupted) {
+            simulated.interrupted = false;
+            UNSAFE.putBoolean(thread(), INTERRUPTED_OFFSET, true);
+        }
+    }
+
+    @Override
+    public Thread thread() {
+        return simulated.carrier.thread;
+    }
+
+    /**
+     * Blocks the real thread. A thread in {@code wait} has to release the real lock, which only the real
+     * {@link Object#wait} can do.
+     */
+    @Override
+    public void block() throws InterruptedException {
+        if (simulated.inWait) {
+            simulated.lock.wait();
+        } else {
+            UNSAFE.park(false, 0);
+        }
+    }
+
+    @Override
+    public void unblock(Runnable giveTurn) {
+        Thread thread = thread();
+        if (isApplicationThread() && !started) {
+            started = true;
+            restoreInterrupt();
+            simulated.process.runtime.world.threads().started(thread);
+            giveTurn.run();
+            start(thread);
+        } else if (simulated.inWait) {
+            Object lock = simulated.lock;
+            synchronized (lock) {
+                giveTurn.run();
+                lock.notifyAll();
+            }
+        } else {
+            giveTurn.run();
+            UNSAFE.unpark(thread);
+        }
+    }
+
+    /**
+     * Removes a terminating thread from its group. The JDK would do that only once the next thread is already running.
+     * If a suspended thread holds the group's lock, the JDK's own removal has to wait for that lock.
+     */
+    void leaveGroup() {
+        if (!GROUPS_TRACK_THREADS) {
+            return;
+        }
+        ThreadGroup group = thread().getThreadGroup();
+        if (group != null && simulated.process.runtime.locks.holder(group) == null) {
+            invoke(TERMINATED_METHOD, group, thread());
+            UNSAFE.putReference(thread(), GROUP_OFFSET, null);
+        }
+    }
+
+    /** Does the part of {@link Thread#start} that creates the operating system thread. */
+    static void start(Thread thread) {
+        invoke(START_METHOD, thread);
+    }
+
+    /** Removes a thread that was never actually started from its group, which would keep it forever. */
+    static void removeUnstarted(Thread thread) {
+        if (GROUPS_TRACK_THREADS) {
+            invoke(START_FAILED_METHOD, thread.getThreadGroup(), thread);
+        }
+    }
+
+    private static void invoke(Method method, Object receiver, Object... arguments) {
+        try {
+            method.invoke(receiver, arguments);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw (RuntimeException) e.getCause();
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(e);
+        }
+    }
+}
