@@ -9,6 +9,7 @@ import dev.heddle.harness.schedule.event.Handover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Utilities for schedule events. */
 public final class EventShape {
@@ -27,7 +28,7 @@ public final class EventShape {
     }
 
     /** Returns the message, timer or task that an event refers to, or null if there is none. */
-    public static Handover handover(Event event) {
+    public static @Nullable Handover handover(Event event) {
         return event.delivery() instanceof Handover handover ? handover : null;
     }
 
@@ -55,7 +56,7 @@ public final class EventShape {
     }
 
     /** Returns the client of a command, or null if the event is not a command. */
-    static String client(Event event) {
+    static @Nullable String client(Event event) {
         return At.plain(event) instanceof Command e ? e.client() : null;
     }
 

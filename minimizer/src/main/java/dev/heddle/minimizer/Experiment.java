@@ -5,6 +5,7 @@ import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A runner that replays candidates. Only the thread that created an experiment uses it. */
 public interface Experiment extends AutoCloseable {
@@ -14,6 +15,7 @@ public interface Experiment extends AutoCloseable {
      * @return the execution, or null if it shows no violation or cannot be run
      * @throws UncontrolledException if the target's behavior is uncontrolled
      */
+    @Nullable
     Execution run(Candidate candidate);
 
     /** Returns the error in the scenario's own code that has kept the last candidate from being judged, if any. */
@@ -39,7 +41,7 @@ public interface Experiment extends AutoCloseable {
      * @return the execution, or null if there was no violation
      * @throws UncontrolledException if the target's behavior is uncontrolled
      */
-    default Execution runRandom(Header header, long number) {
+    default @Nullable Execution runRandom(Header header, long number) {
         return null;
     }
 

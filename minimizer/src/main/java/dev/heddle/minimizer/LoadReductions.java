@@ -6,7 +6,6 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.At;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**

@@ -11,11 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The minimizer's loop, for scenarios and tests alike: an iterated local search. It reduces an execution until no
@@ -34,7 +36,7 @@ public final class LocalSearch {
     private final Map<Schedule, Long> passed = new HashMap<>();
     private final Map<String, Execution> otherViolations = new LinkedHashMap<>();
     private volatile Execution best;
-    private volatile long replays;
+    private final AtomicLong replays = new AtomicLong();
     private long attemptsWithoutGain;
     private long stepsWithoutGain;
     private long stepsUnderLoad;
@@ -65,9 +67,9 @@ public final class LocalSearch {
         for (long attempt = 0; mayGain(); attempt++, attemptsWithoutGain++) {
             Execution variant;
             if (options.afresh() && !best.simulated() && attempt > nextRestart) {
-                long before = replays;
+                long before = replays.get();
                 variant = restart(header, restarts++);
-                nextRestart = attempt + (replays - before) * Tuning.MUTATIONS_PER_RESTART;
+                nextRestart = attempt + (replays.get() - before) * Tuning.MUTATIONS_PER_RESTART;
             } else {
                 variant = replay(mutations.next(current), current);
             }
@@ -78,7 +80,7 @@ public final class LocalSearch {
         Execution result = best.isScript() ? best : reduce(best, Tidying::of);
         assert result.violation().sameSignature(original) : "minimizing has changed the violation";
         boolean oneMinimal = isOneMinimal();
-        return new Minimized(start, result, replays, 0, oneMinimal,
+        return new Minimized(start, result, replays.get(), 0, oneMinimal,
                 isExhausted() && !oneMinimal ? Minimized.Ending.STEPS : Minimized.Ending.DONE,
                 List.copyOf(otherViolations.values()), passed);
     }
@@ -96,7 +98,7 @@ public final class LocalSearch {
      * Runs a new random execution, and reduces it if it has the same violation. Every second execution uses a smaller
      * cluster: removing a node changes the quorums, so reductions rarely achieve it.
      */
-    private Execution restart(Header header, long number) {
+    private @Nullable Execution restart(Header header, long number) {
         int fewer = Math.max(Tuning.MIN_CLUSTER, best.nodes().size() - (int) (number % 2));
         Execution other = judge(() -> experiment.runRandom(header.withNodes(Math.min(header.nodes(), fewer)), number));
         return other == null ? null : reduce(other, Reductions::of);
@@ -140,7 +142,7 @@ public final class LocalSearch {
     }
 
     /** Returns the execution of a candidate if it reproduces the violation, otherwise null. */
-    private Execution replay(Candidate candidate, Execution current) {
+    private @Nullable Execution replay(Candidate candidate, Execution current) {
         if (candidate.schedule().equals(current.schedule())) {
             return current;
         }
@@ -159,7 +161,7 @@ public final class LocalSearch {
     }
 
     /** Runs an execution, and returns it if it reproduces the violation. Records other violations. */
-    private Execution judge(Supplier<Execution> run) {
+    private @Nullable Execution judge(Supplier<Execution> run) {
         chargeReplay();
         Execution result;
         try {
@@ -184,7 +186,7 @@ public final class LocalSearch {
 
     /** Charges the budgets for a replay, which is taken to be as long as the best execution. */
     private void chargeReplay() {
-        replays++;
+        replays.incrementAndGet();
         if (best.hasLoad()) {
             stepsUnderLoad += best.length() + Tuning.START_STEPS;
         }
@@ -260,6 +262,6 @@ public final class LocalSearch {
 
     /** Returns the number of replays so far. Any thread may call this. */
     long replays() {
-        return replays;
+        return replays.get();
     }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A minimizer for the schedules of scenarios. It runs a {@link LocalSearch} on a thread of its own, so that the caller
@@ -24,7 +25,7 @@ public final class Minimizer {
     private final MinimizerListener listener;
     private final LongSupplier clock;
     private volatile Ending ending = Ending.DONE;
-    private volatile LocalSearch search;
+    private volatile @Nullable LocalSearch search;
     private long inputReplays;
 
     /** @param experiments creates an experiment for the search, and a new one for each replay of the input */
@@ -126,7 +127,7 @@ public final class Minimizer {
     }
 
     /** Returns null if there is no violation. An error in the scenario must not pass for a bug that has been fixed. */
-    private static Execution replayInput(Candidate input, Experiment experiment) {
+    private static @Nullable Execution replayInput(Candidate input, Experiment experiment) {
         Execution execution = experiment.run(input);
         Optional<HookError> error = experiment.hookError();
         if (execution == null && error.isPresent()) {
@@ -160,9 +161,7 @@ public final class Minimizer {
             if (e.getCause() instanceof HookError mistake) {
                 throw mistake;
             }
-            throw e.getCause() instanceof RuntimeException known
-                    ? known
-                    : new IllegalStateException(e.getCause().toString(), e.getCause());
+            throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e.getCause());
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.heddle.minimizer;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** A listener that receives regular progress updates, on the thread that called the minimizer. */
 @FunctionalInterface
@@ -15,5 +16,5 @@ public interface MinimizerListener {
      * @param best the smallest execution so far, or null
      * @param replays the number of candidates replayed so far
      */
-    void progress(Execution best, long replays);
+    void progress(@Nullable Execution best, long replays);
 }

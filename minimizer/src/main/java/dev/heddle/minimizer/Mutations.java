@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Random changes that help the minimizer escape a local minimum, in which no single event can be removed. All choices
@@ -139,7 +140,7 @@ record Mutations(List<String> cluster, Set<Move> faults, Rng rng) {
         return events;
     }
 
-    private static Reset resetOf(Event event) {
+    private static @Nullable Reset resetOf(Event event) {
         return event instanceof Deliver deliver
                 ? new Reset(Event.nodeOf(deliver.message().from()), deliver.message().receivingNode())
                 : null;

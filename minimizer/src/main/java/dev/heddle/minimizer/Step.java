@@ -2,6 +2,7 @@ package dev.heddle.minimizer;
 
 import dev.heddle.harness.schedule.Event;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The causal relations of one event in an execution.
@@ -10,7 +11,7 @@ import java.util.List;
  * @param cause the index of the event that created the delivered message, timer or task, or -1
  * @param created the deliveries of the messages, timers and tasks that this event created
  */
-public record Step(String node, int cause, List<Event> created) {
+public record Step(@Nullable String node, int cause, List<Event> created) {
     /** A step without causal relations, used for interventions in simulated time. */
     public static final Step UNRELATED = new Step(null, -1, List.of());
 

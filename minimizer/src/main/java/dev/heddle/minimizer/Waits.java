@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reductions for a test's postponements. A search makes each of them just long enough for the steps that overtake
@@ -87,7 +88,7 @@ final class Waits {
     }
 
     /** Replaces each postponement, or removes it if the function returns null. */
-    static List<Event> map(List<Event> events, UnaryOperator<Postpone> change) {
+    static List<Event> map(List<Event> events, UnaryOperator<@Nullable Postpone> change) {
         return events.stream().flatMap(event -> event instanceof At at && at.event() instanceof Postpone wait
                 ? Stream.ofNullable(change.apply(wait)).map(at::with)
                 : Stream.of(event)).toList();

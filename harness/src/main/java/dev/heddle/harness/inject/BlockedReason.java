@@ -13,21 +13,22 @@ import dev.heddle.harness.world.delivery.History;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An explanation of why an event is not possible, for error messages. */
 public final class BlockedReason {
     private BlockedReason() {}
 
     /** Returns the reason why an event is not possible now, or null if it is unknown. */
-    public static String of(Event event, World world) {
+    public static @Nullable String of(Event event, World world) {
         if (event instanceof ReplayableEvent own) {
             return own.blockedReason(world);
         }
         if (event instanceof At at) {
             return of(at.event(), world);
         }
-        if (event instanceof Arrive) {
-            return of(event.delivery(), world);
+        if (event instanceof Arrive arrive) {
+            return of(arrive.handover(), world);
         }
         if (event instanceof Deliver deliver) {
             return ofMessage(deliver.message(), world);
@@ -44,7 +45,7 @@ public final class BlockedReason {
     }
 
     /** Describes the first of these nodes that is not up, or the first node if all are up. */
-    static String ofNodes(List<String> nodes, World world) {
+    static @Nullable String ofNodes(List<String> nodes, World world) {
         for (String name : nodes) {
             Node node = world.node(name);
             if (node == null || !node.up()) {
@@ -58,7 +59,7 @@ public final class BlockedReason {
         return state(first, world.node(first));
     }
 
-    private static String state(String name, Node node) {
+    private static String state(String name, @Nullable Node node) {
         if (node == null) {
             return "unknown node " + name;
         } else if (node.up()) {
@@ -98,7 +99,7 @@ public final class BlockedReason {
                 && message.isQueued() && message.envelope().equals(envelope));
     }
 
-    private static Message waiting(Channel channel, Envelope envelope) {
+    private static @Nullable Message waiting(Channel channel, Envelope envelope) {
         for (int i = 0; i < channel.size(); i++) {
             Message message = channel.get(i);
             if (message.hasText(envelope.text()) && message.occurrence() == envelope.occurrence()) {

@@ -5,6 +5,7 @@ import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.Effect;
 import dev.heddle.harness.world.World;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An event that is also an {@link Action}, because it refers to no pending message, timer or task. */
 public interface ExternalAction extends ReplayableEvent, Effect, Event.External {
@@ -12,7 +13,7 @@ public interface ExternalAction extends ReplayableEvent, Effect, Event.External 
     boolean possible(World world);
 
     /** Returns the action that ends this fault, or null if it needs none. */
-    default ExternalAction repair() {
+    default @Nullable ExternalAction repair() {
         return null;
     }
 
@@ -22,7 +23,7 @@ public interface ExternalAction extends ReplayableEvent, Effect, Event.External 
     }
 
     @Override
-    default Action find(World world, Match match) {
+    default @Nullable Action find(World world, Match match) {
         return possible(world) ? this : null;
     }
 
@@ -33,7 +34,8 @@ public interface ExternalAction extends ReplayableEvent, Effect, Event.External 
 
     @Override
     default boolean hitsServers(World world) {
-        return !faultFree() && !nodes().isEmpty() && nodes().stream().allMatch(name -> world.node(name).isServer());
+        return !faultFree() && !nodes().isEmpty()
+                && nodes().stream().allMatch(name -> world.requireNode(name).isServer());
     }
 
     /** Returns the nodes that this fault singles out. */

@@ -23,6 +23,7 @@ import dev.heddle.harness.world.delivery.Timer;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The rule for matching an event to a pending message, timer or task. */
 public enum Match {
@@ -32,7 +33,7 @@ public enum Match {
     EARLIEST;
 
     /** Returns the action for an event, or null if it is not possible now. */
-    public Action find(Event event, World world) {
+    public @Nullable Action find(Event event, World world) {
         if (event instanceof Handover handover) {
             return pending(handover, world);
         } else if (event instanceof Arrive arrive) {
@@ -52,7 +53,7 @@ public enum Match {
     }
 
     /** Returns the message, timer or task of a delivery, or null if it cannot be delivered now. */
-    public Pending pending(Handover handover, World world) {
+    public @Nullable Pending pending(Handover handover, World world) {
         if (handover instanceof Fire fire) {
             return pick(Stream.concat(world.ready().stream(), world.armed().stream())
                     .filter(item -> item instanceof Timer && item.receiver().name().equals(fire.owner())).toList(),
@@ -78,7 +79,7 @@ public enum Match {
     }
 
     /** Returns the matching message, or null if it cannot be delivered now. */
-    public Message message(Envelope envelope, World world) {
+    public @Nullable Message message(Envelope envelope, World world) {
         Channel channel = world.channel(envelope.from(), envelope.to());
         if (channel == null || !channel.deliverable()) {
             return null;
@@ -100,7 +101,7 @@ public enum Match {
     }
 
     /** Returns the matching candidate, or null. */
-    private <P extends Pending> P pick(List<P> candidates, String text, int occurrence) {
+    private <P extends Pending> @Nullable P pick(List<P> candidates, String text, int occurrence) {
         P earliest = null;
         for (P candidate : candidates) {
             if (!candidate.hasText(text)) {

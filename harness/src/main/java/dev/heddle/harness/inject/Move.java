@@ -6,6 +6,7 @@ import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Pending;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A kind of action that a random strategy can choose, such as delivering a message or crashing a node. Generates the
@@ -65,13 +66,13 @@ public abstract class Move {
      *
      * @param rng draws the details that the index does not determine
      */
-    public abstract Action at(World world, int i, Rng rng);
+    public abstract @Nullable Action at(World world, int i, Rng rng);
 
     /**
      * Returns this move's fault for a node just before it receives a message or completes a call, or null if the move
      * has no such fault.
      */
-    public ExternalAction before(Pending call, Rng rng) {
+    public @Nullable ExternalAction before(Pending call, Rng rng) {
         return null;
     }
 

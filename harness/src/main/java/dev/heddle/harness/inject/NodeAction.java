@@ -26,6 +26,6 @@ public interface NodeAction extends ExternalAction {
 
     @Override
     default void applyTo(World world) {
-        applyTo(world, world.node(node()));
+        applyTo(world, world.requireNode(node()));
     }
 }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The chain of an exception's causes, which may contain a cycle. */
 public final class CauseChain {
@@ -52,7 +53,7 @@ public final class CauseChain {
      * Returns the cause of an exception, or null. Omits the {@code ClassNotFoundException} behind a missing class,
      * which the JVM attaches only on the first attempt; otherwise later executions would differ.
      */
-    public static Throwable causeOf(Throwable thrown) {
+    public static @Nullable Throwable causeOf(Throwable thrown) {
         Throwable cause = thrown.getCause();
         return thrown instanceof NoClassDefFoundError && cause instanceof ClassNotFoundException ? null : cause;
     }

@@ -2,6 +2,7 @@ package dev.heddle.harness.invariant;
 
 import dev.heddle.harness.support.text.StableText;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The state of all nodes between two steps, as invariants see it. */
 public interface Cluster {
@@ -12,6 +13,7 @@ public interface Cluster {
     String name(int node);
 
     /** Returns the state of a node, or null if the node is down or the scenario defines no view. */
+    @Nullable
     NodeView view(int node);
 
     /**
@@ -88,6 +90,7 @@ public interface Cluster {
     }
 
     /** Returns the unhandled exception thrown on a node in the last step, or null. */
+    @Nullable
     Failure failure();
 
     /** Returns the messages that were dropped in the last step, for a reason other than a fault. */
@@ -96,12 +99,12 @@ public interface Cluster {
     }
 
     /** Returns the message that was delivered in the last step and had changed since it was sent, or null. */
-    default ChangedMessage changedMessage() {
+    default @Nullable ChangedMessage changedMessage() {
         return null;
     }
 
     /** Returns the deadlock that formed in the last step, or null. */
-    default Deadlock deadlock() {
+    default @Nullable Deadlock deadlock() {
         return null;
     }
 
@@ -115,7 +118,7 @@ public interface Cluster {
     }
 
     /** Returns the data race that occurred in the last step, or null. */
-    default DataRace race() {
+    default @Nullable DataRace race() {
         return null;
     }
 

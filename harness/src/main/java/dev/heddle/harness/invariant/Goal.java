@@ -3,11 +3,12 @@ package dev.heddle.harness.invariant;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** An invariant as the recovery phase sees it. */
 public interface Goal {
     /** Returns the time that the invariant may take after faults stop, or null if it has the whole recovery phase. */
-    default Duration within() {
+    default @Nullable Duration within() {
         return null;
     }
 
@@ -15,7 +16,7 @@ public interface Goal {
     boolean isAwaited();
 
     /** Returns the violation if the recovery phase were over now, or null. */
-    default Violation violation() {
+    default @Nullable Violation violation() {
         return null;
     }
 

@@ -1,6 +1,7 @@
 package dev.heddle.harness.invariant;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** A property that must hold in every execution. */
 public interface Invariant {
@@ -33,7 +34,7 @@ public interface Invariant {
     /**
      * Returns the time that a liveness property may take after faults stop, or null if it has the whole recovery phase.
      */
-    default Duration within() {
+    default @Nullable Duration within() {
         return null;
     }
 

@@ -2,6 +2,7 @@ package dev.heddle.harness.invariant;
 
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A checker that watches one execution for violations of an invariant, and keeps the necessary history. */
 public interface Monitor {
@@ -12,6 +13,7 @@ public interface Monitor {
      *     did (a command was issued, a message was dropped)
      * @return the violation, or null if the invariant holds
      */
+    @Nullable
     Violation afterStep(Cluster cluster, int acted);
 
     /**
@@ -61,7 +63,7 @@ public interface Monitor {
      *     yet never will
      * @return the violation, or null if the invariant holds
      */
-    default Violation atEnd(Cluster cluster, boolean afterRecovery) {
+    default @Nullable Violation atEnd(Cluster cluster, boolean afterRecovery) {
         return null;
     }
 

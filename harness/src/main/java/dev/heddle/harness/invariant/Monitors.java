@@ -5,8 +5,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The checker of invariants: it calls the monitors of an execution, and tracks which have been decided. */
 public final class Monitors {
@@ -54,7 +56,7 @@ public final class Monitors {
         Arrays.fill(judged, false);
         Arrays.fill(undecided, false);
         for (int i = 0; i < monitors.length; i++) {
-            monitors[i] = ask(i, null, invariants.get(i)::newMonitor);
+            monitors[i] = ask(i, invariants.get(i)::newMonitor);
             views[i] = system.newView();
             needsEveryStep[i] = !(monitors[i] instanceof EventMonitor);
             if (needsEveryStep[i]) {
@@ -71,7 +73,7 @@ public final class Monitors {
      * @param acted the index of the node that ran, or -1
      * @param preempted true if some code is preempted, so that its state may be half updated
      */
-    public Violation checkStep(int acted, boolean preempted) {
+    public @Nullable Violation checkStep(int acted, boolean preempted) {
         assert monitors.length == invariants.size() : "a step is checked before the execution has begun";
         if (system.isUncontrolled()) {
             return null;
@@ -85,7 +87,7 @@ public final class Monitors {
         return violation;
     }
 
-    private Violation afterStepsOfAllNodes() {
+    private @Nullable Violation afterStepsOfAllNodes() {
         for (int node = 0; node < cluster.size(); node++) {
             Violation violation = afterStep(node);
             if (violation != null) {
@@ -96,7 +98,7 @@ public final class Monitors {
     }
 
     /** Returns the first violation that monitors see after a node takes a step, or null. */
-    private Violation afterStep(int acted) {
+    private @Nullable Violation afterStep(int acted) {
         int clientEvents = cluster.clients().size();
         boolean eventful = clientEvents > seenClientEvents || stepFailed();
         seenClientEvents = clientEvents;
@@ -114,7 +116,7 @@ public final class Monitors {
      * Returns the first violation that the event monitors see after a step, or null. These monitors read no state,
      * so they can run while code is preempted.
      */
-    private Violation afterEvents(int acted) {
+    private @Nullable Violation afterEvents(int acted) {
         for (int i = 0; i < monitors.length; i++) {
             if (needsEveryStep[i]) {
                 continue;
@@ -138,7 +140,7 @@ public final class Monitors {
                 || cluster.deadlock() != null || cluster.race() != null;
     }
 
-    private Violation afterStep(int monitor, int acted, boolean eventful) {
+    private @Nullable Violation afterStep(int monitor, int acted, boolean eventful) {
         try {
             // Separate call sites see fewer monitor classes, so the JIT compiler can inline the frequent call.
             if (needsEveryStep[monitor]) {
@@ -164,7 +166,7 @@ public final class Monitors {
         }
 
         @Override
-        public Duration within() {
+        public @Nullable Duration within() {
             return invariants.get(monitor).within();
         }
 
@@ -174,7 +176,7 @@ public final class Monitors {
         }
 
         @Override
-        public Violation violation() {
+        public @Nullable Violation violation() {
             return atEnd(monitor, RoundEnd.RECOVERED);
         }
 
@@ -232,7 +234,7 @@ public final class Monitors {
      *
      * @param met the goals that have passed their final check already
      */
-    public Violation checkEnd(RoundEnd end, List<Goal> met) {
+    public @Nullable Violation checkEnd(RoundEnd end, List<Goal> met) {
         for (int i = 0; i < monitors.length && !system.isUncontrolled(); i++) {
             if (met.contains(goals.get(i))) {
                 continue;
@@ -245,8 +247,8 @@ public final class Monitors {
         return null;
     }
 
-    private Violation atEnd(int monitor, RoundEnd end) {
-        return ask(monitor, null, () -> monitors[monitor].atEnd(views[monitor], end == RoundEnd.RECOVERED));
+    private @Nullable Violation atEnd(int monitor, RoundEnd end) {
+        return ask(monitor, () -> monitors[monitor].atEnd(views[monitor], end == RoundEnd.RECOVERED));
     }
 
     /** Notifies the monitors that another round is starting. */
@@ -285,11 +287,16 @@ public final class Monitors {
 
     /** Calls a monitor. If it throws, reports that to the system, and returns the fallback value. */
     private <A> A ask(int monitor, A otherwise, Supplier<A> question) {
+        return Objects.requireNonNullElse(ask(monitor, question), otherwise);
+    }
+
+    /** Calls a monitor. If it throws, reports that to the system, and returns null. */
+    private <A> @Nullable A ask(int monitor, Supplier<A> question) {
         try {
             return question.get();
         } catch (Throwable thrown) {
             system.invariantThrew(invariants.get(monitor).id(), thrown);
-            return otherwise;
+            return null;
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.heddle.harness.invariant;
 import dev.heddle.harness.support.text.Clause;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one node as plain values, read between two deliveries.
@@ -20,7 +21,7 @@ public interface NodeView {
      * @param added the elements added to a list, or the new value
      * @return null for the default wording
      */
-    default Clause describeChange(String field, List<String> removed, List<String> added) {
+    default @Nullable Clause describeChange(String field, List<String> removed, List<String> added) {
         return null;
     }
 }

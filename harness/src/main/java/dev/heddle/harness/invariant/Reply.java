@@ -20,7 +20,7 @@ public record Reply(String text, Object value, boolean error, int status) {
 
     /** Returns true if the request was turned away, as with the HTTP statuses 302 and 404. */
     public boolean rejection() {
-        return status == REFUSAL || status >= 300 && status < 500;
+        return status == REFUSAL || (status >= 300 && status < 500);
     }
 
     public Reply asRefusal() {

@@ -35,8 +35,9 @@ public final class UnreadableException extends RuntimeException {
 
     /** Returns the message, which names the class of the application's exception instead of this class. */
     @Override
+    @SuppressWarnings("OverrideThrowableToString") // The class name would only confuse the user.
     public String toString() {
-        return getMessage();
+        return Objects.requireNonNull(getMessage());
     }
 
     private static UnreadableException fake(Throwable unreadable, Throwable failure) {

@@ -5,6 +5,7 @@ import dev.heddle.harness.support.text.Escapes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event in a schedule. It contains names instead of references to live objects, so it can be written, read and
@@ -60,12 +61,12 @@ public interface Event {
     }
 
     /** Returns the delivery that this event performs, disrupts or prevents, or null if there is none. */
-    default Delivery delivery() {
+    default @Nullable Delivery delivery() {
         return null;
     }
 
     /** Returns the same event for another message, or null if this event does not concern a message. */
-    default Event withMessage(Envelope other) {
+    default @Nullable Event withMessage(Envelope other) {
         return null;
     }
 
@@ -75,7 +76,7 @@ public interface Event {
     }
 
     /** Returns this event with the node removed, or null if the event requires the node. */
-    default Event withoutNode(String node) {
+    default @Nullable Event withoutNode(String node) {
         return concerns(node) ? null : this;
     }
 

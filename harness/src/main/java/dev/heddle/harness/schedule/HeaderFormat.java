@@ -4,7 +4,10 @@ import dev.heddle.harness.support.text.Escapes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -97,7 +100,7 @@ final class HeaderFormat {
             }
         }
         // The origin describes the file, not the schedule, so it is validated but not stored.
-        parsed(ScheduleOrigin.KEY, ScheduleOrigin::parse, null);
+        parsed(ScheduleOrigin.KEY, ScheduleOrigin::parse);
         return new Header(
                 value("target"),
                 (int) number("nodes", 1, MAX_NODES),
@@ -105,9 +108,9 @@ final class HeaderFormat {
                 number("seed", Long.MIN_VALUE, Long.MAX_VALUE),
                 words("bugs").stream().map(Escapes::unescape).toList(),
                 options(),
-                parsed("timing", Timing::parse, Timing.ASYNCHRONOUS)
-                        .withBeginsAt(parsed("begins-at", StartDate::parse, null)),
-                parsed("real", text -> Replacement.parse(words("real")), Set.of()),
+                parsed("timing", Timing::parse).orElse(Timing.ASYNCHRONOUS)
+                        .withBeginsAt(parsed("begins-at", StartDate::parse).orElse(null)),
+                parsed("real", text -> Replacement.parse(words("real"))).orElse(Set.of()),
                 new Checks(
                         words("properties").stream().map(Escapes::unescape).toList(),
                         words("skip-properties").stream().map(Escapes::unescape).toList()),
@@ -115,8 +118,13 @@ final class HeaderFormat {
                 words("servers").stream().map(Escapes::unescape).toList());
     }
 
+    /** Returns a header that the file is known to have. */
+    private Line header(String key) {
+        return Objects.requireNonNull(lines.get(key), key);
+    }
+
     private String value(String key) {
-        return lines.get(key).value();
+        return header(key).value();
     }
 
     private long number(String key, long low, long high) throws ScheduleException {
@@ -139,11 +147,16 @@ final class HeaderFormat {
         return NetworkKind.values()[ids.indexOf(value("network"))];
     }
 
-    private <T> T parsed(String key, Function<String, T> parser, T absent) throws ScheduleException {
+    /** Parses an optional header. */
+    private <T> Optional<T> parsed(String key, Function<String, T> parser) throws ScheduleException {
+        Line line = lines.get(key);
+        if (line == null) {
+            return Optional.empty();
+        }
         try {
-            return lines.containsKey(key) ? parser.apply(value(key)) : absent;
+            return Optional.of(parser.apply(line.value()));
         } catch (IllegalArgumentException e) {
-            throw new ScheduleException(file, lines.get(key).number(), key + ": " + e.getMessage());
+            throw new ScheduleException(file, line.number(), key + ": " + e.getMessage());
         }
     }
 
@@ -152,8 +165,8 @@ final class HeaderFormat {
         return raw.isEmpty() ? List.of() : List.of(raw.split(" +"));
     }
 
-    private TreeMap<String, String> options() {
-        TreeMap<String, String> options = new TreeMap<>();
+    private SortedMap<String, String> options() {
+        SortedMap<String, String> options = new TreeMap<>();
         for (String word : words("target-options")) {
             int equals = word.indexOf('=');
             String value = equals < 0 ? "" : word.substring(equals + 1);
@@ -163,7 +176,7 @@ final class HeaderFormat {
     }
 
     private ScheduleException bad(String key, String expected) {
-        Line line = lines.get(key);
+        Line line = header(key);
         return new ScheduleException(
                 file, line.number(), "'" + key + ": " + line.value() + "' is not " + expected);
     }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The UTF-8 text format for schedules: a first line with the version, headers, a blank line, one event per line.
@@ -125,7 +126,7 @@ public final class ScheduleFormat {
         return events;
     }
 
-    private static void checkTime(Event event, Event before, boolean timed) {
+    private static void checkTime(Event event, @Nullable Event before, boolean timed) {
         if (timed && event.atNanos() == Event.UNTIMED) {
             throw new IllegalArgumentException("an event in simulated time needs a timestamp, such as 'at 14.2s "
                     + event.line() + "'");

@@ -12,7 +12,7 @@ public final class Similarity {
     public static Optional<String> nearest(String given, Collection<String> known) {
         int near = Math.max(1, (given.length() + 1) / 3);
         return known.stream()
-                .filter(name -> distance(given, name) <= near || given.length() > 1 && name.startsWith(given))
+                .filter(name -> distance(given, name) <= near || (given.length() > 1 && name.startsWith(given)))
                 .min(Comparator.comparingInt(name -> distance(given, name)));
     }
 

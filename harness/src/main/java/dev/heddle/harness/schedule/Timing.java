@@ -3,6 +3,7 @@ package dev.heddle.harness.schedule;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The time model of an execution.
@@ -10,7 +11,7 @@ import java.util.Locale;
  * @param latency the latencies between nodes; only simulated time uses them
  * @param beginsAt the start date that overrides the target's default, or null
  */
-public record Timing(Model model, Latency latency, StartDate beginsAt) {
+public record Timing(Model model, Latency latency, @Nullable StartDate beginsAt) {
     /** The rule that decides when messages arrive and timers fire. */
     public enum Model {
         /** Messages may take arbitrarily long, and timers may fire at any time. */
@@ -55,7 +56,7 @@ public record Timing(Model model, Latency latency, StartDate beginsAt) {
         return new Timing(Model.values()[index], latency);
     }
 
-    public Timing withBeginsAt(StartDate date) {
+    public Timing withBeginsAt(@Nullable StartDate date) {
         return new Timing(model, latency, date);
     }
 

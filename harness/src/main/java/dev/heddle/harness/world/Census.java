@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The resources that the application has created in an execution and may fail to release, such as actors and threads.
@@ -40,7 +41,7 @@ public final class Census {
     }
 
     /** @param batch equal for items that were created together; null if no ordinary command caused them */
-    private record Entry(Node node, int incarnation, Label label, Object batch, Item item) {
+    private record Entry(Node node, int incarnation, Label label, @Nullable Object batch, Item item) {
 
         boolean exists() {
             return node.up() && node.incarnation() == incarnation && item.exists();
@@ -52,22 +53,26 @@ public final class Census {
 
         private final String kind;
         private final Supplier<String> source;
-        private String origin;
+        private @Nullable String origin;
 
         Label(String kind, Supplier<String> source) {
             this.kind = kind;
             this.source = source;
         }
 
-        boolean hasOrigin() {
+        private String origin() {
             if (origin == null) {
                 origin = source.get();
             }
-            return !origin.isEmpty();
+            return origin;
+        }
+
+        boolean hasOrigin() {
+            return !origin().isEmpty();
         }
 
         Clause clause() {
-            return hasOrigin() ? Clause.of("%s created at %s", kind, origin) : Clause.value(kind);
+            return hasOrigin() ? Clause.of("%s created at %s", kind, origin()) : Clause.value(kind);
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The client commands and replies in one execution. Each reply is matched with its command. */
 final class ClientHistory {
@@ -157,7 +158,7 @@ final class ClientHistory {
     /**
      * Returns the existing operation number if the client has used this non-null name before, otherwise a new number.
      */
-    private int assignOperation(Endpoint client, String name) {
+    private int assignOperation(Endpoint client, @Nullable String name) {
         if (name != null) {
             Integer earlier = named.putIfAbsent(List.of(client.name(), name), operations);
             if (earlier != null) {
@@ -172,7 +173,7 @@ final class ClientHistory {
         Message copy = message.duplicate();
         if (message.operation() != Response.NO_OPERATION) {
             copy.onArrival(() -> arrived.set(message.operation()));
-            Node node = message.to().node();
+            Node node = message.to().requireNode();
             events.add(new ClientEvent.Invoked(
                     message.operation(), message.from().name(), node.index(), message.text(), roleAt(node)));
         }

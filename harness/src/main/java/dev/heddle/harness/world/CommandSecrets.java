@@ -5,6 +5,7 @@ import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.world.error.HookError;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A codec that masks the secrets in commands and restores them when a command is sent.
@@ -17,7 +18,7 @@ public final class CommandSecrets {
     private Supplier<List<String>> sample = List::of;
 
     /** The secret values, or null until a command contains a secret. */
-    private SecretStore store;
+    private @Nullable SecretStore store;
 
     CommandSecrets() {}
 

@@ -8,6 +8,7 @@ import dev.heddle.harness.world.delivery.NodeClock;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.disk.DiskPoint;
 import dev.heddle.harness.world.load.LoadShape;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** The changes that come from outside the system under test: starts, crashes, commands, faults and phases. */
@@ -36,7 +37,7 @@ public final class Operator {
         world.nodes.up(node, world.seed());
         node.host().started(world.nowNanos());
         world.network().refresh();
-        world.context.begin(node.endpoint(), null);
+        world.context.begin(Objects.requireNonNull(node.endpoint()), null);
         world.system.start(node);
         world.context.end();
     }
@@ -52,7 +53,7 @@ public final class Operator {
      * @param happened called at the end of the step, with true if the node crashed
      */
     public void crashAt(DiskPoint point, Pending next, Consumer<Boolean> happened) {
-        Node node = next.receiver().node();
+        Node node = next.receiver().requireNode();
         node.disk().crashAt(point, () -> {
             world.failures.faultInHandler(node, Harm.ERROR);
             world.nodes.down(node);

@@ -38,6 +38,7 @@ import dev.heddle.harness.world.log.Note;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -45,6 +46,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The interface through which the adapter for the system under test reports events and reads the clock and random
@@ -96,7 +98,7 @@ public final class Port {
     }
 
     /** Returns the endpoint of the actor whose code is running, or null for infrastructure. */
-    public Endpoint running() {
+    public @Nullable Endpoint running() {
         return context.running();
     }
 
@@ -125,15 +127,16 @@ public final class Port {
 
     /** Reports an armed timer. */
     public void arm(Timer timer) {
-        if (timer.owner().node().up()) {
+        if (timer.owner().requireNode().up()) {
             pendingEvents.add(timer);
         }
     }
 
     /** Reports a task that an executor will run after a delay, unless the task is no longer pending by then. */
     public void delayedTask(Node node, long delayNanos, BooleanSupplier isPending) {
+        Endpoint owner = Objects.requireNonNull(node.endpoint());
         pendingEvents.timers().addDelayed(
-                new Timers.DelayedTask(node.endpoint(), delayNanos, nowNanos() + delayNanos, isPending), nowNanos());
+                new Timers.DelayedTask(owner, delayNanos, nowNanos() + delayNanos, isPending), nowNanos());
     }
 
     /** Cancels a timer. Returns false if it has already fired, expired or been cancelled. */
@@ -152,7 +155,7 @@ public final class Port {
 
     /** Reports that a new message, or an arriving message or timer, is waiting in a mailbox. */
     public void queue(Pending pending) {
-        if (pending.receiver().node().up()) {
+        if (pending.receiver().requireNode().up()) {
             pendingEvents.queue(pending);
         }
     }
@@ -164,7 +167,7 @@ public final class Port {
      * @param turn the code that handles the message, timer or task when the engine chooses it
      */
     public void ready(Pending pending, Runnable turn) {
-        if (pending.receiver().node().up()) {
+        if (pending.receiver().requireNode().up()) {
             pendingEvents.ready(pending, turn);
         }
     }
@@ -180,7 +183,7 @@ public final class Port {
     }
 
     /** Returns the message, timer or task that the running code is handling, or null. */
-    public Pending handled() {
+    public @Nullable Pending handled() {
         return context.handled();
     }
 
@@ -424,7 +427,7 @@ public final class Port {
         context.countDelivery(false);
         if (context.deliveriesInStep() > MAX_DELIVERIES_PER_STEP) {
             failures.uncontrolled(UncontrolledBehavior.endlessStash(
-                    context.running().name(), MAX_DELIVERIES_PER_STEP, failures.failure()));
+                    context.requireRunning().name(), MAX_DELIVERIES_PER_STEP, failures.failure()));
             throw new ProcessEnded();
         }
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The logic that decides where running code is preempted.
@@ -46,13 +47,13 @@ public final class Preemptions {
     private final List<Suspended> suspended = new ArrayList<>();
 
     /** The event for the preemption that is about to begin, if that may end early; otherwise null. */
-    private Preempt beginning;
+    private @Nullable Preempt beginning;
 
     /** The node that takes the current step, or null unless that step is a delivery. */
-    private Node stepping;
+    private @Nullable Node stepping;
 
     private Depth depth = Depth.APPLICATION;
-    private Preemptor preemptor;
+    private @Nullable Preemptor preemptor;
 
     /** The time of the previous step, or {@link #NOT_PREEMPTIBLE} if a search must not preempt the current step. */
     private long beforeNanos;
@@ -95,7 +96,7 @@ public final class Preemptions {
          *
          * @param waiting that node's resumptions, oldest first
          */
-        default Pending resumesEarly(List<Pending> waiting) {
+        default @Nullable Pending resumesEarly(List<Pending> waiting) {
             return null;
         }
     }
@@ -245,7 +246,7 @@ public final class Preemptions {
     }
 
     /** Returns the first planned preemption whose location has not been reached, or null. */
-    public Preempt unreached() {
+    public @Nullable Preempt unreached() {
         return planned.isEmpty() ? null : planned.iterator().next().event;
     }
 

@@ -9,6 +9,7 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The actor system under test. Each coordinator has one.
@@ -72,7 +73,7 @@ public interface TargetSystem extends AutoCloseable {
      * Returns the name of a command's operation, which stays the same across retries, or null if each command is a new
      * operation.
      */
-    default String operation(String text) {
+    default @Nullable String operation(String text) {
         return null;
     }
 
@@ -82,6 +83,7 @@ public interface TargetSystem extends AutoCloseable {
     }
 
     /** Returns the state of a node that is up, or null if the scenario defines no view. */
+    @Nullable
     NodeView view(Node node);
 
     /** Returns the states of the actors that the view of a running node does not show. */

@@ -4,6 +4,7 @@ import dev.heddle.harness.world.delivery.FailureTracker;
 import dev.heddle.harness.world.delivery.FaultMarks;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +25,7 @@ final class UnstablePeriods {
     private final FailureTracker failures;
     /** The start of each period, by its end. */
     private final NavigableMap<Long, Long> periods = new TreeMap<>();
-    private Stability stability;
+    private Stability stability = Stability.UNKNOWN;
     private long sampledNanos;
     private boolean wasUnstable;
 
@@ -74,7 +75,7 @@ final class UnstablePeriods {
         if (untilNanos >= sampledNanos && (wasUnstable || hasFaultSinceSample())) {
             return false;
         }
-        Long firstEnd = periods.ceilingKey(fromNanos);
-        return firstEnd == null || periods.get(firstEnd) > untilNanos;
+        Map.Entry<Long, Long> first = periods.ceilingEntry(fromNanos);
+        return first == null || first.getValue() > untilNanos;
     }
 }

@@ -11,6 +11,7 @@ import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.schedule.event.Postpone;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.schedule.event.SpuriousWakeup;
+import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.delivery.Arrival;
 import dev.heddle.harness.world.delivery.Channel;
@@ -46,6 +47,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one execution: nodes, network, timers, tasks, clock and history.
@@ -83,11 +85,11 @@ public final class World {
     private final LoggedExceptions exceptions = new LoggedExceptions(this);
     TargetSystem system;
     private long seed;
-    private SearchPosition position;
+    private SearchPosition position = SearchPosition.OTHER;
 
     /** The most recently read node and its view, cached because all invariants read the same node after a step. */
-    private Node viewed;
-    private NodeView view;
+    private @Nullable Node viewed;
+    private @Nullable NodeView view;
 
     public World(WorldOptions options) {
         this.options = options;
@@ -126,6 +128,7 @@ public final class World {
     }
 
     /** Connects the system under test. Called once, before the first execution. */
+    @Initializer
     public void connect(TargetSystem targetSystem) {
         system = targetSystem;
     }
@@ -235,6 +238,7 @@ public final class World {
         return cluster;
     }
 
+    @Nullable
     NodeView view(int index) {
         Node node = nodes.all().get(index);
         if (node != viewed) {
@@ -403,7 +407,7 @@ public final class World {
     }
 
     /** Returns the first uncontrolled behavior of the target, or null. */
-    public UncontrolledBehavior uncontrolled() {
+    public @Nullable UncontrolledBehavior uncontrolled() {
         return failures.uncontrolled();
     }
 
@@ -454,12 +458,17 @@ public final class World {
     }
 
     /** Returns the node with the given name, or null. */
-    public Node node(String name) {
+    public @Nullable Node node(String name) {
         return endpoints.node(name);
     }
 
+    /** Returns a node that is known to exist, such as one named by an action that is possible. */
+    public Node requireNode(String name) {
+        return Objects.requireNonNull(node(name), name);
+    }
+
     /** Returns the channel between two endpoints, or null if none has been used yet. */
-    public Channel channel(String from, String to) {
+    public @Nullable Channel channel(String from, String to) {
         return endpoints.channel(from, to);
     }
 

@@ -12,6 +12,7 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The read-only view of a {@link World} that invariants check. Each monitor has its own view, which records whether the
@@ -32,9 +33,13 @@ public final class WorldView implements MonitoredSystem.MonitorView {
     }
 
     private <T> T record(T value, boolean present) {
+        record(present);
+        return value;
+    }
+
+    private void record(boolean present) {
         looked = true;
         shown |= present;
-        return value;
     }
 
     @Override
@@ -83,9 +88,10 @@ public final class WorldView implements MonitoredSystem.MonitorView {
     }
 
     @Override
-    public NodeView view(int node) {
+    public @Nullable NodeView view(int node) {
         NodeView view = world.view(node);
-        return record(view, view != null);
+        record(view != null);
+        return view;
     }
 
     @Override
@@ -121,8 +127,9 @@ public final class WorldView implements MonitoredSystem.MonitorView {
 
     /** Returns the step's failure, if any. Calling this method marks the monitor's check as non-vacuous. */
     @Override
-    public Failure failure() {
-        return record(world.failures.failure(), true);
+    public @Nullable Failure failure() {
+        record(true);
+        return world.failures.failure();
     }
 
     @Override
@@ -131,8 +138,9 @@ public final class WorldView implements MonitoredSystem.MonitorView {
     }
 
     @Override
-    public ChangedMessage changedMessage() {
-        return record(world.failures.changed(), true);
+    public @Nullable ChangedMessage changedMessage() {
+        record(true);
+        return world.failures.changed();
     }
 
     @Override
@@ -141,8 +149,9 @@ public final class WorldView implements MonitoredSystem.MonitorView {
     }
 
     @Override
-    public Deadlock deadlock() {
-        return record(world.failures.deadlock(), true);
+    public @Nullable Deadlock deadlock() {
+        record(true);
+        return world.failures.deadlock();
     }
 
     @Override
@@ -157,8 +166,9 @@ public final class WorldView implements MonitoredSystem.MonitorView {
     }
 
     @Override
-    public DataRace race() {
-        return record(world.failures.race(), true);
+    public @Nullable DataRace race() {
+        record(true);
+        return world.failures.race();
     }
 
     @Override

@@ -35,11 +35,13 @@ import dev.heddle.minimizer.Step;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** An experiment that replays candidates on a target. It opens one system per cluster size, and reuses it. */
 public final class EngineExperiment implements Experiment {
@@ -60,7 +62,7 @@ public final class EngineExperiment implements Experiment {
     private final Heartbeat heartbeat = new Heartbeat();
     private final Watchdog watchdog = new Watchdog(Thread.currentThread(), heartbeat);
     private final FreshExecutions freshExecutions;
-    private GuidedReplay replay;
+    private @Nullable GuidedReplay replay;
     private long passingSteps;
     private Optional<HookError> hookError = Optional.empty();
     private int retimings;
@@ -99,7 +101,7 @@ public final class EngineExperiment implements Experiment {
     }
 
     @Override
-    public Execution run(Candidate candidate) {
+    public @Nullable Execution run(Candidate candidate) {
         Schedule schedule = candidate.schedule();
         replay = new GuidedReplay(candidate);
         passingSteps = 0;
@@ -110,10 +112,10 @@ public final class EngineExperiment implements Experiment {
         if (!commands(schedule).allMatch(plausible)) {
             return null;
         }
-        return schedule.header().timing().simulated() ? runTimed(schedule) : runGuided(schedule.header());
+        return schedule.header().timing().simulated() ? runTimed(schedule) : runGuided(schedule.header(), replay);
     }
 
-    private Execution runScript(Schedule script) {
+    private @Nullable Execution runScript(Schedule script) {
         Optional<Coordinator> coordinator = coordinator(script.header().nodes());
         if (coordinator.isEmpty()) {
             return null;
@@ -122,7 +124,7 @@ public final class EngineExperiment implements Experiment {
         return execute(coordinator.get(), script, unused);
     }
 
-    private Execution runTimed(Schedule candidate) {
+    private @Nullable Execution runTimed(Schedule candidate) {
         Optional<Coordinator> coordinator = coordinator(candidate.header().nodes());
         if (coordinator.isEmpty()) {
             return null;
@@ -143,12 +145,12 @@ public final class EngineExperiment implements Experiment {
         return !events.isEmpty() && At.plain(events.get(events.size() - 1)) instanceof BeginRecovery;
     }
 
-    private Execution runGuided(Header header) {
+    private @Nullable Execution runGuided(Header header, GuidedReplay guide) {
         Optional<Coordinator> coordinator = coordinator(header.nodes());
         if (coordinator.isEmpty()) {
             return null;
         }
-        Strategy skipping = recoveryPhases.skippingKnown(replay, header);
+        Strategy skipping = recoveryPhases.skippingKnown(guide, header);
         return recoveryPhases.result(execute(coordinator.get(), header, skipping));
     }
 
@@ -156,7 +158,7 @@ public final class EngineExperiment implements Experiment {
      * Runs a candidate again if it may have passed only because a fault missed its call. Removing any event changes the
      * later latencies. Returns null if there is no violation.
      */
-    private Execution runAtCalls(Schedule candidate, Coordinator coordinator) {
+    private @Nullable Execution runAtCalls(Schedule candidate, Coordinator coordinator) {
         List<At> faults = Retiming.namedFaults(candidate);
         if (faults.isEmpty() || faults.size() > MAX_MOVED_FAULTS || retimings == MAX_RETIMINGS) {
             return null;
@@ -203,11 +205,11 @@ public final class EngineExperiment implements Experiment {
 
     @Override
     public List<Matching> equivalentMatchings() {
-        return replay.equivalentMatchings();
+        return Objects.requireNonNull(replay, "no candidate has run").equivalentMatchings();
     }
 
     @Override
-    public Execution runRandom(Header header, long number) {
+    public @Nullable Execution runRandom(Header header, long number) {
         Optional<Coordinator> coordinator = coordinator(header.nodes());
         if (coordinator.isEmpty()) {
             return null;
@@ -216,7 +218,7 @@ public final class EngineExperiment implements Experiment {
         return execute(coordinator.get(), header, random);
     }
 
-    private Execution execute(Coordinator coordinator, Header header, Strategy strategy) {
+    private @Nullable Execution execute(Coordinator coordinator, Header header, Strategy strategy) {
         return execute(coordinator, new Schedule(header, List.of()), strategy);
     }
 
@@ -225,7 +227,7 @@ public final class EngineExperiment implements Experiment {
      *
      * @param schedule the header, and either no events or the lines of a script, which take the place of the strategy
      */
-    private Execution execute(Coordinator coordinator, Schedule schedule, Strategy strategy) {
+    private @Nullable Execution execute(Coordinator coordinator, Schedule schedule, Strategy strategy) {
         causes.clear();
         try {
             Outcome outcome = checkers.computeIfAbsent(coordinator, Checker::new).replay(schedule, strategy, causes);
@@ -267,7 +269,7 @@ public final class EngineExperiment implements Experiment {
     }
 
     /** Returns the reason why the current candidate hangs, or null. Any thread may call this. */
-    public UncontrolledBehavior hangReason() {
+    public @Nullable UncontrolledBehavior hangReason() {
         return watchdog.check();
     }
 

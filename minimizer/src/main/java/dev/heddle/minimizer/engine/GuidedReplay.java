@@ -14,7 +14,9 @@ import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.EventShape;
 import dev.heddle.minimizer.Matching;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A strategy that replays a candidate leniently. Another message of the same kind may replace one that does not exist.
@@ -32,7 +34,7 @@ final class GuidedReplay implements Strategy {
     }
 
     @Override
-    public Action choose(World world) {
+    public @Nullable Action choose(World world) {
         while (next < events.size()) {
             Event event = events.get(next++);
             Action action = Match.EARLIEST.find(event, world);
@@ -61,7 +63,7 @@ final class GuidedReplay implements Strategy {
         return List.of();
     }
 
-    private Action replacement(Event event, Event.Envelope envelope, World world) {
+    private @Nullable Action replacement(Event event, Event.Envelope envelope, World world) {
         Message ready = event instanceof Arrive ? null : findReady(envelope, world.ready());
         if (ready != null) {
             replacements = Math.max(replacements, 1);
@@ -100,7 +102,7 @@ final class GuidedReplay implements Strategy {
     }
 
     /** Returns a message of the same kind between the same actors that is next in its mailbox, or null. */
-    private static Message findReady(Event.Envelope envelope, List<Pending> ready) {
+    private static @Nullable Message findReady(Event.Envelope envelope, List<Pending> ready) {
         for (Pending pending : ready) {
             if (pending instanceof Message message && message.to().name().equals(envelope.to())
                     && message.from().name().equals(envelope.from())
@@ -111,9 +113,11 @@ final class GuidedReplay implements Strategy {
         return null;
     }
 
-    private static Action apply(Event event, Message message, World world) {
-        return event instanceof Deliver
-                ? message
-                : Match.EARLIEST.find(event.withMessage(message.envelope()), world);
+    private static @Nullable Action apply(Event event, Message message, World world) {
+        if (event instanceof Deliver) {
+            return message;
+        }
+        Event redirected = Objects.requireNonNull(event.withMessage(message.envelope()));
+        return Match.EARLIEST.find(redirected, world);
     }
 }

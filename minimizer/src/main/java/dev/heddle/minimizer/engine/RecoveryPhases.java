@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cache of the results of recovery phases (fault-free final phases), keyed by the preceding events.
@@ -21,10 +22,10 @@ import java.util.Map;
  */
 final class RecoveryPhases {
     /** The cached executions. A null value means that there was no violation. */
-    private final Map<Schedule, Execution> known = new HashMap<>();
+    private final Map<Schedule, @Nullable Execution> known = new HashMap<>();
     private int events;
     /** The events of the current execution up to its recovery phase, or null before that. */
-    private Schedule begun;
+    private @Nullable Schedule begun;
 
     /**
      * Returns a strategy that delegates to another one, but ends the execution before a recovery phase with a known
@@ -44,7 +45,8 @@ final class RecoveryPhases {
     }
 
     /** Returns the cached result of the execution that has just ended, or else caches and returns the given one. */
-    Execution result(Execution own) {
+    @Nullable
+    Execution result(@Nullable Execution own) {
         if (begun != null && !known.containsKey(begun)) {
             if (events > Tuning.CACHED_EVENTS) {
                 forget();

@@ -68,6 +68,6 @@ public record Command(String client, String node, String text) implements Extern
 
     @Override
     public void applyTo(World world) {
-        world.operator().command(world.client(client), world.node(node), text);
+        world.operator().command(world.client(client), world.requireNode(node), text);
     }
 }

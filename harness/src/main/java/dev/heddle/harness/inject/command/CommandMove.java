@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A move that issues client commands. A command goes to a random node or, with a probability drawn for each execution,
@@ -23,7 +24,7 @@ public final class CommandMove extends Move {
     private final Workload workload;
     private final int clients;
     /** The nodes that accept commands, or null until the first command is issued. */
-    private Addressees addressees;
+    private @Nullable Addressees addressees;
     private int left;
     private int issued;
     /** The fraction of commands that go to the node that last served their client. It is drawn at its first use. */
@@ -85,21 +86,20 @@ public final class CommandMove extends Move {
     }
 
     @Override
-    public Action at(World world, int i, Rng rng) {
+    public @Nullable Action at(World world, int i, Rng rng) {
         Workload.Draw command = draw(rng);
         if (command == null) {
             return null;
         }
         String client = "c" + (1 + rng.nextInt(clients));
         Node server = serving(client, world);
-        boolean returnsToServer = server != null && drawReturn(rng);
-        Node chosen = returnsToServer ? server : addressees(world.nodeSet()).up(i);
+        Node chosen = server != null && drawReturn(rng) ? server : addressees(world.nodeSet()).up(i);
         Node receiver = receiver(command, chosen, world.nodes(), rng);
         return receiver == null ? null : new Command(client, receiver.name(), command.text()).masked(world.operator());
     }
 
     /** Returns the chosen node if it accepts the command, otherwise a random node that does, or null. */
-    private static Node receiver(Workload.Draw command, Node chosen, List<Node> nodes, Rng rng) {
+    private static @Nullable Node receiver(Workload.Draw command, Node chosen, List<Node> nodes, Rng rng) {
         if (command.receivers().test(chosen.name())) {
             return chosen;
         }
@@ -117,7 +117,7 @@ public final class CommandMove extends Move {
     }
 
     /** Returns the node that last served the client, or null if there is none or it is down. */
-    private Node serving(String client, World world) {
+    private @Nullable Node serving(String client, World world) {
         List<ClientEvent> events = world.clients();
         for (; clientEventsRead < events.size(); clientEventsRead++) {
             if (events.get(clientEventsRead) instanceof ClientEvent.Replied reply && workload.serves(reply.text())) {
@@ -132,7 +132,7 @@ public final class CommandMove extends Move {
         return node.up() && addressees(world.nodeSet()).contains(node) ? node : null;
     }
 
-    private Workload.Draw draw(Rng rng) {
+    private Workload.@Nullable Draw draw(Rng rng) {
         Workload.Draw command = workload.next(issued, rng);
         if (command == null) {
             left = 0;

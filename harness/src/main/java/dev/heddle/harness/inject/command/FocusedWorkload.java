@@ -2,6 +2,7 @@ package dev.heddle.harness.inject.command;
 
 import dev.heddle.harness.support.random.Rng;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A workload in which every second command has one of the given kinds, in turn. The other commands are drawn as usual,
@@ -14,7 +15,7 @@ public record FocusedWorkload(Workload workload, List<String> kinds) implements 
     }
 
     @Override
-    public Draw next(int count, Rng rng) {
+    public @Nullable Draw next(int count, Rng rng) {
         if (count % 2 == 1) {
             return workload.next(count, rng);
         }

@@ -5,7 +5,6 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.schedule.event.At;
-import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.load.LoadShape;
 import java.time.Duration;

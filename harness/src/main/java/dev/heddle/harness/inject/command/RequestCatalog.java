@@ -59,12 +59,12 @@ public record RequestCatalog(List<CommandKind> entries, Map<String, Integer> sta
         if (statuses.containsKey(kind)) {
             return statuses.get(kind) == reply.status();
         }
-        return !reply.error() && !reply.rejection() || declares(kind, reply.status());
+        return (!reply.error() && !reply.rejection()) || declares(kind, reply.status());
     }
 
     /** Returns true if the scenario has declared a status for a kind, or for a pattern that fits the kind. */
     public boolean declares(String kind, int status) {
-        return statuses.keySet().stream().filter(declared -> statuses.get(declared) == status)
+        return statuses.entrySet().stream().filter(entry -> entry.getValue() == status).map(Map.Entry::getKey)
                 .anyMatch(declared -> declared.equals(kind)
                         || RequestKinds.covers(RequestKinds.withWordsAsIds(declared), kind));
     }

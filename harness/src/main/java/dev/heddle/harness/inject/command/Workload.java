@@ -3,6 +3,7 @@ package dev.heddle.harness.inject.command;
 import dev.heddle.harness.support.random.Rng;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The commands that clients issue, as text. */
 @FunctionalInterface
@@ -31,6 +32,7 @@ public interface Workload {
      * @param count the number of commands issued so far
      * @param rng the strategy's generator
      */
+    @Nullable
     Draw next(int count, Rng rng);
 
     /**
@@ -39,7 +41,7 @@ public interface Workload {
      *
      * @param count the number of probes sent so far
      */
-    default Draw probe(int count) {
+    default @Nullable Draw probe(int count) {
         return null;
     }
 

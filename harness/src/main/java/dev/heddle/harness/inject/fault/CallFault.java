@@ -13,12 +13,14 @@ import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.host.Impairment;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ways in which the sweep makes a call fail. "Before" and "after" refer to the call's effect. Each way has
@@ -30,7 +32,7 @@ public enum CallFault {
             new Injection("drop", Moment.REQUEST, CallFault::isMessage,
                     aim -> ((Message) aim.leg).canBeDropped() ? Drop.drop((Message) aim.leg) : null),
             new Injection("storage", Moment.STEP, CallFault::isWrite,
-                    aim -> new StorageError(aim.caller(), DiskError.WRITE, aim.parties.write().attempt()))),
+                    aim -> new StorageError(aim.caller(), DiskError.WRITE, aim.write().attempt()))),
     LOST_AFTER(0, failCall(Moment.REPLY), impair(Impairment.CUT_OFF, Moment.REPLY, 0),
             new Injection("cut", Moment.REPLY, CallFault::hasPeer,
                     aim -> new PartitionFault.Cut(aim.peer(), aim.caller()))),
@@ -47,7 +49,7 @@ public enum CallFault {
                     aim -> new PartitionFault.Partition(List.of(List.of(aim.caller()), List.of(aim.peer()))))),
     CRASH_BEFORE(3,
             new Injection("crash-point", Moment.STEP, CallFault::isLaterWrite,
-                    aim -> aim.crashAt(aim.parties.write().previous().orElseThrow(), false)),
+                    aim -> aim.crashAt(aim.write().previous().orElseThrow(), false)),
             before("crash", aim -> new Crash(aim.victim()))),
     CRASH_AFTER(1, afterWrite("crash-point", false), after("crash", aim -> new Crash(aim.victim()))),
     POWER_LOSS_AFTER(2, afterWrite("power-loss-point", true),
@@ -76,14 +78,19 @@ public enum CallFault {
         private boolean occursIn(Call call) {
             return switch (this) {
                 // The peer decides when a long poll returns, so the caller has no step for it.
-                case STEP -> call.request() != null || !hasPeer(call) && !call.isReplyToClient();
+                case STEP -> call.request() != null || (!hasPeer(call) && !call.isReplyToClient());
                 case REQUEST, REPLY -> leg(call) != null;
                 case EFFECT -> !isWrite(call);
             };
         }
 
-        private Call.Leg leg(Call call) {
+        private Call.@Nullable Leg leg(Call call) {
             return this == REQUEST ? call.request() : call.reply();
+        }
+
+        /** Returns the request or the reply of a call in which this moment {@linkplain #occursIn occurs}. */
+        private Call.Leg requireLeg(Call call) {
+            return Objects.requireNonNull(leg(call));
         }
     }
 
@@ -94,7 +101,7 @@ public enum CallFault {
      * @param fits tests a completed call
      * @param action returns the fault, or null if it is not possible
      */
-    public record Injection(String move, Moment moment, Predicate<Call> fits, Function<Aim, Action> action) {
+    public record Injection(String move, Moment moment, Predicate<Call> fits, Function<Aim, @Nullable Action> action) {
 
         /** Returns true if the fault hits only its call or its connection, and leaves nodes and links as they are. */
         public boolean hitsOnlyItsCall() {
@@ -114,16 +121,20 @@ public enum CallFault {
             return parties.caller();
         }
 
+        /** Returns the called node's name. If there is none, returns an empty string, which no fault can hit. */
         private String peer() {
-            return parties.peer();
+            return Objects.toString(parties.peer(), "");
         }
 
-        /** Returns the node that a node fault hits: the caller, or the called node if the caller is a client. */
         private String victim() {
-            return world.node(caller()).isClient() ? peer() : caller();
+            return CallFault.victim(parties, world);
         }
 
-        private Action crashAt(DiskPoint point, boolean losesPower) {
+        private Call.DiskWrite write() {
+            return Objects.requireNonNull(parties.write(), "the call is not a write");
+        }
+
+        private @Nullable Action crashAt(DiskPoint point, boolean losesPower) {
             return CrashPoint.attempt(world, leg, point, losesPower);
         }
     }
@@ -150,7 +161,7 @@ public enum CallFault {
     }
 
     /** Returns the node that this fault hits, if it is a node fault. */
-    public Node victimOf(Aim aim) {
+    public @Nullable Node victimOf(Aim aim) {
         return aim.world.node(this == PEER_CRASH ? aim.peer() : aim.victim());
     }
 
@@ -181,10 +192,10 @@ public enum CallFault {
 
     /** Returns all injections that fit a completed call, the preferred one first. */
     public Stream<Injection> injections(Call call, World world) {
-        Node victim = world.node(new Aim(world, call.parties(), null, 0).victim());
+        Node victim = world.requireNode(victim(call.parties(), world));
         boolean applies = switch (this) {
             case POWER_LOSS_AFTER -> victim.disk().hasFiles()
-                    && (isWrite(call) || call.isReplyToClient() || world.node(call.parties().caller()).isClient());
+                    && (isWrite(call) || call.isReplyToClient() || isFromClient(call.parties(), world));
             case PEER_CRASH -> isBetweenProcesses(call, world);
             case SHUTDOWN_BEFORE, SHUTDOWN_AFTER -> victim.host().isProcess();
             case UPGRADE_AFTER -> victim.deployed() != AppVersion.ONLY;
@@ -193,34 +204,47 @@ public enum CallFault {
         return injections.stream().filter(one -> applies && one.moment.occursIn(call) && one.fits.test(call));
     }
 
+    /** Returns the node that a node fault hits: the caller, or the called node if the caller is a client. */
+    private static String victim(Call.Parties parties, World world) {
+        if (isFromClient(parties, world)) {
+            return Objects.requireNonNull(parties.peer(), "a client's call is reported only if it goes to a node");
+        }
+        return parties.caller();
+    }
+
+    private static boolean isFromClient(Call.Parties parties, World world) {
+        return world.requireNode(parties.caller()).isClient();
+    }
+
     private static Injection failCall(Moment moment) {
-        return new Injection("fail-call", moment, call -> moment.leg(call).step().isServiceExchange(),
+        return new Injection("fail-call", moment, call -> moment.requireLeg(call).step().isServiceExchange(),
                 aim -> new ServiceFault(aim.caller(), 1));
     }
 
     private static Injection slowCall(String move, Moment moment) {
-        return new Injection(move, moment, call -> moment.leg(call).step().isServiceExchange(),
+        return new Injection(move, moment, call -> moment.requireLeg(call).step().isServiceExchange(),
                 aim -> new TimedNodeFault(Faults.SLOW_CALL, aim.caller(), aim.millis));
     }
 
     private static Injection impair(Impairment impairment, Moment moment, long amount) {
-        return new Injection(impairment.id(), moment, call -> moment.leg(call).impairments().contains(impairment),
+        return new Injection(impairment.id(), moment,
+                call -> moment.requireLeg(call).impairments().contains(impairment),
                 aim -> moment == Moment.REQUEST
                         ? new NetworkFault(impairment, aim.caller(), aim.peer(), amount, 1)
                         : new NetworkFault(impairment, aim.peer(), aim.caller(), amount, 1));
     }
 
-    private static Injection before(String move, Function<Aim, Action> action) {
+    private static Injection before(String move, Function<Aim, @Nullable Action> action) {
         return new Injection(move, Moment.STEP, call -> !isLaterWrite(call), action);
     }
 
-    private static Injection after(String move, Function<Aim, Action> action) {
+    private static Injection after(String move, Function<Aim, @Nullable Action> action) {
         return new Injection(move, Moment.EFFECT, call -> true, action);
     }
 
     private static Injection afterWrite(String move, boolean losesPower) {
         return new Injection(move, Moment.STEP, CallFault::isWrite,
-                aim -> aim.crashAt(aim.parties.write().point().orElseThrow(), losesPower));
+                aim -> aim.crashAt(aim.write().point().orElseThrow(), losesPower));
     }
 
     private static Action pause(Aim aim) {
@@ -233,7 +257,7 @@ public enum CallFault {
 
     /** Returns true if one of the application's processes has called another, and waited for its reply. */
     private static boolean isBetweenProcesses(Call call, World world) {
-        if (!hasPeer(call) || call.reply() == null || call.parties().peer().equals(call.parties().caller())) {
+        if (!hasPeer(call) || call.reply() == null || call.parties().caller().equals(call.parties().peer())) {
             return false;
         }
         return Stream.of(call.parties().caller(), call.parties().peer()).map(world::node)
@@ -241,7 +265,7 @@ public enum CallFault {
     }
 
     private static boolean isMessage(Call call) {
-        return call.request().step() instanceof Message message && !(message instanceof Packet);
+        return Moment.REQUEST.requireLeg(call).step() instanceof Message message && !(message instanceof Packet);
     }
 
     private static boolean isWrite(Call call) {
@@ -249,6 +273,7 @@ public enum CallFault {
     }
 
     private static boolean isLaterWrite(Call call) {
-        return isWrite(call) && call.parties().write().previous().isPresent();
+        Call.DiskWrite write = call.parties().write();
+        return write != null && write.previous().isPresent();
     }
 }

@@ -9,6 +9,7 @@ import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.delivery.Message;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Corruption of a pending message, which is replaced by a variant. Variants are numbered from 1. */
 record Corrupt(Envelope message, int variant) implements MessageFault {
@@ -30,7 +31,7 @@ record Corrupt(Envelope message, int variant) implements MessageFault {
                 form.envelope(rest.substring(0, mark)), form.number(rest.substring(mark + VARIANT.length())));
     }
 
-    private static Action corruption(Message message, int variant) {
+    private static @Nullable Action corruption(Message message, int variant) {
         List<? extends Message> variants = message.corruptions();
         if (variant > variants.size()) {
             return null;
@@ -56,7 +57,7 @@ record Corrupt(Envelope message, int variant) implements MessageFault {
     }
 
     @Override
-    public Action to(Message found) {
+    public @Nullable Action to(Message found) {
         return corruption(found, variant);
     }
 }

@@ -14,6 +14,7 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Crash of a node, which loses its volatile state and unsynced records.
@@ -115,7 +116,7 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
     }
 
     @Override
-    public String blockedReason(World world) {
+    public @Nullable String blockedReason(World world) {
         return isForbidden(world)
                 ? "power loss on a server requires Scenario.serversLosePower()"
                 : NodeAction.super.blockedReason(world);

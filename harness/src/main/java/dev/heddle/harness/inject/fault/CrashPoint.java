@@ -15,6 +15,7 @@ import dev.heddle.harness.world.disk.DiskPoint.Operation;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Crash of a node in the middle of a handler, after one of its writes or syncs.
@@ -35,7 +36,7 @@ public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) i
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             return draw(world, i, false, rng);
         }
     };
@@ -52,7 +53,7 @@ public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) i
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             return draw(world, i, true, rng);
         }
     };
@@ -62,7 +63,7 @@ public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) i
         this(during, point, false);
     }
 
-    private static Action draw(World world, int i, boolean losesPower, Rng rng) {
+    private static @Nullable Action draw(World world, int i, boolean losesPower, Rng rng) {
         Operation operation = rng.chance(0.5) ? Operation.WRITE : Operation.SYNC;
         int count = 1;
         while (count < MAX_COUNT && rng.chance(0.5)) {
@@ -116,19 +117,19 @@ public record CrashPoint(Handover during, DiskPoint point, boolean losesPower) i
     }
 
     @Override
-    public Action find(World world, Match match) {
+    public @Nullable Action find(World world, Match match) {
         Pending pending = pending(world, match);
         return pending == null ? null : attempt(world, pending, point, losesPower);
     }
 
-    static Action attempt(World world, Pending pending, DiskPoint point, boolean losesPower) {
-        if (losesPower && !world.options().serverFaults().allowPowerLoss(pending.receiver().node())) {
+    static @Nullable Action attempt(World world, Pending pending, DiskPoint point, boolean losesPower) {
+        if (losesPower && !world.options().serverFaults().allowPowerLoss(pending.receiver().requireNode())) {
             return null;
         }
         return new FaultDuringDelivery(pending,
                 (same, happened) -> world.operator().crashAt(point, pending, crashed -> {
                     if (crashed && losesPower) {
-                        pending.receiver().node().losePower();
+                        pending.receiver().requireNode().losePower();
                     }
                     happened.accept(crashed);
                 }), during -> new CrashPoint(during, point, losesPower));

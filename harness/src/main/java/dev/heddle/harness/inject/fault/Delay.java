@@ -61,7 +61,8 @@ public record Delay(String from, String to, long micros) implements ExternalActi
         while (micros / unit >= 100) {
             unit *= 10;
         }
-        return (long) (micros / unit) * unit;
+        long digits = (long) (micros / unit);
+        return digits * unit;
     }
 
     @Override
@@ -91,7 +92,7 @@ public record Delay(String from, String to, long micros) implements ExternalActi
 
     @Override
     public void applyTo(World world) {
-        world.operator().delay(world.node(from), world.node(to), micros * NANOS);
+        world.operator().delay(world.requireNode(from), world.requireNode(to), micros * NANOS);
         world.port().calls().faults().hitsNextSent(step -> step instanceof Message message
                 && message.from().node() == world.node(from) && message.to().node() == world.node(to));
     }

@@ -11,6 +11,7 @@ import dev.heddle.harness.world.host.NetworkHost.DnsFailure;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Failures of the name server that one node uses. Their duration is measured from the next lookup. Names in the JDK's
@@ -27,7 +28,7 @@ final class DnsFaults {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             Type type = TYPES.get(rng.nextInt(TYPES.size()));
             Node node = world.nodeSet().thatIs(true, i);
             return node.isService() ? null : type.draw(node, SHORTEST_MILLIS, rng);

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The inverse of {@link HitCalls}: the place of a fault that names its call, in an execution that lacks the fault.
@@ -89,8 +90,11 @@ public record FaultPlacement(At fault, List<Call> calls) {
         };
     }
 
-    private Optional<At> before(Call.Leg leg) {
-        if (fault.event() instanceof Delay && leg != null) {
+    private Optional<At> before(Call.@Nullable Leg leg) {
+        if (leg == null) {
+            return Optional.empty();
+        }
+        if (fault.event() instanceof Delay) {
             return Optional.of(at(leg.sent().beforeNanos(), fault.event()));
         }
         return arrivalOf(leg).map(arrival -> at(arrival.beforeNanos(), aimedAt(leg.step())));
@@ -122,7 +126,7 @@ public record FaultPlacement(At fault, List<Call> calls) {
         return Optional.of(at(nanos, fault.event()));
     }
 
-    private static Optional<StepTime> arrivalOf(Call.Leg leg) {
+    private static Optional<StepTime> arrivalOf(Call.@Nullable Leg leg) {
         return Optional.ofNullable(leg).flatMap(Call.Leg::arrival);
     }
 

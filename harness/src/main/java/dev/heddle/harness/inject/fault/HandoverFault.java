@@ -10,6 +10,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Pending;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** A fault that hits a node while it handles a message, timer or task. */
 public interface HandoverFault extends ReplayableEvent, Event.External, Event.Delivery {
@@ -28,9 +29,9 @@ public interface HandoverFault extends ReplayableEvent, Event.External, Event.De
     }
 
     /** Returns the message, timer or task of the delivery, or null if it cannot be delivered next. */
-    default Pending pending(World world, Match match) {
+    default @Nullable Pending pending(World world, Match match) {
         Pending pending = match.pending(during(), world);
-        return world.model().allows(pending) ? pending : null;
+        return pending != null && world.model().allows(pending) ? pending : null;
     }
 
     @Override
@@ -39,7 +40,7 @@ public interface HandoverFault extends ReplayableEvent, Event.External, Event.De
     }
 
     @Override
-    default String blockedReason(World world) {
+    default @Nullable String blockedReason(World world) {
         Pending pending = Match.EXACT.pending(during(), world);
         return pending != null && !world.model().allows(pending)
                 ? "another event must happen first"

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that the faults of an execution have hit. They are found afterwards, so it does not matter whether the
@@ -110,15 +112,15 @@ public final class HitCalls {
     private Optional<Progress> hitBy(Event fault, FaultLog.Injected injected) {
         StepTime step = injected.step();
         if (fault instanceof StorageError storage && waitsForCall(fault)) {
-            return writesFrom(step, storage.node()).filter(call -> call.parties().write().hasFailed()).findFirst()
+            return writesFrom(step, storage.node(), Call.DiskWrite::hasFailed).findFirst()
                     .map(call -> new Progress(call, Part.REQUEST, step.number()));
         }
         if (waitsForCall(fault)) {
             return injected.hit().flatMap(hit -> withLeg(hit).or(() -> continuedBy(hit)));
         }
         if (fault instanceof CrashPoint crash) {
-            return writesFrom(step, crash.nodes().get(0)).filter(call -> call.step().number() == step.number())
-                    .filter(call -> call.parties().write().point().equals(Optional.of(crash.point())))
+            return writesFrom(step, crash.nodes().get(0), write -> write.point().equals(Optional.of(crash.point())))
+                    .filter(call -> call.step().number() == step.number())
                     .findFirst().map(call -> new Progress(call, Part.AFTER, step.number()));
         }
         if (fault instanceof Drop || fault instanceof ThrowFault) {
@@ -127,9 +129,10 @@ public final class HitCalls {
         return interruptsCalls(fault) ? interruptedAt(step, fault.nodes()) : Optional.empty();
     }
 
-    private Stream<Call> writesFrom(StepTime step, String node) {
+    private Stream<Call> writesFrom(StepTime step, String node, Predicate<Call.DiskWrite> wanted) {
         return calls().stream().filter(call -> call.step().number() >= step.number())
-                .filter(call -> call.parties().write() != null && call.parties().caller().equals(node));
+                .filter(call -> call.parties().caller().equals(node))
+                .filter(call -> call.parties().write() != null && wanted.test(call.parties().write()));
     }
 
     private Optional<Progress> withLeg(Pending message) {
@@ -172,7 +175,7 @@ public final class HitCalls {
         if (nodes.size() > 1) {
             return nodes.contains(route.caller()) && nodes.contains(route.peer());
         }
-        return nodes.contains(world.node(route.caller()).isClient() ? route.peer() : route.caller());
+        return nodes.contains(world.requireNode(route.caller()).isClient() ? route.peer() : route.caller());
     }
 
     /** Returns how far a call had got at a fault, or empty if its last progress was too long ago to matter. */
@@ -191,7 +194,7 @@ public final class HitCalls {
             return Optional.of(new Progress(call, Part.REPLY, call.reply().sent().number()));
         }
         // A client's open request says nothing about how far its handler has got.
-        boolean beingHandled = replyArrival.isEmpty() && world.node(call.parties().caller()).isClient();
+        boolean beingHandled = replyArrival.isEmpty() && world.requireNode(call.parties().caller()).isClient();
         if (beingHandled) {
             return Optional.empty();
         }
@@ -199,7 +202,7 @@ public final class HitCalls {
         return Optional.of(new Progress(call, awaitsReply ? Part.REPLY : Part.AFTER, last.number()));
     }
 
-    private static Optional<StepTime> arrivalBefore(StepTime fault, Call.Leg leg) {
+    private static Optional<StepTime> arrivalBefore(StepTime fault, Call.@Nullable Leg leg) {
         return Optional.ofNullable(leg).flatMap(Call.Leg::arrival).filter(step -> step.number() < fault.number());
     }
 }

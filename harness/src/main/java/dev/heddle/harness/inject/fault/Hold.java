@@ -55,7 +55,7 @@ public record Hold(String owner, long millis) implements ExternalAction {
 
     @Override
     public void applyTo(World world) {
-        Endpoint actor = world.port().endpoint(world.node(Event.nodeOf(owner)), owner);
+        Endpoint actor = world.port().endpoint(world.requireNode(Event.nodeOf(owner)), owner);
         world.time().hold(actor, world.nowNanos() + millis * NANOS_PER_MILLI);
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A fault that the network inflicts on one message between two nodes. */
 interface MessageFault extends ReplayableEvent, Event.External {
@@ -23,6 +24,7 @@ interface MessageFault extends ReplayableEvent, Event.External {
     Envelope message();
 
     /** Returns the action for the pending message, or null if it is not possible. */
+    @Nullable
     Action to(Message found);
 
     @Override
@@ -44,7 +46,7 @@ interface MessageFault extends ReplayableEvent, Event.External {
     }
 
     @Override
-    default Action find(World world, Match match) {
+    default @Nullable Action find(World world, Match match) {
         Message found = match.message(message(), world);
         return found == null || !found.canBeDropped() ? null : to(found);
     }
@@ -77,7 +79,7 @@ interface MessageFault extends ReplayableEvent, Event.External {
         private final BiFunction<Message, Rng, Action> action;
 
         /** @param action returns the action for a message, or null if it is not possible */
-        AnyMessage(String name, double low, double high, BiFunction<Message, Rng, Action> action) {
+        AnyMessage(String name, double low, double high, BiFunction<Message, Rng, @Nullable Action> action) {
             super(name, low, high);
             this.action = action;
         }
@@ -88,7 +90,7 @@ interface MessageFault extends ReplayableEvent, Event.External {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             Message message = world.network().message(i);
             return message.canBeDropped() ? action.apply(message, rng) : null;
         }

@@ -168,7 +168,7 @@ public record NetworkFault(Impairment impairment, String from, String to, long a
         } else {
             Impairments.Hit hit = new Impairments.Hit(impairment, amount);
             world.port().calls().faults()
-                    .hitsNextArrival(impairments.add(hit, world.node(from), world.node(to), packet));
+                    .hitsNextArrival(impairments.add(hit, world.requireNode(from), world.requireNode(to), packet));
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A host that comes back with a different IP address after its next restart, as a pod does. Its hostnames then resolve
@@ -24,7 +25,7 @@ record NewAddress(String node) implements NodeAction {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             NewAddress fault = new NewAddress(world.name(i));
             return fault.possible(world) ? fault : null;
         }

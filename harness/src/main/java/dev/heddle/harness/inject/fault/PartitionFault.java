@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The network partition fault, which cuts links between nodes, in one or both directions, and heals them. */
 public final class PartitionFault {
@@ -47,7 +48,7 @@ public final class PartitionFault {
             List<String> without = new ArrayList<>();
             for (Node node : world.nodes()) {
                 boolean first =
-                        node.index() == 0 || node.index() <= MAX_CHOSEN && (i >> (node.index() - 1) & 1) == 1;
+                        node.index() == 0 || (node.index() <= MAX_CHOSEN && (i >> (node.index() - 1) & 1) == 1);
                 (first ? with : without).add(node.name());
             }
             return new Partition(List.of(with, without));
@@ -127,7 +128,7 @@ public final class PartitionFault {
 
         @Override
         public void applyTo(World world) {
-            world.network().cut(world.node(from), world.node(to));
+            world.network().cut(world.requireNode(from), world.requireNode(to));
         }
     }
 
@@ -160,7 +161,7 @@ public final class PartitionFault {
 
         @Override
         public void applyTo(World world) {
-            world.network().heal(world.node(from), world.node(to));
+            world.network().heal(world.requireNode(from), world.requireNode(to));
         }
     }
 
@@ -234,7 +235,7 @@ public final class PartitionFault {
         }
 
         @Override
-        public Event withoutNode(String node) {
+        public @Nullable Event withoutNode(String node) {
             List<List<String>> left = groups.stream()
                     .map(group -> group.stream().filter(n -> !n.equals(node)).toList())
                     .filter(group -> !group.isEmpty())
@@ -253,7 +254,7 @@ public final class PartitionFault {
             List<List<String>> withServers = groups.stream()
                     .filter(group -> group.stream().map(world::node).anyMatch(Node::isServer)).toList();
             return withServers.size() > 1
-                    || withServers.size() == 1 && withServers.get(0).size() == 1 && nodes().size() > 2;
+                    || (withServers.size() == 1 && withServers.get(0).size() == 1 && nodes().size() > 2);
         }
 
         /** Returns resets of all connections between the groups. */
@@ -285,7 +286,7 @@ public final class PartitionFault {
 
         @Override
         public void applyTo(World world) {
-            forEachLink((from, to) -> world.network().cut(world.node(from), world.node(to)));
+            forEachLink((from, to) -> world.network().cut(world.requireNode(from), world.requireNode(to)));
         }
     }
 }

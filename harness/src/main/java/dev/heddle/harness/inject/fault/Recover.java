@@ -10,6 +10,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Restart of a crashed node from its durable state. */
 public record Recover(String node) implements NodeAction {
@@ -25,7 +26,7 @@ public record Recover(String node) implements NodeAction {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             Node node = world.nodeSet().thatIs(false, i);
             return node.reserved() ? null : new Recover(node.name());
         }

@@ -45,7 +45,7 @@ public record Reset(String from, String to) implements LinkAction {
                     continue;
                 }
                 if (matches == i) {
-                    return new Reset(channel.from().node().name(), channel.to().node().name());
+                    return new Reset(channel.from().requireNode().name(), channel.to().requireNode().name());
                 }
                 matches++;
             }
@@ -78,6 +78,6 @@ public record Reset(String from, String to) implements LinkAction {
 
     @Override
     public void applyTo(World world) {
-        world.network().breakConnection(world.node(from), world.node(to));
+        world.network().breakConnection(world.requireNode(from), world.requireNode(to));
     }
 }

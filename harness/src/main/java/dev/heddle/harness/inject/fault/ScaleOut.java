@@ -87,7 +87,8 @@ public final class ScaleOut {
 
         @Override
         public String blockedReason(World world) {
-            return world.node(node) != null && world.node(node).isServer()
+            Node own = world.node(node);
+            return own != null && own.isServer()
                     ? "a server cannot be reserved"
                     : "'reserve' must be at 0s, before all other events;"
                             + " it cannot be repeated or applied to the first node";

@@ -19,6 +19,7 @@ import dev.heddle.harness.world.host.Impairment;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Failure of a call to an external service or a database. A service may have carried out the call; a database has
@@ -42,7 +43,7 @@ public record ServiceFault(String node, int call) implements NodeAction {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             return ThrowFault.attempt(calls(world.ready(), world.model()).get(i));
         }
     };
@@ -59,14 +60,14 @@ public record ServiceFault(String node, int call) implements NodeAction {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             Node node = world.nodeSet().thatIs(true, i);
             return node.failingCall() > 0 || node.isService() ? null
                     : new ServiceFault(node.name(), rng.nextBetween(1, MAX_CALL));
         }
 
         @Override
-        public ExternalAction before(Pending call, Rng rng) {
+        public @Nullable ExternalAction before(Pending call, Rng rng) {
             return call.isServiceExchange() ? new ServiceFault(call.caller().name(), 1) : null;
         }
     };

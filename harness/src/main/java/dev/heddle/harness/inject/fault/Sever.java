@@ -12,6 +12,7 @@ import dev.heddle.harness.world.delivery.Node;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A permanent cut of the link from one node to another: neither {@code heal} nor the recovery phase restores it.
@@ -25,7 +26,7 @@ public record Sever(String from, String to) implements LinkAction {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             Sever one =
                     LinkAction.onLink(world.nodes(), (from, to) -> !world.network().isSevered(from, to), i, Sever::new);
             return one.leavesCore(world) ? one : null;
@@ -37,8 +38,8 @@ public record Sever(String from, String to) implements LinkAction {
 
     private boolean leavesCore(World world) {
         Network network = world.network();
-        int source = world.node(from).index();
-        int target = world.node(to).index();
+        int source = world.requireNode(from).index();
+        int target = world.requireNode(to).index();
         BitSet nodes = new BitSet();
         nodes.set(0, world.size());
         return ConnectedMajority.hasMajority(nodes, (one, other) -> !(one == source && other == target)
@@ -67,6 +68,6 @@ public record Sever(String from, String to) implements LinkAction {
 
     @Override
     public void applyTo(World world) {
-        world.network().sever(world.node(from), world.node(to));
+        world.network().sever(world.requireNode(from), world.requireNode(to));
     }
 }

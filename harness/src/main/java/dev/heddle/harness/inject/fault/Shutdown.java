@@ -11,6 +11,7 @@ import dev.heddle.harness.world.delivery.NodeSet;
 import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.host.NodeProcess;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /** A graceful shutdown of a node, as in a rolling update. Requires a {@link NodeProcess}. */
@@ -52,7 +53,8 @@ public record Shutdown(String node) implements NodeAction {
 
     @Override
     public void applyTo(World world, Node own) {
-        ((NodeProcess) own.handle()).shutDown();
+        NodeProcess process = (NodeProcess) Objects.requireNonNull(own.handle());
+        process.shutDown();
     }
 
     /** A shutdown after which the node restarts with a different version. A node that is down stays down. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fault that puts a node's wall clock ahead of or behind the true time. An offset of 0 corrects it.
@@ -38,7 +39,7 @@ record Skew(String node, long aheadMillis, boolean drifts) implements NodeAction
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             int most = (int) world.options().maxClockSkew().toMillis();
             double way = rng.nextDouble();
             int drawn = way < CORRECTIONS ? 0 : rng.nextInt(2 * most + 1) - most;

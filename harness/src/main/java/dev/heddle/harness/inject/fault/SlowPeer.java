@@ -94,7 +94,7 @@ public record SlowPeer(String peer, Duration delay, Duration length) implements 
     @Override
     public boolean possible(World world) {
         Node node = world.node(peer);
-        boolean exists = node != null && node.isService() || world.network().slowPeers().wasCalled(peer);
+        boolean exists = (node != null && node.isService()) || world.network().slowPeers().wasCalled(peer);
         return world.simulated() && exists;
     }
 

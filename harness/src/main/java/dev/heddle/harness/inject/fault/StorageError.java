@@ -11,6 +11,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.disk.DiskError;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An injected disk error that happens at the node's next read, write or crash, or fills its disk.
@@ -27,7 +28,7 @@ record StorageError(String node, DiskError error, int write) implements NodeActi
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             Node node = world.nodes().get(i / ERRORS.length);
             DiskError error = ERRORS[i % ERRORS.length];
             // Any power loss can already tear writes to files, so inject a full disk instead.

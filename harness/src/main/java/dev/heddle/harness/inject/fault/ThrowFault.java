@@ -12,6 +12,7 @@ import dev.heddle.harness.schedule.event.TaskKind;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Pending;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fault that throws an exception instead of running a handler. The delivery is lost, and supervision handles the
@@ -26,7 +27,7 @@ public record ThrowFault(Handover during) implements HandoverFault {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             Pending pending = world.model().choice(i);
             return pending == null ? null : attempt(pending);
         }
@@ -61,13 +62,13 @@ public record ThrowFault(Handover during) implements HandoverFault {
     }
 
     @Override
-    public Action find(World world, Match match) {
+    public @Nullable Action find(World world, Match match) {
         Pending pending = pending(world, match);
         return pending == null ? null : attempt(pending);
     }
 
     /** Returns the delivery with the fault, or null if the receiver is a server. */
-    static Action attempt(Pending pending) {
+    static @Nullable Action attempt(Pending pending) {
         if (pending.receiver().isOnServer()) {
             return null;
         }

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A single-node fault with a duration, such as {@code pause n1 3s}. It needs simulated timing. Its types are
@@ -84,7 +85,7 @@ record TimedNodeFault(Type type, String node, long millis) implements NodeAction
                 }
 
                 @Override
-                public Action at(World world, int i, Rng rng) {
+                public @Nullable Action at(World world, int i, Rng rng) {
                     TimedNodeFault fault = draw(world.nodeSet().thatIs(true, i), shortestMillis, rng);
                     return fault.possible(world) ? fault : null;
                 }

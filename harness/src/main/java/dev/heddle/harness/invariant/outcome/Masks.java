@@ -63,7 +63,8 @@ public record Masks(SortedSet<FieldPath> fields, SortedSet<FactSource> sources) 
         Map<Fact, Integer> surplus = new LinkedHashMap<>();
         BiConsumer<Fact, Integer> add = (fact, count) -> {
             if (!sources.contains(fact.source()) && !Counters.isSequenceRow(fact)) {
-                surplus.merge(fact.mapValues((field, value) -> masked(fact, field, isOld, isNew)), count, Integer::sum);
+                surplus.merge(fact.mapValues((field, value) -> masked(fact, field, value, isOld, isNew)), count,
+                        Integer::sum);
             }
         };
         actual.counts().forEach(add);
@@ -71,8 +72,7 @@ public record Masks(SortedSet<FieldPath> fields, SortedSet<FactSource> sources) 
         return OutcomeDiff.of(surplus);
     }
 
-    private String masked(Fact fact, String field, Predicate<String> isOld, Predicate<String> isNew) {
-        String value = fact.fields().get(field);
+    private String masked(Fact fact, String field, String value, Predicate<String> isOld, Predicate<String> isNew) {
         if (value.equals(Fact.NULL)) {
             return value;
         }

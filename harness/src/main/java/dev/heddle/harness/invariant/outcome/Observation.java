@@ -54,9 +54,9 @@ public record Observation(Map<Fact, Integer> counts, Set<String> oldIds, Set<Str
 
     /** Returns the value of a field in each added fact. */
     List<String> addedValuesIn(FieldPath path) {
-        return counts.keySet().stream()
+        return counts.entrySet().stream()
+                .flatMap(entry -> Collections.nCopies(Math.max(0, entry.getValue()), entry.getKey()).stream())
                 .filter(fact -> fact.source().equals(path.source()) && fact.fields().containsKey(path.field()))
-                .flatMap(fact -> Collections.nCopies(Math.max(0, counts.get(fact)), fact).stream())
                 .map(fact -> fact.fields().get(path.field())).toList();
     }
 }

@@ -72,7 +72,9 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
     public List<FieldPath> changedAmounts() {
         SortedMap<FieldPath, List<String>> old = missingValues();
         return changedValues().stream()
-                .filter(path -> old.get(path).stream().anyMatch(value -> value.matches("-?\\d[\\d.]*"))).toList();
+                .filter(path -> old.getOrDefault(path, List.of()).stream()
+                        .anyMatch(value -> value.matches("-?\\d[\\d.]*")))
+                .toList();
     }
 
     /** Returns the fields whose values differ in any way. */
@@ -178,8 +180,8 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
         if (fact.fields().containsKey("")) {
             return shown(fact, "");
         }
-        List<String> telling = fact.fields().keySet().stream()
-                .filter(field -> !fact.fields().get(field).matches("\"?<\\w+>\"?|" + Fact.NULL))
+        List<String> telling = fact.fields().entrySet().stream()
+                .filter(entry -> !entry.getValue().matches("\"?<\\w+>\"?|" + Fact.NULL)).map(Map.Entry::getKey)
                 .map(field -> field + "=" + shown(fact, field)).toList();
         if (telling.isEmpty()) {
             return "with " + Excerpt.ofList(List.copyOf(fact.fields().keySet()), MAX_FIELDS);

@@ -5,6 +5,7 @@ import dev.heddle.harness.schedule.Event.Envelope;
 import dev.heddle.harness.schedule.Verb;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Arrival of a message, or of an expired timer's message, in a mailbox. The actor handles it in a later step,
@@ -53,7 +54,7 @@ public record Arrive(Handover handover) implements Event {
     }
 
     @Override
-    public Event withMessage(Envelope other) {
+    public @Nullable Event withMessage(Envelope other) {
         return handover instanceof Deliver ? new Arrive(new Deliver(other)) : null;
     }
 

@@ -8,6 +8,7 @@ import dev.heddle.harness.schedule.Vocabulary;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An intervention in simulated time: a command or fault that happens at a given time. Everything that is due at or
@@ -94,12 +95,12 @@ public record At(long nanos, Event event, Optional<CallPoint> point) implements 
     }
 
     @Override
-    public Event.Delivery delivery() {
+    public Event.@Nullable Delivery delivery() {
         return event.delivery();
     }
 
     @Override
-    public Event withMessage(Envelope other) {
+    public @Nullable Event withMessage(Envelope other) {
         Event changed = event.withMessage(other);
         return changed == null ? null : with(changed);
     }
@@ -110,7 +111,7 @@ public record At(long nanos, Event event, Optional<CallPoint> point) implements 
     }
 
     @Override
-    public Event withoutNode(String node) {
+    public @Nullable Event withoutNode(String node) {
         Event left = event.withoutNode(node);
         return left == null ? null : with(left);
     }

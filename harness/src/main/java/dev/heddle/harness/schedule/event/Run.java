@@ -7,6 +7,7 @@ import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.Escapes;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Execution of a task. */
 public record Run(String owner, String task, int occurrence) implements Handover {
@@ -36,7 +37,7 @@ public record Run(String owner, String task, int occurrence) implements Handover
     }
 
     /** Returns the source location at which this task resumes preempted code, or null for other tasks. */
-    public String resumesAt() {
+    public @Nullable String resumesAt() {
         return kind() == TaskKind.RESUME_AT ? TaskKind.RESUME_AT.subject(task) : null;
     }
 

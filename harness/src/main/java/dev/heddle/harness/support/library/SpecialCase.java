@@ -166,7 +166,7 @@ public enum SpecialCase {
         String dotted = className.replace('/', '.');
         for (String name : names) {
             if (name.charAt(0) == '*' ? dotted.contains(name.substring(1)) : dotted.startsWith(name)
-                    || name.length() == dotted.length() + 1 && name.endsWith(";") && name.startsWith(dotted)) {
+                    || (name.length() == dotted.length() + 1 && name.endsWith(";") && name.startsWith(dotted))) {
                 return true;
             }
         }

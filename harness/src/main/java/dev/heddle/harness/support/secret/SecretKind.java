@@ -3,6 +3,7 @@ package dev.heddle.harness.support.secret;
 import java.util.BitSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The rules that determine from a key and its value whether the value is a secret. */
 enum SecretKind {
@@ -29,7 +30,6 @@ enum SecretKind {
 
     private final Pattern secretValue;
 
-    @SuppressWarnings("ImmutableEnumChecker") // The array is never changed.
     private final String[] endings;
 
     SecretKind(String secretValue, String... endings) {
@@ -38,7 +38,7 @@ enum SecretKind {
     }
 
     /** Returns the kind of the key that ends before the given index in a string, or null if the key is harmless. */
-    static SecretKind ofKey(String text, int end) {
+    static @Nullable SecretKind ofKey(String text, int end) {
         int singular = end > 0 && Character.toLowerCase(text.charAt(end - 1)) == 's' ? end - 1 : end;
         if (singular < 2 || !LAST_LETTERS.get(lastLetters(text, singular))) {
             return null;

@@ -2,6 +2,7 @@ package dev.heddle.harness.support.secret;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A scanner that finds the secrets in a string. No regular expression runs unless the text contains a secret key or a
@@ -32,7 +33,7 @@ final class SecretScanner {
     private SecretScanner() {}
 
     /** Returns the first secret whose key ends after the given index, or null. */
-    static Range next(String text, int from) {
+    static @Nullable Range next(String text, int from) {
         for (int i = from + 1; i < text.length(); i++) {
             if (!mayEndKey(text, i)) {
                 continue;
@@ -51,12 +52,12 @@ final class SecretScanner {
         return mayBeginSeparator && Character.isLetterOrDigit(text.charAt(index - 1));
     }
 
-    private static Range inUrl(String text, int schemeEnd) {
+    private static @Nullable Range inUrl(String text, int schemeEnd) {
         Matcher url = URL_PASSWORD.matcher(text);
         return isAt(url, schemeEnd) ? new Range(url.start(1), url.end(1)) : null;
     }
 
-    private static Range afterKey(String text, int keyEnd) {
+    private static @Nullable Range afterKey(String text, int keyEnd) {
         SecretKind kind = SecretKind.ofKey(text, keyEnd);
         if (kind == null) {
             return null;

@@ -23,7 +23,8 @@ public final class SecretStore {
             counts.merge(value, 1, Integer::sum);
             return value;
         }));
-        return new SecretStore(counts.keySet().stream().filter(value -> counts.get(value) > 1).toList());
+        counts.values().removeIf(count -> count == 1);
+        return new SecretStore(List.copyOf(counts.keySet()));
     }
 
     /** Masks only those secrets in a string that this store can restore. */

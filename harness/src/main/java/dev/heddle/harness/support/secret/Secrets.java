@@ -73,7 +73,7 @@ public final class Secrets {
 
     /** Returns true if a masked string matches an unmasked one. */
     public static boolean matches(String masked, String real) {
-        return masked.equals(real) || masked.contains(MASKED) && masked.equals(mask(real));
+        return masked.equals(real) || (masked.contains(MASKED) && masked.equals(mask(real)));
     }
 
     /** Returns true if a value must be masked because of its key. */
@@ -116,7 +116,7 @@ public final class Secrets {
     /** Returns true for a mask, even if an ellipsis has cut it short. */
     private static boolean isMask(String value) {
         int cut = value.indexOf('…');
-        return value.startsWith(MASKED) || cut > 0 && MASKED.startsWith(value.substring(0, cut));
+        return value.startsWith(MASKED) || (cut > 0 && MASKED.startsWith(value.substring(0, cut)));
     }
 
     static String numbered(int number) {

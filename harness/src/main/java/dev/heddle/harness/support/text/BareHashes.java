@@ -93,12 +93,12 @@ public final class BareHashes {
     }
 
     private static boolean isLetter(char character) {
-        return character >= 'a' && character <= 'z' || character >= 'A' && character <= 'Z';
+        return (character >= 'a' && character <= 'z') || (character >= 'A' && character <= 'Z');
     }
 
     /** Returns true for strings, numbers, actor references and other library values, which show no hash. */
     private static boolean isValue(Object object) {
-        return object == null || object instanceof Comparable && ObjectType.isInLibrary(object.getClass());
+        return object == null || (object instanceof Comparable && ObjectType.isInLibrary(object.getClass()));
     }
 
     /** Returns the object and the objects that it refers to, nearest first. */

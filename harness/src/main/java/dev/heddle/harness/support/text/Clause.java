@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A sentence fragment that keeps Heddle's wording separate from the application's values. Code branches on the type and
@@ -156,7 +157,7 @@ public record Clause(Type type, String template, List<Object> arguments) {
     }
 
     /** Merges two clauses that differ only in their final lists. Returns null otherwise. */
-    public Clause mergedWith(Clause next) {
+    public @Nullable Clause mergedWith(Clause next) {
         int shared = arguments.size() - 1;
         return type.endsInList() && type == next.type && template.equals(next.template)
                 && arguments.subList(0, shared).equals(next.arguments.subList(0, shared)) ? and(next.last()) : null;
@@ -185,13 +186,19 @@ public record Clause(Type type, String template, List<Object> arguments) {
 
     /** Returns this clause without the nested clauses of one type. */
     public Clause without(Type unwanted) {
-        return type == unwanted ? NONE : new Clause(type, template, arguments.stream()
+        if (type == unwanted) {
+            return NONE;
+        }
+        return new Clause(type, template, arguments.stream()
                 .map(argument -> argument instanceof Clause nested ? nested.without(unwanted) : argument).toList());
     }
 
     /** Returns this clause with a number after its {@linkplain #variable variable}, as in {@code count#2}. */
     public Clause numbered(int number) {
-        return type == Type.VARIABLE ? variable(last() + "#" + number) : new Clause(type, template, arguments.stream()
+        if (type == Type.VARIABLE) {
+            return variable(last() + "#" + number);
+        }
+        return new Clause(type, template, arguments.stream()
                 .map(argument -> argument instanceof Clause nested ? nested.numbered(number) : argument).toList());
     }
 

@@ -41,20 +41,22 @@ public final class Escapes {
             return text;
         }
         StringBuilder out = new StringBuilder(text.length()).append(text, 0, first);
-        for (int i = first; i < text.length(); i++) {
+        int i = first;
+        while (i < text.length()) {
             char c = text.charAt(i);
+            i++;
             if (c != '\\') {
                 out.append(c);
                 continue;
             }
-            i++;
             char kind = i < text.length() ? text.charAt(i) : ' ';
+            i++;
             switch (kind) {
                 case 'n' -> out.append('\n');
                 case 't' -> out.append('\t');
                 case '\\' -> out.append('\\');
                 case 'u' -> {
-                    out.append(hex(text, i + 1));
+                    out.append(hex(text, i));
                     i += 4;
                 }
                 default -> throw new IllegalArgumentException(

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The fields that make up the value of an application class, superclass fields first. */
 final class Fields {
@@ -39,7 +40,7 @@ final class Fields {
     private Fields() {}
 
     /** Returns a function that reads the fields of an object, or null if a module encapsulates them. */
-    static Function<Object, Parts> reader(Class<?> type) {
+    static @Nullable Function<Object, Parts> reader(Class<?> type) {
         Field[] fields = all(type).toArray(new Field[0]);
         try {
             Stream.of(fields).forEach(field -> field.setAccessible(true));

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A converter from the application's objects to maps, lists and plain values, so that their fields can be compared. */
 public final class ObjectDocument {
@@ -21,7 +22,7 @@ public final class ObjectDocument {
 
     private ObjectDocument() {}
 
-    public static Object of(Object object) {
+    public static @Nullable Object of(Object object) {
         return new ObjectDocument().convert(object, 0);
     }
 
@@ -30,7 +31,7 @@ public final class ObjectDocument {
         return new ObjectDocument().fields(object, 0);
     }
 
-    private Object convert(Object given, int depth) {
+    private @Nullable Object convert(@Nullable Object given, int depth) {
         objects++;
         if (depth > MAX_DEPTH || objects > MAX_OBJECTS) {
             return OPAQUE;

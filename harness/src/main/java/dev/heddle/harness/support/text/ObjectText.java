@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A renderer that converts objects to text that is the same in every JVM.
@@ -32,7 +33,7 @@ public final class ObjectText {
      *
      * @param parts the snapshots of its parts if some are thread-safe, otherwise null
      */
-    private record OwnText(String text, Parts parts) {
+    private record OwnText(String text, @Nullable Parts parts) {
         @Override
         public String toString() {
             return text;
@@ -218,7 +219,7 @@ public final class ObjectText {
         if (before == after || before == CUT || after == CUT) {
             return true;
         } else if (before instanceof ThreadSafe one && after instanceof ThreadSafe other) {
-            return sharedMemory && one.original() == other.original()
+            return (sharedMemory && one.original() == other.original())
                     || same(one.snapshot(), other.snapshot(), sharedMemory);
         } else if (before instanceof OwnText one && after instanceof OwnText other && one.text().equals(other.text())) {
             return true;

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The facts that {@link ObjectText} needs about a class: how to read its contents, and whether it is mutable. */
 final class ObjectType {
@@ -45,13 +46,13 @@ final class ObjectType {
     };
 
     /** Returns the parts of an object; null for classes whose instances are treated as opaque text. */
-    private final Function<Object, Parts> contents;
+    private final @Nullable Function<Object, Parts> contents;
     private final boolean constant;
     private final boolean fixed;
     private final boolean data;
     private final boolean threadSafe;
     /** True if {@code toString} is handwritten. For records and case classes, null until first use. */
-    private Boolean ownText;
+    private @Nullable Boolean ownText;
 
     private ObjectType(Class<?> type) {
         Function<Object, Parts> elements = elements(type);
@@ -63,7 +64,9 @@ final class ObjectType {
         data = contents != null || type == Void.class || Comparable.class.isAssignableFrom(type);
         threadSafe = !type.isEnum() && Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
                 .anyMatch(c -> SpecialCase.THREAD_SAFE.appliesTo(c.getName()));
-        ownText = type.isRecord() || ScalaParts.isProduct(type) ? null : (Boolean) declaresText(type);
+        if (!type.isRecord() && !ScalaParts.isProduct(type)) {
+            ownText = declaresText(type);
+        }
     }
 
     static ObjectType of(Object object) {
@@ -91,6 +94,7 @@ final class ObjectType {
     }
 
     /** Returns the parts of an object, or null if the class has none or reading them fails. */
+    @Nullable
     Parts parts(Object object) {
         try {
             return contents == null ? null : contents.apply(object);
@@ -101,18 +105,20 @@ final class ObjectType {
     }
 
     /** Returns the result of {@code toString}, or null if the text should be built from the object's parts. */
+    @Nullable
     String ownText(Object object) {
         if (contents == null) {
             return object instanceof Future<?> || object instanceof CompletionStage<?> ? "Future" : text(object);
         }
-        String text = hasOwnText(object) ? text(object) : null;
-        return text == null || text.indexOf('@') >= 0 && !StableText.of(text).equals(text) ? null : text;
+        String text = hasOwnText(object, contents) ? text(object) : null;
+        boolean isUnstable = text != null && text.indexOf('@') >= 0 && !StableText.of(text).equals(text);
+        return isUnstable ? null : text;
     }
 
-    private boolean hasOwnText(Object object) {
+    private boolean hasOwnText(Object object, Function<Object, Parts> parts) {
         if (ownText == null) {
             try {
-                ownText = !contents.apply(object).generatedText().equals(object.toString());
+                ownText = !parts.apply(object).generatedText().equals(object.toString());
             } catch (Throwable unreadable) {
                 // Defer the decision to a later instance of this class. Show this object's parts as far as they can be
                 // read.
@@ -164,8 +170,8 @@ final class ObjectType {
 
     /** Returns true if every value of this declared type is treated as immutable. */
     static boolean isConstantValue(Class<?> declared) {
-        return declared.isPrimitive() || declared != Object.class && !declared.isInterface() && !declared.isArray()
-                && isLibrary(declared) && elements(declared) == null && !isMutableValue(declared);
+        return declared.isPrimitive() || (declared != Object.class && !declared.isInterface() && !declared.isArray()
+                && isLibrary(declared) && elements(declared) == null && !isMutableValue(declared));
     }
 
     private static boolean isImmutableCollection(Class<?> type) {
@@ -174,7 +180,7 @@ final class ObjectType {
     }
 
     /** Returns a function that reads the elements of a collection, or null for other classes. */
-    private static Function<Object, Parts> elements(Class<?> type) {
+    private static @Nullable Function<Object, Parts> elements(Class<?> type) {
         if (type.isArray()) {
             return array -> Parts.of(LIST, Array.getLength(array), i -> Array.get(array, i));
         } else if (Collection.class.isAssignableFrom(type)) {

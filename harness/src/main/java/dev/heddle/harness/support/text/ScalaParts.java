@@ -6,10 +6,12 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A reader for the parts of Scala collections and case classes. Uses reflection, so it works with any Scala version, or
@@ -34,7 +36,7 @@ public final class ScalaParts {
      * Returns a function that reads the parts of an object, or null if the class is neither a collection nor a case
      * class.
      */
-    static Function<Object, Parts> of(Class<?> type) {
+    static @Nullable Function<Object, Parts> of(Class<?> type) {
         if (isProduct(type)) {
             return product(type);
         } else if (type.getName().matches(".*(Stream|LazyList|View).*")) {
@@ -44,7 +46,7 @@ public final class ScalaParts {
     }
 
     private static Function<Object, Parts> product(Class<?> type) {
-        Class<?> product = implementing(type, "scala.Product");
+        Class<?> product = supertype(type, "scala.Product");
         boolean tuple = type.getName().startsWith("scala.Tuple");
         Form[] form = new Form[1];
         return object -> {
@@ -73,9 +75,9 @@ public final class ScalaParts {
     }
 
     private static Function<Object, Parts> collection(Class<?> type) {
-        Class<?> iterable = implementing(type, "scala.collection.Iterable");
+        Class<?> iterable = supertype(type, "scala.collection.Iterable");
         boolean map = implementing(type, "scala.collection.Map") != null;
-        boolean ordered = !map && implementing(type, "scala.collection.Set") == null
+        boolean ordered = (!map && implementing(type, "scala.collection.Set") == null)
                 || Stream.of("SortedMap", "SortedSet", "SeqMap").anyMatch(
                         name -> implementing(type, "scala.collection." + name) != null)
                 || type.getSimpleName().matches("(List|Linked).*");
@@ -94,13 +96,18 @@ public final class ScalaParts {
         };
     }
 
+    /** Returns a supertype that the type is known to have. */
+    private static Class<?> supertype(Class<?> type, String name) {
+        return Objects.requireNonNull(implementing(type, name), name);
+    }
+
     private static Object pair(Object tuple) {
-        return new Parts(PAIR, elements(implementing(tuple.getClass(), "scala.Product"), tuple));
+        return new Parts(PAIR, elements(supertype(tuple.getClass(), "scala.Product"), tuple));
     }
 
     private static Supplier<Object> iterator(Class<?> iterable, Object object) {
         Object scala = call(iterable, "iterator", object);
-        Class<?> type = implementing(scala.getClass(), "scala.collection.Iterator");
+        Class<?> type = supertype(scala.getClass(), "scala.collection.Iterator");
         return () -> call(type, "next", scala);
     }
 
@@ -123,8 +130,11 @@ public final class ScalaParts {
      * Converts a map or a case class to a {@link Map}, another collection to a {@link List}, and an option to its value
      * or null. Returns other objects, and the elements, unchanged.
      */
-    public static Object toJava(Object object) {
-        Class<?> type = object == null ? Void.class : object.getClass();
+    public static @Nullable Object toJava(@Nullable Object object) {
+        if (object == null) {
+            return null;
+        }
+        Class<?> type = object.getClass();
         Class<?> iterable = implementing(type, "scala.collection.Iterable");
         if (iterable != null) {
             List<Object> elements = Stream.generate(iterator(iterable, object))
@@ -154,11 +164,11 @@ public final class ScalaParts {
     }
 
     private static Object[] elements(Object product) {
-        return elements(implementing(product.getClass(), "scala.Product"), product);
+        return elements(supertype(product.getClass(), "scala.Product"), product);
     }
 
     /** Returns the supertype with this name, or null. */
-    public static Class<?> implementing(Class<?> type, String name) {
+    public static @Nullable Class<?> implementing(Class<?> type, String name) {
         if (type == null || type.getName().equals(name)) {
             return type;
         }

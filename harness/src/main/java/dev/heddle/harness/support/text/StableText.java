@@ -1,6 +1,7 @@
 package dev.heddle.harness.support.text;
 
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A filter that strips the parts that differ between runs, such as identity hashes, from an object's text. */
 public final class StableText {
@@ -27,7 +28,7 @@ public final class StableText {
     }
 
     /** Rethrows errors that Heddle itself uses to end a step. Returns normally for anything the target throws. */
-    public static void passOn(Throwable thrown) {
+    public static void passOn(@Nullable Throwable thrown) {
         boolean ofTarget = thrown instanceof StackOverflowError || thrown instanceof OutOfMemoryError;
         if (thrown instanceof VirtualMachineError own && !ofTarget) {
             throw own;

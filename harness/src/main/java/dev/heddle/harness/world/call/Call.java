@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One call in a running execution. It has no request if its effect is immediate, as with a fake, or if only the reply
@@ -27,11 +28,11 @@ public final class Call {
     private final String trigger;
     private Supplier<CallStack> stack;
     /** The cached result of {@link #site()}. */
-    private CallSite site;
+    private @Nullable CallSite site;
     private int occurrence;
     private boolean replyToClient;
-    private Leg request;
-    private Leg reply;
+    private @Nullable Leg request;
+    private @Nullable Leg reply;
     private BooleanSupplier connected = () -> false;
 
     /**
@@ -40,7 +41,7 @@ public final class Call {
      * @param peer the called node's name, or null
      * @param write the position of a disk write, or null for other calls
      */
-    public record Parties(String caller, String peer, DiskWrite write) {
+    public record Parties(String caller, @Nullable String peer, @Nullable DiskWrite write) {
         CallId.Route route(CallPurpose purpose) {
             String text = purpose.text().isBlank() ? "call" : purpose.text();
             return new CallId.Route(caller, Objects.toString(peer, ""), text);
@@ -203,12 +204,12 @@ public final class Call {
     }
 
     /** Returns the request, or null. */
-    public Leg request() {
+    public @Nullable Leg request() {
         return request;
     }
 
     /** Returns the reply, or null if none has been sent. */
-    public Leg reply() {
+    public @Nullable Leg reply() {
         return reply;
     }
 

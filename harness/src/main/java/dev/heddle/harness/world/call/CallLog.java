@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The place where adapters report calls. Every scenario in simulated time keeps its calls, so that a schedule can name
@@ -32,7 +33,6 @@ import java.util.stream.Stream;
 public final class CallLog {
     /** The limit that keeps the stacks of a busy execution from exhausting memory. */
     private static final int MAX_KEPT = 50_000;
-    private static final Supplier<CallStack> NO_STACK = () -> CallStack.EMPTY;
 
     private final StepContext context;
     private final History history;
@@ -44,7 +44,7 @@ public final class CallLog {
     private final Map<Integer, ClientRequest> openRequests = new HashMap<>();
     private final CallTriggers triggers;
     private final Map<String, Long> sessionNanos = new HashMap<>();
-    private Supplier<Supplier<CallStack>> stacks = () -> NO_STACK;
+    private Supplier<Supplier<CallStack>> stacks = () -> CallLog::noStack;
     private Optional<Consumer<Call>> listener = Optional.empty();
     private Optional<Consumer<Call>> counter = Optional.empty();
     private Function<String, Optional<String>> knownKinds = text -> Optional.empty();
@@ -157,21 +157,25 @@ public final class CallLog {
         unnumbered.clear();
     }
 
+    private static CallStack noStack() {
+        return CallStack.EMPTY;
+    }
+
     private static boolean isLogging(Call call) {
         return call.stack().tool() == CallingTool.LOGGER;
     }
 
     /** Reports a call by the running code. The peer is null for a service without a node. */
-    public Call add(Node caller, Node peer, CallPurpose purpose) {
+    public Call add(Node caller, @Nullable Node peer, CallPurpose purpose) {
         return add(caller, peer, purpose, true);
     }
 
-    private Call add(Node caller, Node peer, CallPurpose purpose, boolean keep) {
+    private Call add(Node caller, @Nullable Node peer, CallPurpose purpose, boolean keep) {
         Call.Parties parties = new Call.Parties(caller.name(), peer == null ? null : peer.name(), null);
         boolean toApplication = peer != null && !peer.isServer();
         boolean ofApplication = caller.isClient() ? toApplication : !caller.isServer();
         if (!caller.up() || !ofApplication) {
-            return newCall(parties, purpose, NO_STACK);
+            return newCall(parties, purpose, CallLog::noStack);
         }
         return report(parties, purpose, keep);
     }
@@ -180,7 +184,7 @@ public final class CallLog {
     Call report(Call.Parties parties, CallPurpose purpose, boolean keep) {
         boolean kept = keep && hasRoomFor(parties, purpose);
         boolean isRead = kept || listener.isPresent() || counter.isPresent();
-        Call call = newCall(parties, purpose, isRead ? stacks.get() : NO_STACK);
+        Call call = newCall(parties, purpose, isRead ? stacks.get() : CallLog::noStack);
         counter.ifPresent(calls -> calls.accept(call));
         publish(call, kept);
         return call;
@@ -259,7 +263,7 @@ public final class CallLog {
             workFor(request);
             Call.Parties parties = new Call.Parties(node.name(), null, null);
             CallPurpose purpose = CallPurpose.ofReplyTo(request.kind());
-            Call reply = newCall(parties, purpose, NO_STACK).asReplyToClient();
+            Call reply = newCall(parties, purpose, CallLog::noStack).asReplyToClient();
             boolean kept = node.host().isProcess() && hasRoomFor(parties, purpose);
             publish(reply, kept);
             workFor(current);
@@ -273,7 +277,7 @@ public final class CallLog {
             triggers.trace(() -> stacks.get().get());
         }
         if (pending instanceof Message message && isCall(message)) {
-            Node sender = message.from().node();
+            Node sender = message.from().requireNode();
             CallPurpose purpose = new CallPurpose(message.kind(), CallPurpose.Consequence.TENTATIVE);
             add(sender, message.to().node(), purpose, sender.host().isProcess()).requestedBy(message);
         }
@@ -281,8 +285,7 @@ public final class CallLog {
 
     private boolean isCall(Message message) {
         Node sender = message.from().node();
-        boolean isBetweenNodes = sender != null && sender != message.to().node();
-        if (!isBetweenNodes || !wantsEffectsOf(sender)) {
+        if (sender == null || sender == message.to().node() || !wantsEffectsOf(sender)) {
             return false;
         }
         if (message instanceof Packet) {

@@ -38,7 +38,7 @@ final class CallTriggers {
         boolean mayBeApplication = context.ranApplication() || context.nowNanos() - requestNanos < REQUEST_NANOS;
         String line = mayBeApplication && context.running() != null ? stack.get().location() : "";
         if (!line.isEmpty()) {
-            triggers.put(context.running().node().name(), new Trigger(line, context.nowNanos()));
+            triggers.put(context.requireRunning().requireNode().name(), new Trigger(line, context.nowNanos()));
         }
     }
 

@@ -4,7 +4,9 @@ import dev.heddle.harness.world.delivery.Packet;
 import dev.heddle.harness.world.host.Impairment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The calls on a connection that no service decodes. The server's next write counts as the reply. */
 public final class ConnectionCalls {
@@ -28,7 +30,8 @@ public final class ConnectionCalls {
      *
      * @param requestLine the HTTP request that the data starts, or null
      */
-    public void clientWrites(Packet packet, byte[] data, String requestLine, Function<CallPurpose, Call> reporter) {
+    public void clientWrites(Packet packet, byte[] data, @Nullable String requestLine,
+            Function<CallPurpose, Call> reporter) {
         http |= requestLine != null;
         tls |= !http && data.length > 1 && data[0] == TLS_HANDSHAKE && data[1] == TLS_MAJOR;
         labeled |= tls && packet.isSubjectTo(Impairment.ERROR_BEFORE);
@@ -58,6 +61,7 @@ public final class ConnectionCalls {
     }
 
     private static boolean hasArrived(Call call) {
-        return ((Packet) call.request().step()).channel() == null;
+        Packet request = (Packet) Objects.requireNonNull(call.request()).step();
+        return request.channel() == null;
     }
 }

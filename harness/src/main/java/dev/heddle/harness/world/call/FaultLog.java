@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The interventions of an execution in simulated time, with their steps and the messages that they hit. */
 public final class FaultLog {
@@ -18,7 +19,7 @@ public final class FaultLog {
     private final List<Wait> awaitingSend = new ArrayList<>();
     private long steps;
     private long stepNanos;
-    private Pending due;
+    private @Nullable Pending due;
     /** The last period between two steps. Steps that are due at the same time leave no room for a fault. */
     private long gapStartNanos;
     private long gapEndNanos;

@@ -3,6 +3,7 @@ package dev.heddle.harness.world.delivery;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Asynchronous time: any pending event can happen next, and the schedule lists each step. */
 final class AsynchronousTime extends TimeModel {
@@ -37,7 +38,7 @@ final class AsynchronousTime extends TimeModel {
     }
 
     @Override
-    public Action dueBefore(Event event) {
+    public @Nullable Action dueBefore(Event event) {
         return null;
     }
 
@@ -47,7 +48,7 @@ final class AsynchronousTime extends TimeModel {
     }
 
     @Override
-    public Action oldest() {
+    public @Nullable Action oldest() {
         Message message = network.oldest();
         if (ready.isEmpty()) {
             return message;
@@ -57,7 +58,7 @@ final class AsynchronousTime extends TimeModel {
     }
 
     @Override
-    public Timer dueFirst() {
+    public @Nullable Timer dueFirst() {
         return timers.earliest();
     }
 

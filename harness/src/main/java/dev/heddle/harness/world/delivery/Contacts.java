@@ -54,7 +54,7 @@ public final class Contacts {
                 traffic[from.index()][to.index()] |= CONTACT | kindOf(message, traffic[from.index()][to.index()]);
             }
         } else if (pending.isServiceExchange()) {
-            usesEmbeddedService(pending.receiver().node());
+            usesEmbeddedService(pending.receiver().requireNode());
         }
     }
 
@@ -152,7 +152,7 @@ public final class Contacts {
     }
 
     private boolean areInContact(Node a, Node b) {
-        return between(a, b) != 0 || usersOfEmbeddedServices.get(a.index()) && usersOfEmbeddedServices.get(b.index());
+        return between(a, b) != 0 || (usersOfEmbeddedServices.get(a.index()) && usersOfEmbeddedServices.get(b.index()));
     }
 
     /** Returns true if a node may run a protocol with its peers, such as an election, besides serving requests. */

@@ -2,6 +2,7 @@ package dev.heddle.harness.world.delivery;
 
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.disk.ProcessEnded;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The component that runs messages, timers and tasks on their nodes.
@@ -80,7 +81,7 @@ public final class Deliveries {
      *
      * @param turn the code that handles the message, timer or task, or null to run its arrival
      */
-    private void run(Pending pending, Runnable turn) {
+    private void run(Pending pending, @Nullable Runnable turn) {
         if (!pending.delivered && pending.isRecorded()) {
             pending.delivered = true;
             pending.arrivalListener.run();

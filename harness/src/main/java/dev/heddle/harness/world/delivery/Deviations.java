@@ -12,7 +12,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The default schedule in simulated time, and the deviations from it in the current execution.
@@ -47,7 +49,7 @@ public final class Deviations {
      */
     private final Map<Object, Event> chosen = new LinkedHashMap<>();
     private boolean enabled;
-    private Chooser chooser;
+    private @Nullable Chooser chooser;
     private final Set<SpuriousWakeup> plannedWakeups = new HashSet<>();
     private boolean choosesWakeups;
     private LoopThrottle throttle = new LoopThrottle(LoopThrottle.Mode.OFF);
@@ -61,7 +63,7 @@ public final class Deviations {
          * Optionally injects a fault into a packet. Returns the event that has the same effect when applied at the
          * start of a replay, or null.
          */
-        default Event impair(Packet packet) {
+        default @Nullable Event impair(Packet packet) {
             return null;
         }
 
@@ -189,7 +191,8 @@ public final class Deviations {
 
     private long postponeBy(Pending pending, int micros) {
         if (chooser != null) {
-            chosen.put(pending.id, new Postpone(pending.id, micros));
+            StepId id = Objects.requireNonNull(pending.id);
+            chosen.put(id, new Postpone(id, micros));
         }
         return pending.usualNanos + micros * NANOS_PER_MICRO;
     }

@@ -3,6 +3,8 @@ package dev.heddle.harness.world.delivery;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The sender or receiver of messages: an actor ({@code n1}, {@code n1/worker}) or a client. */
 public final class Endpoint {
@@ -12,12 +14,12 @@ public final class Endpoint {
     private static final int MAX_INDEXED_ID = 128;
 
     private final String name;
-    private final Node node;
+    private final @Nullable Node node;
     private final int id;
     /** The channels by the id of their receiver. Only the first ids are in the array, which is faster. */
     private Channel[] outgoing = NONE;
     private final Map<Integer, Channel> overflowChannels = new HashMap<>();
-    private Map<String, int[]> counts;
+    private @Nullable Map<String, int[]> counts;
     private boolean inContainer;
 
     /** The number of steps in which the actor has run. */
@@ -29,7 +31,7 @@ public final class Endpoint {
     /** Counts all tasks that the actor ever submitted. */
     final OccurrenceCounter tasks = new OccurrenceCounter();
 
-    Endpoint(String name, Node node, int id) {
+    Endpoint(String name, @Nullable Node node, int id) {
         this.name = name;
         this.node = node;
         this.id = id;
@@ -41,8 +43,13 @@ public final class Endpoint {
     }
 
     /** Returns the actor's node, or null for a client. */
-    public Node node() {
+    public @Nullable Node node() {
         return node;
+    }
+
+    /** Returns the node of an endpoint that is not a client. Only such an endpoint receives messages or runs code. */
+    public Node requireNode() {
+        return Objects.requireNonNull(node, name);
     }
 
     /** Returns the number of endpoints that were created before this one in the execution. */
@@ -51,6 +58,7 @@ public final class Endpoint {
     }
 
     /** Returns the channel to another endpoint, or null if none has been used yet. */
+    @Nullable
     Channel channelTo(Endpoint to) {
         if (to.id >= MAX_INDEXED_ID) {
             return overflowChannels.get(to.id);
@@ -95,11 +103,11 @@ public final class Endpoint {
 
     /** Returns true if the endpoint belongs to a container, or to another {@linkplain Node#isBlackBox black box}. */
     public boolean isInBlackBox() {
-        return inContainer || node() != null && node().isBlackBox();
+        return inContainer || (node() != null && node().isBlackBox());
     }
 
     /** Returns true if the endpoint belongs to a {@linkplain Node#isServer server}, which may be in a container. */
     public boolean isOnServer() {
-        return inContainer || node() != null && node().isServer();
+        return inContainer || (node() != null && node().isServer());
     }
 }

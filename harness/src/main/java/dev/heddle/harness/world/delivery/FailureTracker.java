@@ -13,6 +13,7 @@ import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A record of the failures in a step: exceptions, mutated messages and uncontrolled behavior. */
 public final class FailureTracker {
@@ -20,12 +21,12 @@ public final class FailureTracker {
     private final StepContext context;
     private final FaultMarks marks;
     private final List<UncontrolledBehavior> refusals = new ArrayList<>();
-    private Failure failure;
-    private ChangedMessage changed;
+    private @Nullable Failure failure;
+    private @Nullable ChangedMessage changed;
     private List<LostMessage> lost = List.of();
-    private UncontrolledBehavior uncontrolled;
-    private Deadlock deadlock;
-    private DataRace race;
+    private @Nullable UncontrolledBehavior uncontrolled;
+    private @Nullable Deadlock deadlock;
+    private @Nullable DataRace race;
     private boolean injecting;
     private boolean injected;
     private boolean enteredHandler;
@@ -123,7 +124,7 @@ public final class FailureTracker {
     }
 
     /** Returns the first uncaught exception of this step, or null. */
-    public Failure failure() {
+    public @Nullable Failure failure() {
         return failure;
     }
 
@@ -147,7 +148,7 @@ public final class FailureTracker {
     }
 
     /** Returns the deadlock that arose in this step, or null. */
-    public Deadlock deadlock() {
+    public @Nullable Deadlock deadlock() {
         return deadlock;
     }
 
@@ -156,7 +157,7 @@ public final class FailureTracker {
     }
 
     /** Returns the first data race that arose in this step, or null. */
-    public DataRace race() {
+    public @Nullable DataRace race() {
         return race;
     }
 
@@ -167,7 +168,7 @@ public final class FailureTracker {
     }
 
     /** Returns the mutated message that the step delivered, or null. */
-    public ChangedMessage changed() {
+    public @Nullable ChangedMessage changed() {
         return changed;
     }
 
@@ -197,7 +198,7 @@ public final class FailureTracker {
     }
 
     /** Returns the first uncontrolled behavior of the target, or null. */
-    public UncontrolledBehavior uncontrolled() {
+    public @Nullable UncontrolledBehavior uncontrolled() {
         return uncontrolled;
     }
 
@@ -237,7 +238,7 @@ public final class FailureTracker {
             injecting = false;
             injected = true;
             boolean failsCall = context.handled() != null && context.handled().isServiceExchange();
-            faultInHandler(context.running().node(), failsCall ? Harm.ERROR : Harm.ACTOR_FAILURE);
+            faultInHandler(context.requireRunning().requireNode(), failsCall ? Harm.ERROR : Harm.ACTOR_FAILURE);
             throw new InjectedException();
         }
     }

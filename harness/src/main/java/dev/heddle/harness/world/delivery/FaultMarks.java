@@ -89,7 +89,7 @@ public final class FaultMarks {
 
     /** Records that the network has lost a message. */
     public void lose(Message message) {
-        Node to = message.to().node();
+        Node to = message.to().requireNode();
         Node from = Objects.requireNonNullElse(message.from().node(), to);
         if (!isMarked(to)) {
             // The receiver has yet to start, or has exited of its own accord.

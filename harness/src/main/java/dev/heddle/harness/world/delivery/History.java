@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The record of an execution. It contains references only; strings are created on demand. */
 public final class History {
@@ -18,14 +19,14 @@ public final class History {
     private final Set<String> faultMoves = new LinkedHashSet<>();
     /** The number of messages, timers and tasks created before the current step. */
     private int createdBeforeStep;
-    private Consumer<Pending> watcher;
-    private Consumer<Action> stepWatcher;
+    private @Nullable Consumer<Pending> watcher;
+    private @Nullable Consumer<Action> stepWatcher;
     private int size;
     private boolean forgets;
     private int maxKept;
     private boolean persisted;
     private long steps;
-    private Action current;
+    private @Nullable Action current;
     private boolean currentIsChosen;
 
     public void clear() {
@@ -87,7 +88,7 @@ public final class History {
      * Returns the action of the current step, or its {@link Arrival} if the message or timer has only reached a
      * mailbox.
      */
-    public Action current() {
+    public @Nullable Action current() {
         return current;
     }
 

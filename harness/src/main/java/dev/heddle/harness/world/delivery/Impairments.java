@@ -3,11 +3,13 @@ package dev.heddle.harness.world.delivery;
 import dev.heddle.harness.world.host.Impairment;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The impairments that are waiting for a matching packet. Faults add them, and the simulated sockets apply them. */
 public final class Impairments {
@@ -36,18 +38,24 @@ public final class Impairments {
     private record Link(Node from, Node to) {}
 
     private static final class Waiting {
-        Hit hit;
-        Link link;
+        final Hit hit;
+        final Link link;
         /** The number of the first packet on the link that can be affected. */
-        int firstPacket;
+        final int firstPacket;
         /** The end time of a lasting impairment, whose duration counts from the first affected packet. */
         long untilNanos = Long.MAX_VALUE;
+
+        Waiting(Hit hit, Link link, int firstPacket) {
+            this.hit = hit;
+            this.link = link;
+            this.firstPacket = firstPacket;
+        }
     }
 
     private final LongSupplier clock;
     private final List<Waiting> waiting = new ArrayList<>();
     private final Map<Link, Integer> arrivals = new HashMap<>();
-    private Sockets sockets;
+    private @Nullable Sockets sockets;
     private List<Impairment> onLoopback = List.of();
 
     Impairments(LongSupplier clock) {
@@ -72,7 +80,7 @@ public final class Impairments {
     }
 
     /** Returns true if the bytes from one node to another travel as packets, and false if they arrive immediately. */
-    public boolean reach(Node from, Node to) {
+    public boolean reach(@Nullable Node from, @Nullable Node to) {
         return from != null && to != null && (from != to || !onLoopback.isEmpty());
     }
 
@@ -105,10 +113,7 @@ public final class Impairments {
      * @return a test for whether the impairment affects the step that is about to arrive
      */
     public Predicate<Pending> add(Hit hit, Node from, Node to, int packet) {
-        Waiting added = new Waiting();
-        added.hit = hit;
-        added.link = new Link(from, to);
-        added.firstPacket = arrivals(from, to) + packet;
+        Waiting added = new Waiting(hit, new Link(from, to), arrivals(from, to) + packet);
         waiting.add(added);
         return step -> step instanceof Packet next && next.source() == from && next.destination() == to
                 && added.firstPacket <= arrivals(from, to) + 1 && fits(hit, next);
@@ -120,14 +125,15 @@ public final class Impairments {
     }
 
     /** Counts an arriving packet. Returns the impairment that applies to it, or null. */
-    public Hit arriving(Packet packet) {
+    public @Nullable Hit arriving(Packet packet) {
         Link link = new Link(packet.source(), packet.destination());
         int number = arrivals.merge(link, 1, Integer::sum);
         waiting.removeIf(one -> one.untilNanos < clock.getAsLong());
-        for (Waiting one : waiting) {
+        for (Iterator<Waiting> candidates = waiting.iterator(); candidates.hasNext();) {
+            Waiting one = candidates.next();
             if (one.link.equals(link) && one.firstPacket <= number && fits(one.hit, packet)) {
                 if (one.hit.impairment != Impairment.HANG) {
-                    waiting.remove(one);
+                    candidates.remove();
                 } else if (one.untilNanos == Long.MAX_VALUE) {
                     one.untilNanos = clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(one.hit.amount);
                 }

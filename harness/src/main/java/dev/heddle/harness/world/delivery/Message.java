@@ -3,10 +3,12 @@ package dev.heddle.harness.world.delivery;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Deliver;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A message from one endpoint to another. The adapter's subclasses hold the contents. */
 public abstract non-sealed class Message extends Pending {
     private final Endpoint from;
+    @Nullable
     Channel channel;
     int operation = Response.NO_OPERATION;
 
@@ -26,7 +28,7 @@ public abstract non-sealed class Message extends Pending {
     }
 
     /** Returns the channel on which the message is pending, or null if the message is not in the network. */
-    public final Channel channel() {
+    public final @Nullable Channel channel() {
         return channel;
     }
 
@@ -50,15 +52,15 @@ public abstract non-sealed class Message extends Pending {
     /** Returns true if the message is actually sent, and false if the sender's node is down. */
     public final boolean isSent() {
         Node sender = from().node();
-        boolean isFromClient = sender == null;
-        return isFromClient || sender.up() || lossless();
+        // A client has no node, and is never down.
+        return sender == null || sender.up() || lossless();
     }
 
     /** Returns a duplicate with the same contents. */
     protected abstract Message copy();
 
     /** Returns the message's current text if its contents have changed since it was sent, or null. */
-    protected String changedText() {
+    protected @Nullable String changedText() {
         return null;
     }
 

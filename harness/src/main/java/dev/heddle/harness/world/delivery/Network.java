@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The pending messages between endpoints.
@@ -82,6 +84,7 @@ public final class Network {
     }
 
     /** Returns the oldest message that can be delivered now, or null. */
+    @Nullable
     Message oldest() {
         Message oldest = null;
         for (int c = 0; c < active.size(); c++) {
@@ -170,8 +173,8 @@ public final class Network {
 
     /** Returns true if a message to or from a service can be delivered. */
     public boolean hasServiceTraffic() {
-        return active.stream().anyMatch(channel -> channel.to().node().isService()
-                || channel.from().node() != null && channel.from().node().isService());
+        return active.stream().anyMatch(channel -> channel.to().requireNode().isService()
+                || (channel.from().node() != null && channel.from().node().isService()));
     }
 
     /** Adds a message to its channel, or drops it if the connection is broken. */
@@ -196,7 +199,7 @@ public final class Network {
 
     /** Removes a pending message. */
     public void remove(Message message) {
-        Channel channel = message.channel;
+        Channel channel = channelOf(message);
         channel.remove(message);
         messageCount = NOT_COUNTED;
         if (channel.size() == 0) {
@@ -204,12 +207,17 @@ public final class Network {
         }
     }
 
+    private static Channel channelOf(Message pending) {
+        return Objects.requireNonNull(pending.channel, "the message is not pending");
+    }
+
     /** Replaces a pending message with another in the same position. */
     void replace(Message message, Message other) {
-        other.join(message.channel.occurrences);
+        Channel channel = channelOf(message);
+        other.join(channel.occurrences);
         other.serial = message.serial;
         other.operation = message.operation;
-        message.channel.replace(message, other);
+        channel.replace(message, other);
     }
 
     /** Cuts the link from one node to another. */
@@ -280,7 +288,8 @@ public final class Network {
 
     private static boolean usesLink(Channel channel, int from, int to) {
         Node sender = channel.from().node();
-        return channel.crossing() && sender != null && sender.index() == from && channel.to().node().index() == to;
+        return channel.crossing() && sender != null && sender.index() == from
+                && channel.to().requireNode().index() == to;
     }
 
     /**
@@ -353,17 +362,17 @@ public final class Network {
     /** Returns true if a message that is sent on a blocked channel is lost, instead of waiting there. */
     private boolean lostAtOnce(Channel channel, Message message) {
         if (message.lossless() || message.isRetransmitted()) {
-            return !channel.to().node().up();
+            return !channel.to().requireNode().up();
         }
         return fifo || cutOff(channel);
     }
 
     private boolean blocked(Channel c) {
-        return !c.to().node().up() || cutOff(c);
+        return !c.to().requireNode().up() || cutOff(c);
     }
 
     private boolean cutOff(Channel c) {
-        return cuts > 0 && c.from().node() != null && c.crossing() && isCut(c.from().node(), c.to().node());
+        return cuts > 0 && c.from().node() != null && c.crossing() && isCut(c.from().node(), c.to().requireNode());
     }
 
     private void activate(Channel channel) {

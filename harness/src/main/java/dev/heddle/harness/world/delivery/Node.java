@@ -6,6 +6,7 @@ import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.host.NetworkHost;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A node: a top-level actor and all its descendants, which crash together. */
 public final class Node {
@@ -14,7 +15,7 @@ public final class Node {
     private final NodeDisk disk = new NodeDisk();
     private final NodeRandom random = new NodeRandom();
     private final NetworkHost host = new NetworkHost();
-    private Endpoint endpoint;
+    private @Nullable Endpoint endpoint;
     private int incarnation;
     private boolean up;
     private boolean reserved;
@@ -23,7 +24,7 @@ public final class Node {
     private boolean client;
     private AppVersion deployed = AppVersion.ONLY;
     private AppVersion version = AppVersion.ONLY;
-    private Object handle;
+    private @Nullable Object handle;
     private long crashSeed;
     private boolean lostPower;
     private boolean usesTcp;
@@ -65,8 +66,8 @@ public final class Node {
         return index;
     }
 
-    /** Returns the endpoint of the top-level actor. */
-    public Endpoint endpoint() {
+    /** Returns the endpoint of the top-level actor, or null for a node {@linkplain #outside outside} the scenario. */
+    public @Nullable Endpoint endpoint() {
         return endpoint;
     }
 
@@ -239,12 +240,12 @@ public final class Node {
     }
 
     /** Returns the adapter's object for this node, or null. */
-    public Object handle() {
+    public @Nullable Object handle() {
         return handle;
     }
 
     /** Sets the adapter's object for this node. It is removed when the node stops. */
-    public void handle(Object adaptersOwn) {
+    public void handle(@Nullable Object adaptersOwn) {
         handle = adaptersOwn;
     }
 

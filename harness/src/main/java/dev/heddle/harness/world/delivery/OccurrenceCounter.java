@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A counter that numbers the messages from one sender to one receiver, or an actor's timers or tasks.
@@ -12,11 +13,12 @@ import java.util.Map;
  * <p>Numbers are computed only on demand, because they depend on the message text, which is expensive to render.
  */
 final class OccurrenceCounter {
-    private Pending last;
-    private Map<String, Integer> counts;
+    private @Nullable Pending last;
+    private @Nullable Map<String, Integer> counts;
 
     /** Adds a new message, timer or task and returns the previous one. */
-    Pending follow(Pending next) {
+    @Nullable
+    Pending follow(@Nullable Pending next) {
         Pending previous = last;
         last = next;
         return previous;

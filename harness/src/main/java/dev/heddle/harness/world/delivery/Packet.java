@@ -31,10 +31,10 @@ public abstract class Packet extends Message {
 
     /** Returns the node that sent the packet. */
     public final Node source() {
-        return from().node();
+        return from().requireNode();
     }
 
     public final Node destination() {
-        return to().node();
+        return to().requireNode();
     }
 }

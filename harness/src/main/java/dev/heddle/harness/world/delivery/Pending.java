@@ -7,7 +7,9 @@ import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.thread.ChoicePoint;
 import dev.heddle.harness.world.thread.Site;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message, timer or task waiting to be delivered to an actor.
@@ -20,9 +22,10 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
 
     private final Endpoint receiver;
     /** The counter that assigns the occurrence number, or null before {@link #join}. */
-    private OccurrenceCounter counter;
-    private String text;
+    private @Nullable OccurrenceCounter counter;
+    private @Nullable String text;
     /** The previous message, timer or task of the same counter, or null. */
+    @Nullable
     Pending previous;
     /** The 1-based occurrence, or 0 if not yet assigned. */
     int occurrence;
@@ -31,6 +34,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** The arrival time in nanoseconds. Used only in simulated time. */
     long dueNanos;
     /** The message, timer or task whose code created this one, or null. */
+    @Nullable
     Pending cause;
     /** The request that the creating code worked for. */
     ClientRequest request = ClientRequest.NONE;
@@ -39,11 +43,13 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** The incarnation of the receiver's node in which this event is queued, or 0 if it is not queued. */
     int queuedIn;
     /** The code that handles this event, or null unless the event is {@linkplain Port#ready ready}. */
+    @Nullable
     Runnable turn;
     /** True once this event has been counted as a delivery. */
     boolean delivered;
 
     /** The name of this event in the default schedule, or null. */
+    @Nullable
     StepId id;
 
     /** True once this event has become runnable under the default schedule. */
@@ -58,7 +64,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** The time for which actors and tasks have kept each other busy up to this event, without any waiting. */
     long busyMicros;
 
-    private ChoicePoint choicePoint;
+    private @Nullable ChoicePoint choicePoint;
 
     Pending(Endpoint receiver) {
         this.receiver = receiver;
@@ -71,7 +77,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
 
     /** Returns true while this message, timer or task waits inside its node: in a mailbox, or for a thread. */
     public final boolean isQueued() {
-        return queuedIn != 0 && queuedIn == receiver.node().incarnation() && receiver.node().up();
+        return queuedIn != 0 && queuedIn == receiver.requireNode().incarnation() && receiver.requireNode().up();
     }
 
     /** Returns true if the code that handled {@code other} created this event, directly or through other events. */
@@ -108,7 +114,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
 
     /** Returns the client's node if this is an exchange with a service, and otherwise the receiver's node. */
     public Node caller() {
-        return receiver.node();
+        return receiver.requireNode();
     }
 
     /** Adds code that runs just before this event is first delivered. */
@@ -207,7 +213,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
      * Returns the name of this event in the {@linkplain Deviations default schedule}, or null in other scheduling
      * modes.
      */
-    public final StepId id() {
+    public final @Nullable StepId id() {
         return id;
     }
 
@@ -262,7 +268,7 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
     /** Returns the 1-based position among the counter's events with the same text, in creation order. */
     public final int occurrence() {
         if (occurrence == 0) {
-            counter.number(this);
+            Objects.requireNonNull(counter, "the event was never added").number(this);
         }
         return occurrence;
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** All pending messages, timers and tasks. Additions are recorded in the history. */
 public final class PendingEvents {
@@ -81,6 +82,7 @@ public final class PendingEvents {
     }
 
     /** Returns the next task that runs within the current step, or null. */
+    @Nullable
     Task nextAtOnce() {
         return atOnce.peek();
     }
@@ -127,7 +129,7 @@ public final class PendingEvents {
 
     /** Records that a new or arriving message, a timer or a task is waiting inside its node. */
     public void queue(Pending pending) {
-        pending.queuedIn = pending.receiver().node().incarnation();
+        pending.queuedIn = pending.receiver().requireNode().incarnation();
         if (!pending.isRecorded()) {
             pending.join(pending instanceof Message message
                     ? network.channel(message.from(), message.to()).occurrences
@@ -139,7 +141,7 @@ public final class PendingEvents {
     public void ready(Pending pending, Runnable turn) {
         pending.turn = turn;
         // A packet can arrive at a paused node, whose code must not run in that step.
-        boolean isPaused = pending.receiver().node().isPaused(context.nowNanos());
+        boolean isPaused = pending.receiver().requireNode().isPaused(context.nowNanos());
         if (pending instanceof Task task && task.runsAtOnce() && !task.isRecorded() && !isPaused) {
             atOnce.add(task);
         } else {

@@ -5,6 +5,7 @@ import dev.heddle.harness.support.random.LogUniform;
 import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.random.Rng;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The random latencies of {@link SimulatedTime}.
@@ -97,7 +98,7 @@ final class RandomLatencies {
 
     /** Sets the time at which a message arrives. Returns false if it arrives only through retransmission. */
     boolean transmit(Message message) {
-        Link link = link(message.from().node(), message.to().node());
+        Link link = link(message.from().node(), message.to().requireNode());
         long bits = draw(link);
         long nanos = latency(link, bits) + link.delayNanos + (message.isServiceExchange() ? beginCall(message) : 0);
         link.delayNanos = 0;
@@ -117,12 +118,13 @@ final class RandomLatencies {
 
     /** Returns how long a timer's code waits for a thread. */
     long latenessNanos(Timer timer) {
-        return waitNanos(timer, link(timer.owner().node(), timer.owner().node()));
+        Node node = timer.owner().requireNode();
+        return waitNanos(timer, link(node, node));
     }
 
     /** Returns the time at which a message, timer or task that is ready now gets to run. */
     long turnNanos(Pending pending) {
-        Node node = pending.receiver().node();
+        Node node = pending.receiver().requireNode();
         Link link = link(node, node);
         long now = context.nowNanos();
         long nanos = link.delayNanos;
@@ -131,7 +133,7 @@ final class RandomLatencies {
             nanos += latency(link, draw(link)) + beginCall(pending);
         } else if (pending instanceof Resumption) {
             // A preemption lasts 1, 1/4, 1/16 or 1/64 of the maximum stall time, depending on its source location.
-            nanos += SimulatedTime.STALL_NANOS >> (Mix64.mix(seed, pending.text().hashCode()) >>> 62) * 2;
+            nanos += SimulatedTime.STALL_NANOS >> ((Mix64.mix(seed, pending.text().hashCode()) >>> 62) * 2);
         } else {
             nanos += queueForThread(pending, link);
         }
@@ -140,7 +142,7 @@ final class RandomLatencies {
 
     /** Records that a step waits for a thread of its node, and returns the wait in nanoseconds. */
     private long queueForThread(Pending pending, Link link) {
-        Node node = pending.receiver().node();
+        Node node = pending.receiver().requireNode();
         long now = context.nowNanos();
         if (now > node.busyUntilNanos) {
             node.busySinceNanos = now;
@@ -162,7 +164,7 @@ final class RandomLatencies {
         return (long) Math.ceil(typical * (0.25 + 2 * unit * unit)) * NANOS_PER_MICRO;
     }
 
-    private Link link(Node from, Node to) {
+    private Link link(@Nullable Node from, Node to) {
         int index = (from == null ? ends - 1 : from.index()) * ends + to.index();
         if (links[index] == null) {
             links[index] = drawLink(from, to);
@@ -171,7 +173,7 @@ final class RandomLatencies {
     }
 
     /** Draws the latencies of a link. They do not depend on the number of nodes. */
-    private Link drawLink(Node from, Node to) {
+    private Link drawLink(@Nullable Node from, Node to) {
         Latency latency = from == to ? TO_SERVICE : between;
         Link link = new Link();
         link.seed = Mix64.mix(Mix64.mix(seed, from == null ? -1 : from.index()), to.index());

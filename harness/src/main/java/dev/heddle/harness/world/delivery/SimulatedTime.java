@@ -6,10 +6,12 @@ import dev.heddle.harness.schedule.event.Intervention;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Simulated time: every message and task has a latency, every timer fires when it is due, and the earliest of them
@@ -28,11 +30,11 @@ public final class SimulatedTime extends TimeModel {
     private final Timers timers;
     /** True while {@link #next} and {@link #nextNanos} are up to date. */
     private boolean known;
-    private Pending next;
+    private @Nullable Pending next;
     private long nextNanos;
 
     /** The result of {@link #firstTimer()}. Must be recomputed if null or no longer armed. */
-    private Timer firstTimer;
+    private @Nullable Timer firstTimer;
 
     SimulatedTime(RandomLatencies latencies, StepContext context, Network network, List<Pending> ready, Timers timers) {
         this.latencies = latencies;
@@ -50,7 +52,7 @@ public final class SimulatedTime extends TimeModel {
     }
 
     /** Returns the message, timer or task that happens next, or null if nothing is pending. */
-    public Pending next() {
+    public @Nullable Pending next() {
         findNext();
         return next;
     }
@@ -68,7 +70,7 @@ public final class SimulatedTime extends TimeModel {
 
     @Override
     public Pending choice(int i) {
-        return next();
+        return Objects.requireNonNull(next(), "there is no choice");
     }
 
     @Override
@@ -77,7 +79,7 @@ public final class SimulatedTime extends TimeModel {
     }
 
     @Override
-    public Action dueBefore(Event event) {
+    public @Nullable Action dueBefore(Event event) {
         return nextNanos() <= StepContext.EPOCH_NANOS + event.atNanos() ? next() : null;
     }
 
@@ -87,17 +89,17 @@ public final class SimulatedTime extends TimeModel {
     }
 
     @Override
-    public Action oldest() {
+    public @Nullable Action oldest() {
         return next() instanceof Timer timer && timer.armed() ? null : next();
     }
 
     @Override
-    public Timer dueFirst() {
+    public @Nullable Timer dueFirst() {
         return (Timer) next();
     }
 
     @Override
-    public Action between(long from, long end, Action action) {
+    public @Nullable Action between(long from, long end, Action action) {
         return from < end
                 ? new Intervention(roundest(from - StepContext.EPOCH_NANOS, end - StepContext.EPOCH_NANOS), action)
                 : null;
@@ -316,7 +318,7 @@ public final class SimulatedTime extends TimeModel {
      * Returns true if any step would be due without its postponement. Postponements are ignored because a search
      * extends them incrementally, whereas a replay knows them in advance.
      */
-    private boolean isAnyUsuallyDue(long nanos, Pending except) {
+    private boolean isAnyUsuallyDue(long nanos, @Nullable Pending except) {
         return isAnyDue(nanos + 2 * STALL_NANOS, other -> other != except && other.usualNanos <= nanos);
     }
 
@@ -391,7 +393,7 @@ public final class SimulatedTime extends TimeModel {
     }
 
     /** Returns the armed timer that is due first, or null. */
-    public Pending firstTimer() {
+    public @Nullable Pending firstTimer() {
         if (firstTimer == null || !firstTimer.armed()) {
             firstTimer = null;
             // A later timer comes first only if the nodes of the earlier ones are paused.
@@ -406,7 +408,7 @@ public final class SimulatedTime extends TimeModel {
     }
 
     /** Returns the event that is due first; {@code a} may be null. */
-    private static Pending earlier(Pending a, Pending b) {
+    private static Pending earlier(@Nullable Pending a, Pending b) {
         if (a == null) {
             return b;
         }
@@ -430,6 +432,6 @@ public final class SimulatedTime extends TimeModel {
         if (pending instanceof Packet) {
             return pending.dueNanos;
         }
-        return Math.max(pending.dueNanos, pending.receiver().node().pausedUntilNanos);
+        return Math.max(pending.dueNanos, pending.receiver().requireNode().pausedUntilNanos);
     }
 }

@@ -2,6 +2,8 @@ package dev.heddle.harness.world.delivery;
 
 import dev.heddle.harness.support.random.NodeRandom;
 import dev.heddle.harness.world.thread.ExecutionThreads;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The simulated time, the number of deliveries, and the actor whose code is running. */
 public final class StepContext {
@@ -29,8 +31,8 @@ public final class StepContext {
     private long deliveries;
     private long deliveriesBefore;
     private long internalSteps;
-    private Endpoint running;
-    private Pending handled;
+    private @Nullable Endpoint running;
+    private @Nullable Pending handled;
     private ClientRequest request = ClientRequest.NONE;
     private int acted;
     private boolean ranApplication;
@@ -65,13 +67,13 @@ public final class StepContext {
      *
      * @param pending the message, timer or task that it handles, or null
      */
-    public void begin(Endpoint receiver, Pending pending) {
+    public void begin(Endpoint receiver, @Nullable Pending pending) {
         receiver.steps++;
         running = receiver;
         handled = pending;
         boolean isApplicationTask = pending instanceof Task && !pending.isInternal();
         ranApplication |= pending == null || isApplicationTask;
-        acted(receiver.node());
+        acted(receiver.requireNode());
     }
 
     /** Records that no code is running, unless a resumed thread is about to continue the step. */
@@ -83,7 +85,7 @@ public final class StepContext {
     }
 
     /** Returns the message, timer or task that the running code is handling, or null. */
-    public Pending handled() {
+    public @Nullable Pending handled() {
         return handled;
     }
 
@@ -163,8 +165,13 @@ public final class StepContext {
     }
 
     /** Returns the endpoint whose code is running, or null. */
-    public Endpoint running() {
+    public @Nullable Endpoint running() {
         return running;
+    }
+
+    /** Returns the endpoint whose code is running. Only that code may call this method. */
+    public Endpoint requireRunning() {
+        return Objects.requireNonNull(running, "no code is running");
     }
 
     /** Returns the random source for the running code. */

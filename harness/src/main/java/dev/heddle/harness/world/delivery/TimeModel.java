@@ -3,6 +3,7 @@ package dev.heddle.harness.world.delivery;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rule that decides when messages arrive, timers fire and tasks run: {@link AsynchronousTime} or {@link
@@ -19,7 +20,7 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
     public abstract boolean allows(Pending pending);
 
     /** Returns the step that the model runs before a schedule event, or null if the event is next. */
-    public abstract Action dueBefore(Event event);
+    public abstract @Nullable Action dueBefore(Event event);
 
     /** Returns true if the time of a schedule event has passed. */
     public abstract boolean isLate(Event event);
@@ -27,10 +28,10 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
     /**
      * Returns the next step in a fair order, or null if nothing is pending or the next step is to fire an armed timer.
      */
-    public abstract Action oldest();
+    public abstract @Nullable Action oldest();
 
     /** Returns the timer that is due first, or null. Called only if there is no {@link #oldest} step. */
-    public abstract Timer dueFirst();
+    public abstract @Nullable Timer dueFirst();
 
     /** Returns true if a message or timer that is ready on arrival is handled in the same step. */
     abstract boolean runsOnArrival(Pending pending);
@@ -42,7 +43,7 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
      * Returns the action with a timestamp in the range {@code [from, end)}, or null if the range is empty. Asynchronous
      * time returns the action unchanged, because its schedules have no timestamps.
      */
-    public abstract Action between(long from, long end, Action action);
+    public abstract @Nullable Action between(long from, long end, Action action);
 
     /** Returns true if messages and timers follow simulated time. */
     public boolean isSimulated() {

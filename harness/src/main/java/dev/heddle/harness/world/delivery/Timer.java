@@ -59,7 +59,7 @@ public abstract non-sealed class Timer extends Pending {
 
     /** Returns true if application code ran in the step that armed the timer. */
     public final boolean isOfApplication() {
-        return ofApplication && !owner().node().isService();
+        return ofApplication && !owner().requireNode().isService();
     }
 
     /** Returns false if the timer's code waits for a thread like a task, so that it runs a little late. */

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The armed timers. Their order is the same in every run, but otherwise arbitrary. */
 public final class Timers {
@@ -74,7 +75,7 @@ public final class Timers {
     }
 
     private static boolean mayServeApplication(Timer timer) {
-        if (timer.owner().isOnServer() && !timer.owner().node().isClient()) {
+        if (timer.owner().isOnServer() && !timer.owner().requireNode().isClient()) {
             return false;
         }
         // A library's one-shot timer may be a delay, a backoff or a timeout that the application asked for.
@@ -156,6 +157,7 @@ public final class Timers {
     }
 
     /** Returns the timer that is due first (the one armed first if there are several), or null. */
+    @Nullable
     Timer earliest() {
         Timer earliest = null;
         for (Timer timer : armed) {

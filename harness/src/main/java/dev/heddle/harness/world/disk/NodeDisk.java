@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The disk of one node: a journal of records, of which a prefix is synced.
@@ -29,10 +30,10 @@ public final class NodeDisk {
     private boolean used;
     private boolean faulty;
     private boolean hasFiles;
-    private Operation crashOperation;
+    private @Nullable Operation crashOperation;
     private int operationsLeft;
-    private Runnable onCrash;
-    private Observer observer;
+    private Runnable onCrash = () -> {};
+    private @Nullable Observer observer;
 
     /** The number of writes and syncs that succeed before an injected write error. */
     private int writesToSkip;

@@ -3,6 +3,7 @@ package dev.heddle.harness.world.error;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.UnreadableException;
 import dev.heddle.harness.support.secret.Secrets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An exception in code that the user wrote for the harness, such as a workload, a view, a message text or an invariant.
@@ -15,7 +16,7 @@ public final class HookError extends VirtualMachineError {
 
     private boolean fatal;
 
-    private HookError(String message, Throwable cause) {
+    private HookError(String message, @Nullable Throwable cause) {
         super(Secrets.mask(message));
         initCause(cause);
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An action of the target that cannot be replayed: it blocked, hung, or used a thread or clock that Heddle does not
@@ -73,6 +74,7 @@ public record UncontrolledBehavior(Clause action, String remedy, Throwable culpr
         }
 
         @Override
+        @SuppressWarnings("OverrideThrowableToString") // The class name would only confuse the user.
         public String toString() {
             return "the thread that hangs";
         }
@@ -129,7 +131,7 @@ public record UncontrolledBehavior(Clause action, String remedy, Throwable culpr
     }
 
     /** Describes an actor that unstashes in an endless loop. */
-    public static UncontrolledBehavior endlessStash(String actor, int count, Failure first) {
+    public static UncontrolledBehavior endlessStash(String actor, int count, @Nullable Failure first) {
         String what = actor + " handled " + count + " stashed or replayed messages in one step"
                 + (first == null ? "" : "; the first exception was " + first.cause());
         return overLimit(

@@ -2,6 +2,7 @@ package dev.heddle.harness.world.host;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A node as a network host: its address changes and the state of its name server. */
 public final class NetworkHost {
@@ -16,7 +17,7 @@ public final class NetworkHost {
     /** The times at which the host got a new address. */
     private final List<Long> moveNanos = new ArrayList<>();
     private boolean willMove;
-    private DnsFailure dnsFailure;
+    private @Nullable DnsFailure dnsFailure;
     private long dnsNanos;
     /** The simulated time of the first lookup that hit the failure, or -1. */
     private long dnsSinceNanos;
@@ -90,7 +91,7 @@ public final class NetworkHost {
     }
 
     /** Records that the host queries its name server. Returns the failure of that lookup, or null. */
-    public DnsFailure looksUp(long nowNanos) {
+    public @Nullable DnsFailure looksUp(long nowNanos) {
         lookedUp = true;
         madeContact = true;
         if (dnsSinceNanos == NOT_BEGUN) {

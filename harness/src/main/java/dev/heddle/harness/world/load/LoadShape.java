@@ -28,7 +28,8 @@ public record LoadShape(int rate, Duration ramp, Duration length) {
         double seconds = requests < duringRamp
                 ? Math.sqrt(2 * requests * rampSeconds / rate)
                 : rampSeconds + (requests - duringRamp) / rate;
-        return (long) (seconds * MICROS_PER_SECOND) * NANOS_PER_MICRO;
+        long micros = (long) (seconds * MICROS_PER_SECOND);
+        return micros * NANOS_PER_MICRO;
     }
 
     /** Returns a phrase such as {@code 50 requests a second}. */

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The lines that the application logs and prints in a step. They are kept only while an execution is recorded. */
 public final class ApplicationLog {
@@ -42,7 +43,7 @@ public final class ApplicationLog {
     }
 
     /** Returns the log of the calling thread, or null if the thread is not running application code. */
-    public static ApplicationLog current() {
+    public static @Nullable ApplicationLog current() {
         return ofThread.get();
     }
 
@@ -86,7 +87,7 @@ public final class ApplicationLog {
     }
 
     /** @param cause an exception that was logged, or null */
-    public void add(String level, String text, Throwable cause) {
+    public void add(String level, String text, @Nullable Throwable cause) {
         String line = cause == null ? text : text + ": " + StableText.of((Object) cause);
         if (level.equals("ERROR")) {
             remember(line + "\n");
@@ -106,7 +107,7 @@ public final class ApplicationLog {
     }
 
     /** @param actor the source of the line, whose string form is its name, or null for the system */
-    public void addFrom(Object actor, String level, String text) {
+    public void addFrom(@Nullable Object actor, String level, String text) {
         if (recording && lines.size() < MAX_LINES) {
             String stable = Secrets.mask(StableText.of(text));
             notes.add(level.equals(LogLine.DISK) ? Note.Kind.LOSS : Note.Kind.LOG, Clause.value(stable), level);

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The notes about the HTTP exchanges on one connection. */
 public final class HttpNotes {
@@ -38,7 +39,7 @@ public final class HttpNotes {
     /** The requests whose responses are in transit. */
     private final List<String> answered = new ArrayList<>();
     /** The beginning of the last response, or null. Many servers write the head and the body separately. */
-    private StringBuilder response;
+    private @Nullable StringBuilder response;
     private boolean isHttp;
     /** True if the client has written only the head of a request. */
     private boolean awaitsBody;

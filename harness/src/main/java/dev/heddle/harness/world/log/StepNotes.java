@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The {@linkplain Note notes} on the current step. */
 public final class StepNotes {
@@ -51,7 +52,7 @@ public final class StepNotes {
     private record Expectation(Object holder, Object subject, String id) {}
 
     /** Returns the notes of the calling thread's execution, or null if notes are disabled. */
-    public static StepNotes current() {
+    public static @Nullable StepNotes current() {
         ApplicationLog log = takers == 0 ? null : ApplicationLog.current();
         return log != null && log.notes().wanted ? log.notes() : null;
     }
@@ -179,7 +180,7 @@ public final class StepNotes {
     }
 
     /** Adds a note whose clause is known only at the end of the step. The supplier returns null to omit it. */
-    public void addLazily(Supplier<Note> note) {
+    public void addLazily(Supplier<@Nullable Note> note) {
         notes.add(note);
     }
 

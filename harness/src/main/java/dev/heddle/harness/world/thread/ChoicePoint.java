@@ -1,17 +1,19 @@
 package dev.heddle.harness.world.thread;
 
+import org.jspecify.annotations.Nullable;
+
 /** A step that is ready, or an operation that running code is about to perform. Compared by identity. */
 public final class ChoicePoint {
     private final String thread;
     private final Site site;
-    private Object target;
+    private @Nullable Object target;
     private double priority;
 
     /**
      * @param thread the name of the sequence that the point belongs to: a thread, an actor or a channel
      * @param target the object that is accessed or receives a message; null if there is none, as for a static field
      */
-    public ChoicePoint(String thread, Site site, Object target) {
+    public ChoicePoint(String thread, Site site, @Nullable Object target) {
         this.thread = thread;
         this.site = site;
         this.target = target;

@@ -1,5 +1,6 @@
 package dev.heddle.harness.world.thread;
 
+import dev.heddle.harness.support.Initializer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -10,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The threads of one execution, of which exactly one runs at any time.
@@ -60,9 +62,9 @@ public final class ExecutionThreads {
     private BooleanSupplier step;
     private Runnable beforeEnd;
     /** The thread that takes over as soon as the running code returns, or null. */
-    private Waiter next;
-    private Runnable atEndOfStep;
-    private Throwable thrown;
+    private @Nullable Waiter next;
+    private @Nullable Runnable atEndOfStep;
+    private @Nullable Throwable thrown;
     private long suspensions;
     private final AtomicLong visits = new AtomicLong();
     private volatile Thread running;
@@ -80,6 +82,7 @@ public final class ExecutionThreads {
      * @param abandonAll ends all code that is still waiting, using {@link #visit}
      * @param around wraps the loop on each thread that runs it
      */
+    @Initializer
     public void run(BooleanSupplier nextStep, Runnable abandonAll, Consumer<Runnable> around) {
         step = nextStep;
         beforeEnd = abandonAll;
