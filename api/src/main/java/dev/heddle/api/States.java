@@ -15,6 +15,7 @@ public interface States {
     <S> S of(Service<S> service);
 
     /** Returns the value of a possibly private field in a node's actor. The search aborts if there is no such field. */
+    @SuppressWarnings("TypeParameterUnusedInFormals") // It saves each property a cast.
     <T> T field(NodeSpec.Actor<?> node, String name);
 
     /** Returns true if the node is up and its actor has not stopped. */

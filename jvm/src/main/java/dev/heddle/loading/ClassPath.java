@@ -100,7 +100,6 @@ final class ClassPath implements AutoCloseable {
                 }
             } catch (URISyntaxException | IllegalArgumentException e) {
                 // Like the JVM, ignore entries that are not valid paths.
-                continue;
             }
         }
         return paths;

@@ -17,7 +17,7 @@ final class Fingerprints {
     private final ClassPath classPath;
     private final Scopes scopes;
     private final Function<String, byte[]> classBytes;
-    private final Map<ClassPathEntry, Long> ofEntries = new IdentityHashMap<>();
+    private final IdentityHashMap<ClassPathEntry, Long> ofEntries = new IdentityHashMap<>();
     private final Map<String, Long> ofClasses = new ConcurrentHashMap<>();
 
     /** @param classBytes returns the unwoven bytes of a class by internal name, or null */

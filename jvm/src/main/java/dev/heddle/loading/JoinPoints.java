@@ -78,8 +78,8 @@ final class JoinPoints {
     boolean occurIn(String name, byte[] bytes) {
         return all.stream().anyMatch(point -> point.isIn(name)) || ClassFile.interfaces(bytes).stream()
                 .anyMatch(type -> interfaces.stream().anyMatch(type::startsWith))
-                || name.endsWith("$") && withCounters.stream().anyMatch(name::startsWith)
-                        && ClassFile.mentions(bytes, COUNTERS::contains);
+                || (name.endsWith("$") && withCounters.stream().anyMatch(name::startsWith)
+                        && ClassFile.mentions(bytes, COUNTERS::contains));
     }
 
     /** Returns true if {@link #requireAll} examines the class with this dotted name. */

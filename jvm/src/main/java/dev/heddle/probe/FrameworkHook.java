@@ -182,7 +182,7 @@ enum FrameworkHook {
         String test = (String) call(description, "getMethodName");
         Collection<?> children = (Collection<?>) call(description, "getChildren");
         boolean isClass = call(description, "getTestClass") != null;
-        if (children.isEmpty() && (test != null || isClass && runs)) {
+        if (children.isEmpty() && (test != null || (isClass && runs))) {
             boolean named = test != null && !test.equals("initializationError");
             tests.add(outer, className, named ? test : SelectedTests.UNNAMED, runs);
         }

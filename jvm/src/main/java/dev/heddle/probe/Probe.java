@@ -21,7 +21,6 @@ import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
@@ -65,7 +64,7 @@ public final class Probe {
             @Override
             public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain in, byte[] bytes) {
                 if (loader == null || name == null
-                        || name.startsWith("dev/heddle/") && !name.equals(scenarioEngine)) {
+                        || (name.startsWith("dev/heddle/") && !name.equals(scenarioEngine))) {
                     return null;
                 }
                 try {

@@ -49,7 +49,7 @@ final class SelectedTests {
         List<String> names = new ArrayList<>();
         selected.forEach((className, tests) -> {
             if (tests.contains(UNNAMED)
-                    || !areOfOneNestedClass(tests) && tests.containsAll(filtered.getOrDefault(className, Set.of()))) {
+                    || (!areOfOneNestedClass(tests) && tests.containsAll(filtered.getOrDefault(className, Set.of())))) {
                 names.add(className);
             } else {
                 tests.forEach(test -> names.add(className + "#" + test));

@@ -155,7 +155,7 @@ public final class EventParser {
         List<String> names = List.of(item.name().split(" "));
         return Arrays.stream(pattern.split(" +"))
                 .allMatch(word -> names.contains(word) || word.equals("->") || Kinds.of(item.event()).startsWith(word)
-                        || word.contains("=") && item.name().contains(word));
+                        || (word.contains("=") && item.name().contains(word)));
     }
 
     private List<PendingItem> pending() {

@@ -50,7 +50,7 @@ final class Outline {
         for (Message message : execution.messages()) {
             messages.put(message.delivery(), message);
             if (message.internal() && (message.delivery() instanceof Deliver
-                    || message.delivery() instanceof Run run && run.kind() == TaskKind.START)) {
+                    || (message.delivery() instanceof Run run && run.kind() == TaskKind.START))) {
                 libraryActors.add(message.delivery().owner());
             }
         }
@@ -88,8 +88,8 @@ final class Outline {
 
     /** Returns true if a message, timer or task belongs to a library's bookkeeping. */
     boolean isInternal(Handover delivery) {
-        return delivery instanceof Fire fire && libraryActors.contains(fire.owner())
-                || messages.containsKey(delivery) && messages.get(delivery).internal();
+        return (delivery instanceof Fire fire && libraryActors.contains(fire.owner()))
+                || (messages.containsKey(delivery) && messages.get(delivery).internal());
     }
 
     /** Returns the source location at which a step's code was preempted, or null if it was not. */
@@ -137,14 +137,15 @@ final class Outline {
     private boolean isMinorKind(int step) {
         Event event = steps.get(step).event();
         if (event instanceof Arrive arrive) {
-            return isInternal(arrive.handover()) || !steps.get(step).chosen() && lastStepOf.get(handover(step)) > step;
+            return isInternal(arrive.handover())
+                    || (!steps.get(step).chosen() && lastStepOf.get(handover(step)) > step);
         }
-        return event instanceof Preempt || event instanceof Handover delivery && isInternal(delivery);
+        return event instanceof Preempt || (event instanceof Handover delivery && isInternal(delivery));
     }
 
     private static boolean hasEffect(StepRecord step) {
         return !step.output().replies().isEmpty() || step.output().uncaught() != null
-                || step.node() != null && (step.node().before() == null || !step.node().fields().isEmpty());
+                || (step.node() != null && (step.node().before() == null || !step.node().fields().isEmpty()));
     }
 
     /** Returns the chain of messages and tasks that led to the last step, back to a timer or an external event. */

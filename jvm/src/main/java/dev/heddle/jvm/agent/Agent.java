@@ -126,6 +126,7 @@ public final class Agent {
      *
      * @throws IllegalStateException if the classes cannot be rewritten; the message tells the user what to do
      */
+    @SuppressWarnings("StaticAssignmentOfThrowable") // A JVM has only one attempt, whose failure is kept.
     public static synchronized void install() {
         if (!JdkRewriter.isInstalled() && failure == null) {
             try {

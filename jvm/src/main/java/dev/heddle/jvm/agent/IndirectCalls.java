@@ -25,7 +25,7 @@ public final class IndirectCalls {
     public static boolean prepare(Method method, Object receiver, Object[] arguments)
             throws ReflectiveOperationException {
         if (!method.getDeclaringClass().getModule().isNamed() || !Instructions.isSimulated()
-                || !Modifier.isStatic(method.getModifiers()) && !method.getDeclaringClass().isInstance(receiver)) {
+                || (!Modifier.isStatic(method.getModifiers()) && !method.getDeclaringClass().isInstance(receiver))) {
             return false;
         }
         Method before = Agent.HANDLERS.before(method);

@@ -69,7 +69,7 @@ public final class Directory extends Inode {
 
     /** Returns true if this directory is {@code other}, or lies below it. */
     boolean isWithin(Inode other) {
-        return this == other || parent != null && parent.isWithin(other);
+        return this == other || (parent != null && parent.isWithin(other));
     }
 
     String pathOf(String name) {

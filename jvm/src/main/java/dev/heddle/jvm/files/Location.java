@@ -101,7 +101,7 @@ public record Location(Directory directory, String name, Inode inode) {
     void noteIfTested() {
         StepNotes notes = StepNotes.current();
         if (notes != null && (notes.site().callee().matches("exists|notExists|is(Directory|RegularFile|File)")
-                || inode != null && notes.site().callee().equals("createNewFile"))) {
+                || (inode != null && notes.site().callee().equals("createNewFile")))) {
             note(inode == null ? "finds that %s does not exist" : "finds that %s exists");
         }
     }

@@ -157,7 +157,7 @@ public final class SimulatedFileSystem {
     public OpenFile open(Location at, Set<StandardOpenOption> options, int permissions) throws ErrnoException {
         boolean writes = options.contains(StandardOpenOption.WRITE);
         if (options.contains(StandardOpenOption.CREATE_NEW)
-                || options.contains(StandardOpenOption.CREATE) && at.inode() == null) {
+                || (options.contains(StandardOpenOption.CREATE) && at.inode() == null)) {
             RegularFile created = create(at, new RegularFile(real, 0), permissions & ~UMASK);
             return new OpenFile(this, new Location(at.directory(), at.name(), created), options);
         }

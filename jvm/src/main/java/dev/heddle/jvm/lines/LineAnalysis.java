@@ -147,15 +147,15 @@ public final class LineAnalysis {
                 .map(block -> lineOf(block.handler.getNext())).collect(Collectors.toSet());
         Set<Integer> cases = Stream.of(method.instructions.toArray())
                 .filter(instruction -> instruction.getOpcode() == Opcodes.INSTANCEOF
-                        || instruction instanceof MethodInsnNode call && call.name.equals("equals")
-                                && method.name.equals("applyOrElse"))
+                        || (instruction instanceof MethodInsnNode call && call.name.equals("equals")
+                                && method.name.equals("applyOrElse")))
                 .map(LineAnalysis::lineOf)
                 .collect(Collectors.toSet());
         List<Block> blocks = new ArrayList<>();
         int previous = 0;
         for (int line : lines.keySet()) {
             boolean isCase = method.name.equals("applyOrElse") && cases.contains(line);
-            boolean begins = catches.contains(line) || isCase && entered;
+            boolean begins = catches.contains(line) || (isCase && entered);
             if (lines.get(line) == Reach.NONE && lines.get(previous) == Reach.NONE && !begins) {
                 Block open = blocks.remove(blocks.size() - 1);
                 blocks.add(new Block(open.role(), open.method(), open.firstLine(), line));

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 
 /** Spurious wake-ups of conditions. The JDK's implementation parks in a loop, so waking its thread is not enough. */
+@SuppressWarnings("WaitNotInLoop") // The loops are the application's business.
 public final class ConditionCalls {
     private static final String CONDITION = "java.util.concurrent.locks.Condition";
 
@@ -23,7 +24,7 @@ public final class ConditionCalls {
 
     @Intercept.Call(value = CONDITION + ".await", by = CODE_UNDER_TEST)
     public static boolean await(Condition condition, long time, TimeUnit unit) throws InterruptedException {
-        return time > 0 && unit != null && wakesSpuriously(condition) || condition.await(time, unit);
+        return (time > 0 && unit != null && wakesSpuriously(condition)) || condition.await(time, unit);
     }
 
     @Intercept.Call(value = CONDITION + ".awaitNanos", by = CODE_UNDER_TEST)

@@ -85,6 +85,7 @@ public final class GeneratedClasses {
         return DEFINED.computeIfAbsent(loader, unknown -> new HashMap<>());
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // The buffer wraps a whole array.
     private static Class<?> knownOrNew(Map<ByteBuffer, Reference<Class<?>>> classes, ByteBuffer bytes, Definer definer)
             throws ReflectiveOperationException {
         // Several workers may generate the same class at once.

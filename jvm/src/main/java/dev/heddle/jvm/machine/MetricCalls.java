@@ -43,7 +43,7 @@ public final class MetricCalls {
 
     @Intercept.Body(value = "java.lang.ProcessHandleImpl.pid", when = "isOwn")
     public static long pid() {
-        return 2 + Math.floorMod(Mix64.mix(process().statics().seed()), MAX_PID);
+        return 2L + Math.floorMod(Mix64.mix(process().statics().seed()), MAX_PID);
     }
 
     /** Reports no other processes, because a machine runs only one. */

@@ -33,7 +33,7 @@ public final class NativeLibraries {
     public static boolean isOfApplication(Runtime runtime, Class<?> caller) {
         ClassLoader loader = caller.getClassLoader();
         return loader != null && loader != ClassLoader.getPlatformClassLoader() && (Descriptors.usesFiles()
-                || Instructions.isSimulated() && SpecialCase.WITHOUT_NATIVE_CODE.appliesTo(caller.getName()));
+                || (Instructions.isSimulated() && SpecialCase.WITHOUT_NATIVE_CODE.appliesTo(caller.getName())));
     }
 
     @Intercept.Body(value = "java.lang.Runtime.load0", when = "isOfApplication")

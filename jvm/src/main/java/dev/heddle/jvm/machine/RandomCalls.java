@@ -49,7 +49,7 @@ public final class RandomCalls {
 
     @Intercept.Body(value = "java.util.Random.next", when = "isUnseeded")
     public static int next(Random random, int bits) {
-        return (int) (draw() >>> Long.SIZE - bits);
+        return (int) (draw() >>> (Long.SIZE - bits));
     }
 
     /** Uses the polar method, but discards its second value, which could leak into the next execution. */

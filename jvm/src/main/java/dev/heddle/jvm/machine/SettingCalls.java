@@ -93,6 +93,7 @@ public final class SettingCalls {
     }
 
     @Intercept.Read("javax.management.MBeanServerFactory.mBeanServerList")
+    @SuppressWarnings("NonApiType") // This is the type of the JDK's field.
     public static ArrayList<MBeanServer> beanServers(ArrayList<MBeanServer> real) {
         return own("bean servers", real, ArrayList::new);
     }

@@ -177,6 +177,7 @@ final class ChannelSocket extends Socket {
     }
 
     @Override
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // It touches no state of the superclass.
     public void close() throws IOException {
         channel.close();
     }

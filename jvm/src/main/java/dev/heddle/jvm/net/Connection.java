@@ -149,7 +149,8 @@ public final class Connection implements Impairments.Flow {
                 return;
             }
             TcpNetwork.Listener listener = listeners.get();
-            peer = new Connection(port, peerNode, node, new Addresses(remote, local), path);
+            Addresses reversed = new Addresses(/* local= */ remote, /* remote= */ local);
+            peer = new Connection(port, peerNode, node, reversed, path);
             peer.peer = this;
             if (listener == null) {
                 notes.refused = true;

@@ -101,8 +101,8 @@ final class DatagramState extends SocketState {
 
     /** Returns true if an address matches the connected peer. For loopback addresses, only the port is compared. */
     private boolean isPeer(InetSocketAddress source) {
-        return source.equals(remote) || remote.getPort() == source.getPort()
-                && (UdpNetwork.isLocal(remote) || UdpNetwork.isLocal(source));
+        return source.equals(remote) || (remote.getPort() == source.getPort()
+                && (UdpNetwork.isLocal(remote) || UdpNetwork.isLocal(source)));
     }
 
     boolean isReadable() {

@@ -47,7 +47,7 @@ final class ReceiveBuffer {
         while (into.hasRemaining() && !received.isEmpty()) {
             ByteBuffer next = received.element();
             int count = Math.min(into.remaining(), next.remaining());
-            into.put(next.array(), next.position(), count);
+            into.put(next.slice(next.position(), count));
             next.position(next.position() + count);
             if (!next.hasRemaining()) {
                 received.remove();

@@ -88,6 +88,7 @@ public final class ShutdownHooks {
         return hooks.stream().anyMatch(known -> known == hook);
     }
 
+    @SuppressWarnings("ThreadJoinLoop") // It is a loop, which asks the simulation if the thread is alive.
     private void joinAll() {
         for (Thread hook : hooks) {
             while (ThreadView.isAlive(hook)) {

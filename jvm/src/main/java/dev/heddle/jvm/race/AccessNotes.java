@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,7 +65,7 @@ public final class AccessNotes {
     private final Map<String, List<Numbered>> objects = new HashMap<>();
     private final Set<String> noted = new HashSet<>();
     /** The source locations of the branches reached so far in each class. */
-    private final Map<boolean[], String[]> branches = new HashMap<>();
+    private final IdentityHashMap<boolean[], String[]> branches = new IdentityHashMap<>();
     private final Map<String, Write> lastWrites = new HashMap<>();
     /** The lines and keys of the step's calls to each collection. */
     private final Map<String, Set<String>> distinctCalls = new HashMap<>();
@@ -209,7 +210,7 @@ public final class AccessNotes {
                 return Clause.of("reads %s from %s", shown, name);
             }
             // A compare-and-set may have failed.
-            boolean same = value == before || old.isPresent() && old.equals(text(value));
+            boolean same = value == before || (old.isPresent() && old.equals(text(value)));
             return Clause.of(same ? "tries to update %s, which stays %s" : "sets %s to %s", name, shown);
         });
     }

@@ -108,9 +108,8 @@ public enum CallEffect {
         if (receiver instanceof Map<?, ?> map) {
             return map.containsKey(argument);
         } else if (receiver instanceof Collection<?> elements) {
-            return elements instanceof Set || method.equals("remove") && argument != null
-                    ? elements.contains(argument)
-                    : null;
+            boolean canAsk = elements instanceof Set || (method.equals("remove") && argument != null);
+            return canAsk ? elements.contains(argument) : null;
         } else if (!type.matches("scala\\..*(Map|Set)")) {
             return null;
         }

@@ -43,7 +43,7 @@ final class CollectionStates {
         Object key = call.key();
         if (key != null && KEYS.contains(key.getClass()) && canLookUp(receiver, key)
                 && (BY_KEY.contains(call.method())
-                        || call.receiver() instanceof Set && call.method().equals("contains"))) {
+                        || (call.receiver() instanceof Set && call.method().equals("contains")))) {
             boolean present = receiver instanceof Map<?, ?> map ? map.containsKey(key)
                     : ((Set<?>) receiver).contains(key);
             return present ? "%s, which contains the key" : "%s, which lacks the key";

@@ -26,9 +26,9 @@ public final class ConcurrentObjects {
     /** Returns true for a thread-safe JDK object. Lambdas are excluded, because their class names vary. */
     public static boolean contains(Object object) {
         String name = object == null ? "" : object.getClass().getName();
-        return name.startsWith("java.util.concurrent.") && !object.getClass().isHidden()
-                || (object instanceof Vector || object instanceof Hashtable || object instanceof StringBuffer)
-                        && name.startsWith("java.");
+        return (name.startsWith("java.util.concurrent.") && !object.getClass().isHidden())
+                || ((object instanceof Vector || object instanceof Hashtable || object instanceof StringBuffer)
+                        && name.startsWith("java."));
     }
 
     /** Returns the object that holds the state of a thread-safe JDK object. */

@@ -39,7 +39,7 @@ public final class RaceReports {
         }
         FailingRaces failing =
                 settings.acceptedRaces().contains(race.id()) ? FailingRaces.NONE : settings.failOnRaces();
-        if (failing == FailingRaces.ALL || failing == FailingRaces.HARMFUL && race.harmful()) {
+        if (failing == FailingRaces.ALL || (failing == FailingRaces.HARMFUL && race.harmful())) {
             onFailure.accept(race);
         } else {
             port.remark(race.remark());

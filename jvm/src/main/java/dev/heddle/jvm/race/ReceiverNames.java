@@ -107,7 +107,7 @@ final class ReceiverNames {
             if (opcode >= Opcodes.IADD && opcode <= Opcodes.DREM) {
                 stack.poll();
             } else if (opcode < Opcodes.I2L || opcode > Opcodes.I2S) {
-                pushOrForget(opcode >= Opcodes.ACONST_NULL && opcode <= Opcodes.DCONST_1 || opcode == Opcodes.DUP);
+                pushOrForget((opcode >= Opcodes.ACONST_NULL && opcode <= Opcodes.DCONST_1) || opcode == Opcodes.DUP);
             }
         }
 

@@ -119,7 +119,7 @@ public final class ClassRewriter implements Opcodes {
         Scope scope = classes.scope(type.name);
         // Deserialization finds a lambda by the name of its method, so that name must not change.
         MethodReferences.expand(type, (target, serializable) -> callSites.intercepts(target)
-                || scope == Scope.APPLICATION && !serializable && PreemptionPoints.isAccess(target));
+                || (scope == Scope.APPLICATION && !serializable && PreemptionPoints.isAccess(target)));
         boolean perProcess = statics.arePerProcess(type);
         if (perProcess) {
             StaticFields.allowAccessors(type);

@@ -100,7 +100,7 @@ public final class EnumConstants implements Opcodes {
      */
     private boolean isPlain(ClassNode member, ClassNode type) {
         return member.fields.stream().allMatch(field -> (field.access & ACC_SYNTHETIC) != 0
-                || (field.access & ACC_FINAL) != 0 && !field.desc.startsWith("["))
+                || ((field.access & ACC_FINAL) != 0 && !field.desc.startsWith("[")))
                 && member.methods.stream().filter(method -> method.name.startsWith("<"))
                         .flatMap(method -> Stream.of(method.instructions.toArray()))
                         .allMatch(code -> isPlain(code, type.name));

@@ -84,7 +84,7 @@ record Interception(
         for (int i = 0; fits && i < parameters.length; i++) {
             fits = parameters[i] == Object.class
                     ? values.get(i).getSort() >= Type.ARRAY
-                    : Type.getType(parameters[i]).equals(values.get(i)) || i == 0 && isReceiver(parameters[0]);
+                    : Type.getType(parameters[i]).equals(values.get(i)) || (i == 0 && isReceiver(parameters[0]));
         }
         return fits;
     }

@@ -65,7 +65,7 @@ final class LibraryPoints implements Opcodes {
                 return SyncOperation.onReceiver(call);
             }
             // Serializers use handles for plain accesses, and old libraries build their strings in a StringBuffer.
-            boolean computes = SyncOperation.accessesMemory(call.owner) && !SyncOperation.isOrderedAccess(call)
+            boolean computes = (SyncOperation.accessesMemory(call.owner) && !SyncOperation.isOrderedAccess(call))
                     || call.owner.equals("java/lang/StringBuffer");
             return computes ? null : SyncOperation.of(call, classes.provider(call));
         }

@@ -76,8 +76,8 @@ final class PartialClass implements Opcodes {
         int end = start + reader.readInt(attribute + 4);
         for (int offset = start; offset < end; offset++) {
             int opcode = bytes[offset] & 0xFF;
-            if (opcode == MONITORENTER || opcode >= GETSTATIC && opcode <= INVOKEINTERFACE
-                    && refersToIntercepted(reader.readUnsignedShort(offset + 1))) {
+            if (opcode == MONITORENTER || (opcode >= GETSTATIC && opcode <= INVOKEINTERFACE
+                    && refersToIntercepted(reader.readUnsignedShort(offset + 1)))) {
                 return true;
             }
         }

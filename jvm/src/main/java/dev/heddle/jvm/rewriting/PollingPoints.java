@@ -1,7 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
 import java.util.BitSet;
-import java.util.Deque;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -72,8 +71,8 @@ final class PollingPoints implements Opcodes {
             return classes.isVolatile((FieldInsnNode) instruction);
         }
         return instruction.getOpcode() == MONITORENTER
-                || instruction instanceof MethodInsnNode call && Code.isVirtual(call)
+                || (instruction instanceof MethodInsnNode call && Code.isVirtual(call)
                         && (PreemptionPoints.isConcurrent(classes.provider(call)) || POLLED.contains(call.owner)
-                                || SyncOperation.isOrderedAccess(call));
+                                || SyncOperation.isOrderedAccess(call)));
     }
 }

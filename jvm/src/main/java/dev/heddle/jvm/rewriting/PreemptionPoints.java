@@ -216,7 +216,7 @@ final class PreemptionPoints implements Opcodes {
         if (USES_FILE.matcher(call.owner + "." + call.name).matches()) {
             return call(Handlers.Fixed.OPERATION, flag(true));
         } else if (call.owner.startsWith("[") || call.name.equals("<init>")
-                || call.owner.equals(BUILDER) && concatenations > 0) {
+                || (call.owner.equals(BUILDER) && concatenations > 0)) {
             return Code.of();
         }
         SyncOperation operation = SyncOperation.of(call, classes.provider(call));
@@ -245,7 +245,7 @@ final class PreemptionPoints implements Opcodes {
         List<Type> arguments = List.of(Type.getArgumentTypes(descriptor));
         for (int i = 0; i < arguments.size(); i++) {
             Type type = arguments.get(i);
-            if (COLLECTION.matcher(type.getDescriptor()).matches() || name.equals("valueOf") && type.equals(OBJECT)) {
+            if (COLLECTION.matcher(type.getDescriptor()).matches() || (name.equals("valueOf") && type.equals(OBJECT))) {
                 return use(type.getInternalName(), name.matches("sort|shuffle") ? name : Handlers.READS_ALL,
                         arguments.subList(i, arguments.size()));
             }

@@ -138,7 +138,7 @@ final class StatelessLoops implements Opcodes {
         String path = "";
         AbstractInsnNode source = store.getPrevious();
         while (source.getOpcode() == GETFIELD || source.getOpcode() == CHECKCAST || source.getOpcode() == DUP
-                || source.getOpcode() == DUP2 || source instanceof MethodInsnNode call && readsAtomic(call)) {
+                || source.getOpcode() == DUP2 || (source instanceof MethodInsnNode call && readsAtomic(call))) {
             if (source instanceof FieldInsnNode field) {
                 path = "." + field.name + path;
             }

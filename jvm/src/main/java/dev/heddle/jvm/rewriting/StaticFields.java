@@ -63,9 +63,9 @@ public final class StaticFields implements Opcodes {
 
     /** Returns true if each process has its own copy of a class's static fields. */
     boolean arePerProcess(ClassNode type) {
-        if (classes.scope(type.name).compareTo(Scope.LIBRARY) < 0
-                && !SpecialCase.STATICS_OF_EACH_PROCESS.appliesTo(type.name)
-                || initializer(type) == null && type.fields.stream().noneMatch(field -> isVariable(type, field))) {
+        if ((classes.scope(type.name).compareTo(Scope.LIBRARY) < 0
+                && !SpecialCase.STATICS_OF_EACH_PROCESS.appliesTo(type.name))
+                || (initializer(type) == null && type.fields.stream().noneMatch(field -> isVariable(type, field)))) {
             return false;
         } else if ((type.access & ACC_ENUM) != 0) {
             return enums.belongsToProcess(type.name);
@@ -234,7 +234,7 @@ public final class StaticFields implements Opcodes {
                 new LdcInsnNode(index),
                 Code.call(handlers.get(isStatic ? Handlers.Fixed.STATIC_CELL : Handlers.Fixed.CONSTANT_CELL)));
         Type value = Type.getType(field.desc);
-        int access = field.access & VISIBILITY | ACC_STATIC | ACC_SYNTHETIC;
+        int access = (field.access & VISIBILITY) | ACC_STATIC | ACC_SYNTHETIC;
 
         InsnList getter = cell.get();
         getter.add(read(value));

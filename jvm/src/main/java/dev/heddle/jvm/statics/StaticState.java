@@ -35,8 +35,8 @@ public final class StaticState {
     private final LongSupplier seed;
     private final Map<String, Integer> counters = new HashMap<>();
     private final Map<String, Object> values = new HashMap<>();
-    private final Map<Object, Long> threadIds = new IdentityHashMap<>();
-    private final Map<Object, Object> locks = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Long> threadIds = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Object> locks = new IdentityHashMap<>();
     private Properties properties;
     private long observedDraws;
 

@@ -136,7 +136,7 @@ public final class DeadlockDetector {
         SimulatedThread next = thread;
         for (int i = 0; i < runtime.suspended.size(); i++) {
             boolean waitsForLock = next.state == SimulatedThread.State.BLOCKED
-                    || !onlyMonitors && next.state == SimulatedThread.State.PARKED;
+                    || (!onlyMonitors && next.state == SimulatedThread.State.PARKED);
             next = waitsForLock ? awaitedBy(next) : null;
             if (next == null || next == thread) {
                 return next == thread;

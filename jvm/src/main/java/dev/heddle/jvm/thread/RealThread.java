@@ -166,6 +166,7 @@ final class RealThread implements ExecutionThreads.Waiter {
      * {@link Object#wait} can do.
      */
     @Override
+    @SuppressWarnings("WaitNotInLoop") // The caller has the loop.
     public void block() throws InterruptedException {
         if (simulated.inWait) {
             simulated.lock.wait();

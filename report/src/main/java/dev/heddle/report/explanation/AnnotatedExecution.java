@@ -534,7 +534,7 @@ final class AnnotatedExecution implements StepListener {
      */
     boolean callsService(int step) {
         Traits waking = cause(step) < 0 ? Traits.NONE : traits(event(cause(step)));
-        return toServices.get(step) || waking.internal && waking.service;
+        return toServices.get(step) || (waking.internal && waking.service);
     }
 
     /** Returns the node of a step or, for a service step, the node whose request caused it. */
@@ -587,7 +587,7 @@ final class AnnotatedExecution implements StepListener {
     boolean beginsFault(int step) {
         Event event = event(step);
         boolean isRepair = event instanceof Recover || event instanceof BeginRecovery
-                || event instanceof ExternalAction action && action.isRepair();
+                || (event instanceof ExternalAction action && action.isRepair());
         return isIntervention(step) && !event.faultFree() && !isRepair;
     }
 

@@ -51,7 +51,7 @@ final class BacklogNarrator {
             return false;
         }
         // A list or a map that has grown from the start, or that refills after a restart, holds ordinary data.
-        return !backlog.holdsData() || followsFault(backlog) && !backlog.isAfterRestart();
+        return !backlog.holdsData() || (followsFault(backlog) && !backlog.isAfterRestart());
     }
 
     private boolean followsFault(WatchedQueue backlog) {
@@ -174,7 +174,8 @@ final class BacklogNarrator {
     }
 
     private static double seconds(long nanos) {
-        return (nanos - World.EPOCH_NANOS) / 1_000_000 / 1000.0;
+        long millis = (nanos - World.EPOCH_NANOS) / 1_000_000;
+        return millis / 1000.0;
     }
 
     LoadPlot plot(Optional<Long> deadlineNanos, String location) {

@@ -104,7 +104,7 @@ final class ChangeWords {
     }
 
     private static boolean isCollection(String text) {
-        return text.startsWith("[") && text.endsWith("]") || text.startsWith("{") && text.endsWith("}");
+        return (text.startsWith("[") && text.endsWith("]")) || (text.startsWith("{") && text.endsWith("}"));
     }
 
     private static List<String> elements(String text) {

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** The explanation of a violation under load. No single step is to blame, so it is about rates and queues instead. */
 final class LoadNarrator {

@@ -33,11 +33,14 @@ final class MessageFields {
 
     /** Returns a message with an ellipsis in place of the fields that do not matter. */
     String shorten(String message) {
-        return message.length() <= LONG ? message : FIELD.matcher(message).replaceAll(field -> {
+        if (message.length() <= LONG) {
+            return message;
+        }
+        return FIELD.matcher(message).replaceAll(field -> {
             List<String> seen = values.getOrDefault(EventShape.kind(message) + field.group(1), List.of());
             boolean constant = seen.size() > 1 && seen.stream().allMatch(field.group(2)::equals);
             boolean dull = EMPTY.contains(field.group(2))
-                    || message.length() > VERY_LONG && !evidence.mentions(field.group(2));
+                    || (message.length() > VERY_LONG && !evidence.mentions(field.group(2)));
             return constant && dull ? " …" : "$0";
         }).replaceAll("( …)+", " …");
     }

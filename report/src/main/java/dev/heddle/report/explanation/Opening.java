@@ -79,7 +79,7 @@ final class Opening {
 
     /** Returns true for the faults that excuse nothing by themselves, such as a split write. */
     private static boolean isSubtleFault(Event event) {
-        return event instanceof HandoverFault || event instanceof NetworkFault && event.faultFree();
+        return event instanceof HandoverFault || (event instanceof NetworkFault && event.faultFree());
     }
 
     /** Names the threads and actors that a test's schedule holds back, if there are any. */

@@ -318,7 +318,7 @@ final class Relevance {
         boolean handlesMessage = execution.event(next) instanceof Deliver deliver
                 && !deliver.message().text().matches("(?s)[A-Z]+ /.*");
         boolean isActor =
-                handlesMessage || execution.event(next) instanceof Fire fire && fire.kind() != TimerKind.WAKE_UP;
+                handlesMessage || (execution.event(next) instanceof Fire fire && fire.kind() != TimerKind.WAKE_UP);
         boolean isBackground = request == ClientRequest.NONE && execution.request(step) == ClientRequest.NONE;
         boolean isOfApplication = !execution.isOfService(next) && !execution.isOfClient(next);
         return isBackground || (isActor && isOfApplication);

@@ -133,7 +133,7 @@ final class RequiredSteps {
         described().forEach(step -> effects(step).forEach(effect -> {
             String node = execution.step(step).nodeName();
             boolean isOnViolatingNode =
-                    violation.nodes().isEmpty() || node != null && violation.nodes().contains(node);
+                    violation.nodes().isEmpty() || (node != null && violation.nodes().contains(node));
             if (isOnViolatingNode && execution.isShownBy(violation, effect) && sentences.mayConcernViolation(effect)) {
                 last.put(Arrays.asList(node, effect.about()), step);
             } else if (effect.kind() == Kind.ACTION && effect.about().startsWith(Note.TABLE)) {
@@ -233,7 +233,7 @@ final class RequiredSteps {
         Set<String> names = actors.stream().map(execution::name).collect(Collectors.toSet());
         addLatest(described().filter(step -> values(step, Type.LIFECYCLE).stream().anyMatch(takesPart)));
         addLatest(described().filter(step -> values(step, Type.STREAM_START).stream().anyMatch(names::contains)
-                || actors.contains(execution.owner(step)) && (has(step, Type.STOP) || has(step, Type.RESTART))));
+                || (actors.contains(execution.owner(step)) && (has(step, Type.STOP) || has(step, Type.RESTART)))));
     }
 
     /** Adds the first sign that a cluster has noticed a fault, its decisions, and the first removal of each node. */

@@ -38,7 +38,7 @@ public final class ShortForms {
 
     static boolean isMachinery(Handover handover) {
         return MACHINERY.matcher(handover.owner()).find()
-                || handover instanceof Deliver deliver && deliver.message().from().contains("/tcp-");
+                || (handover instanceof Deliver deliver && deliver.message().from().contains("/tcp-"));
     }
 
     /** Returns the name that explanations use for an actor or thread in a schedule. */

@@ -76,7 +76,7 @@ final class StepEffects {
                 IntStream.range(0, execution.size()).filter(execution::isIntervention).findFirst().orElse(0);
         statementLines = new StatementLines(execution);
         libraryActors = execution.record().messages().stream().filter(Message::internal).map(Message::delivery)
-                .filter(sent -> sent instanceof Deliver || sent instanceof Run run && run.kind() == TaskKind.START)
+                .filter(sent -> sent instanceof Deliver || (sent instanceof Run run && run.kind() == TaskKind.START))
                 .map(Handover::owner).filter(owner -> !execution.record().nodes().contains(owner))
                 .collect(Collectors.toSet());
         ended = execution.record().messages().stream().collect(Collectors.groupingBy(message -> message.ended() - 1));
@@ -450,8 +450,8 @@ final class StepEffects {
 
     private static boolean endsWait(Event event) {
         Event handled = event instanceof Arrive arrive ? arrive.handover() : event;
-        return handled instanceof Run run && run.kind() == TaskKind.RESUME
-                || handled instanceof Fire fire && fire.kind() == TimerKind.WAKE_UP;
+        return (handled instanceof Run run && run.kind() == TaskKind.RESUME)
+                || (handled instanceof Fire fire && fire.kind() == TimerKind.WAKE_UP);
     }
 
     /** Returns false for a write that no other step sees, or that its actor's visible state already reflects. */

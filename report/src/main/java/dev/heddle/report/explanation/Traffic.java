@@ -131,7 +131,7 @@ final class Traffic implements StepListener {
             boolean ends = event instanceof BeginRecovery || event.ends(fault.event);
             return ends ? new Fault(fault.event, fault.fromNanos, Math.min(fault.toNanos, endNanos)) : fault;
         });
-        boolean isRepair = event instanceof Recover || event instanceof ExternalAction repair && repair.isRepair();
+        boolean isRepair = event instanceof Recover || (event instanceof ExternalAction repair && repair.isRepair());
         if (event.faultFree() || event.last() || isRepair) {
             return;
         }

@@ -16,7 +16,7 @@ public final class Json {
 
     /** Sets a member unless it is null or an empty list. */
     public Json putIfPresent(String key, Object value) {
-        return value == null || value instanceof List<?> list && list.isEmpty() ? this : put(key, value);
+        return value == null || (value instanceof List<?> list && list.isEmpty()) ? this : put(key, value);
     }
 
     /** Rounds a number to six decimal places. */

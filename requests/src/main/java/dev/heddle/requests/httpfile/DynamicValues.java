@@ -66,7 +66,7 @@ final class DynamicValues {
     }
 
     private static String uuid(Rng random) {
-        long withVersion = random.nextLong() & ~0xF000L | 0x4000L;
+        long withVersion = (random.nextLong() & ~0xF000L) | 0x4000L;
         long withVariant = random.nextLong() >>> 2 | Long.MIN_VALUE;
         return new UUID(withVersion, withVariant).toString();
     }

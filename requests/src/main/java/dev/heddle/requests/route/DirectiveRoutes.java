@@ -34,8 +34,8 @@ final class DirectiveRoutes {
     private final List<RouteFile> files = new ArrayList<>();
     /** The definitions that contain directives, or name other such definitions. */
     private final List<Definition> withRoutes = new ArrayList<>();
-    private final Map<Definition, List<Use>> uses = new IdentityHashMap<>();
-    private final Map<Definition, Optional<String>> prefixes = new IdentityHashMap<>();
+    private final IdentityHashMap<Definition, List<Use>> uses = new IdentityHashMap<>();
+    private final IdentityHashMap<Definition, Optional<String>> prefixes = new IdentityHashMap<>();
 
     private record RouteFile(SourceCode source, List<RouteDirective> directives) {
         List<RouteDirective> around(Span span) {

@@ -79,7 +79,7 @@ final class Conversation implements Wiretap {
         short key = frame.getShort(0);
         // ApiVersions is not parsed, because a client may send it in a newer format than the broker supports.
         if (key == ApiKeys.PRODUCE.id || key == ApiKeys.END_TXN.id
-                || notes.areWanted() && key != ApiKeys.API_VERSIONS.id) {
+                || (notes.areWanted() && key != ApiKeys.API_VERSIONS.id)) {
             RequestHeader header = RequestHeader.parse(frame);
             ApiMessage request = AbstractRequest
                     .parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(frame)).request.data();
@@ -89,7 +89,7 @@ final class Conversation implements Wiretap {
                 note(Note.Kind.LOSS, "", () -> words.reset(header.clientId(), fetch));
             }
             if (notes.areWanted() && (key == ApiKeys.OFFSET_COMMIT.id || key == ApiKeys.END_TXN.id
-                    || request instanceof ProduceRequestData produce && produce.acks() != 0)) {
+                    || (request instanceof ProduceRequestData produce && produce.acks() != 0))) {
                 notes.expect(this, request, Clause.of("never gets a response to its %s request", header.apiKey().name),
                         Note.Site.NONE);
             }

@@ -23,6 +23,7 @@ import java.util.TreeMap;
 record DirectoryHandle(Path path, SecureDirectoryStream<Path> stream) implements AutoCloseable {
 
     /** Opens a directory whose path only Heddle's user can change. */
+    @SuppressWarnings("StreamResourceLeak") // The handle closes the stream.
     static DirectoryHandle open(Path trusted) throws IOException {
         return new DirectoryHandle(trusted, (SecureDirectoryStream<Path>) Files.newDirectoryStream(trusted));
     }

@@ -117,7 +117,7 @@ public final class LockstepService {
                 calls.workFor(waker);
             }
             long next = process.hasEnded() || submitted ? LockstepProcess.NEVER : process.deadlineMicros();
-            if (next != deadlineMicros || timer != null && !timer.armed()) {
+            if (next != deadlineMicros || (timer != null && !timer.armed())) {
                 Optional.ofNullable(timer).ifPresent(host.port()::cancel);
                 deadlineMicros = next;
                 timer = next == LockstepProcess.NEVER ? null
@@ -188,7 +188,7 @@ public final class LockstepService {
 
         void forwardRequest() {
             byte[] request = connection.takeBytes();
-            if (!connection.isOver() && (tree.hasEnded() || !protocol.tryAdmit() || steps == null && !connect())) {
+            if (!connection.isOver() && (tree.hasEnded() || !protocol.tryAdmit() || (steps == null && !connect()))) {
                 connection.close();
             }
             if (steps == null) {

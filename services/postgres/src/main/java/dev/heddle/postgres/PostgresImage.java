@@ -35,7 +35,7 @@ final class PostgresImage implements ContainerImage, LocalServer {
         environment.values().removeIf(String::isEmpty);
         environment.forEach((name, value) -> {
             if (name.matches("POSTGRES_.*_FILE")
-                    || name.equals("POSTGRES_INITDB_ARGS") && !value.matches(HARMLESS_ARGUMENTS)) {
+                    || (name.equals("POSTGRES_INITDB_ARGS") && !value.matches(HARMLESS_ARGUMENTS))) {
                 throw container.unsupported(name + "=" + value, "remove that setting");
             }
         });

@@ -119,9 +119,10 @@ enum SqlType {
         return List.of(INT2, INT4, INT8, FLOAT4, FLOAT8, NUMERIC).contains(this);
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // The buffer wraps a whole array.
     private static String opaque(ByteBuffer bytes) {
         String text = new String(bytes.array(), StandardCharsets.UTF_8);
-        boolean readable = text.chars().noneMatch(c -> c == '\uFFFD' || c < ' ' && !Character.isWhitespace(c));
+        boolean readable = text.chars().noneMatch(c -> c == '\uFFFD' || (c < ' ' && !Character.isWhitespace(c)));
         return readable ? text : "<" + Quantity.of(bytes.capacity(), "byte") + ">";
     }
 

@@ -29,7 +29,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
@@ -51,7 +50,7 @@ final class RunningSession implements Session {
     private final int exchangesBefore;
     private Reply last;
     /** The operation that each reply belongs to. */
-    private final Map<HttpReply, Integer> operations = new IdentityHashMap<>();
+    private final IdentityHashMap<HttpReply, Integer> operations = new IdentityHashMap<>();
     /** The requests whose latest response has an HTTP status of 500 or above, with that response. */
     private final Map<String, Reply> serverErrors = new LinkedHashMap<>();
 

@@ -129,7 +129,7 @@ public record MajoritySurvives(String id, Definition scenario) implements Invari
             IntPredicate wasCutOff = node -> nodes[node].started && apart[by][node];
             long clusterSize = IntStream.range(0, nodes.length)
                     .filter(node -> wasCutOff.test(node) || downing.members().contains(cluster.name(node))).count();
-            boolean isMajority = group.size() * 2 > clusterSize;
+            boolean isMajority = group.size() * 2L > clusterSize;
             if (removed.isEmpty() || !healthy || !isMajority) {
                 return null;
             }

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.stream.Stream;
 
 /** A writer for a single command. Omits class names that follow from the declared type. */
 final class CommandWriter {

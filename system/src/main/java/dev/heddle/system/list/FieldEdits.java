@@ -3,7 +3,6 @@ package dev.heddle.system.list;
 import dev.heddle.system.outcome.JsonDocuments;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

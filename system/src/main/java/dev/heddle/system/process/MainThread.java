@@ -101,7 +101,7 @@ final class MainThread {
         return scenario.process(node.index()).program == null && node.version() != AppVersion.OLD;
     }
 
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <E extends Throwable> E unchecked(Throwable thrown) throws E {
         throw (E) thrown;
     }

@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +47,7 @@ public final class ProcessSystem extends ScenarioSystem {
     private final ProcessHost[] hosts;
     private final CommandRouter[] routers;
     private final List<NodeVersions> installations;
-    private final Map<Installation, Deployment> deployments = new IdentityHashMap<>();
+    private final IdentityHashMap<Installation, Deployment> deployments = new IdentityHashMap<>();
     private final Servers servers;
     private final UpgradeRemarks upgrades;
     private final StartRemarks starts = new StartRemarks();

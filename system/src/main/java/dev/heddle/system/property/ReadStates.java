@@ -32,7 +32,6 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The states of all nodes after a step, as a property reads them. */
 public final class ReadStates implements States {
@@ -100,7 +99,7 @@ public final class ReadStates implements States {
     }
 
     @Override
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     public <T> T field(NodeSpec.Actor<?> node, String name) {
         Object value = actorView(node).field(name);
         readNamed(fieldOf(node, name), value);

@@ -4,10 +4,8 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Remark;
 import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**

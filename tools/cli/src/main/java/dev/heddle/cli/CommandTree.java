@@ -54,6 +54,7 @@ final class CommandTree implements Runnable {
     }
 
     /** Runs a command line, and returns its exit code. */
+    @SuppressWarnings("DefaultCharset") // It is the terminal's; newer JDKs take it from the stream.
     static int execute(Environment environment, Output output, String... arguments) {
         CommandLine root = new CommandLine(new CommandTree(environment, output));
         String name = arguments.length > 0 ? arguments[0] : "";

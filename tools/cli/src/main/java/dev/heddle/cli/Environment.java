@@ -124,6 +124,7 @@ record Environment(
     }
 
     /** Returns true if the output of this process goes to a terminal. */
+    @SuppressWarnings("SystemConsoleNull") // Before JDK 22, null means that there is no terminal.
     static boolean hasTerminal() {
         Console console = System.console();
         if (console == null) {

@@ -45,6 +45,7 @@ final class SharedQueue implements ExecutionQueue {
     }
 
     @Override
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only its own thread changes a worker.
     public long next() {
         Worker worker = workers.computeIfAbsent(
                 Thread.currentThread(), thread -> new Worker(members.id() + "/" + thread.getName()));

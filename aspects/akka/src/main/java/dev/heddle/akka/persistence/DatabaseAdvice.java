@@ -142,7 +142,7 @@ public final class DatabaseAdvice {
     /** Returns true for the scenario's H2 URL, and for a PostgreSQL URL or driver if a PostgreSQL server is running. */
     private static boolean namesDatabase(String value) {
         return H2Server.hasDatabase(value)
-                || value.contains("postgres") && ActorHost.current().jvm().port().servers().containsKey("postgresql");
+                || (value.contains("postgres") && ActorHost.current().jvm().port().servers().containsKey("postgresql"));
     }
 
     /** Returns true if the calling code has a simulated database, and the replacement is not turned off. */

@@ -36,7 +36,7 @@ public final class DatabaseCalls {
     private final ActorHost host;
     private final Port port;
     private final Database database;
-    private final Map<Object, Queries> readJournals = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Queries> readJournals = new IdentityHashMap<>();
     /** The changes that are in flight to the database. */
     private final List<Exchange> writes = new ArrayList<>();
     /** The circuit breakers, by node and then by plugin. */

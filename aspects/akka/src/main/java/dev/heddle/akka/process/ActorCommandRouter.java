@@ -20,14 +20,13 @@ import dev.heddle.system.process.ClientMessages;
 import dev.heddle.system.process.ProcessPlugin;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import scala.collection.immutable.Map.Map1;
 
 /** A router that delivers client commands to the actors of one process. */
 final class ActorCommandRouter {
     private final ActorSystems systems;
     private final ClientMessages messages;
-    private final Map<ActorRefProvider, ClientRefs> clients = new IdentityHashMap<>();
+    private final IdentityHashMap<ActorRefProvider, ClientRefs> clients = new IdentityHashMap<>();
     /** The actor that the scenario has chosen for commands, or null. */
     private ActorRef entry;
 

@@ -83,7 +83,7 @@ final class NodeHost extends RemotingHost
     private final List<Running> actors = new ArrayList<>();
     /** The last decision of the split-brain resolver, or null. */
     private DowningDecision downing;
-    private final Map<ActorSystem, MemberRecorder> recorders = new IdentityHashMap<>();
+    private final IdentityHashMap<ActorSystem, MemberRecorder> recorders = new IdentityHashMap<>();
 
     /**
      * A running actor.

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import scala.Function0;
 import scala.concurrent.ExecutionContext;
@@ -45,7 +44,6 @@ public final class VirtualScheduler implements Scheduler, Closeable {
     private final boolean decidesExit;
     private final List<Runnable> onClose = new ArrayList<>();
     private boolean closed;
-    private final BooleanSupplier isOpen = () -> !closed;
 
     /** The times from which a periodic timer may count its periods. */
     private enum Pacing {
@@ -134,7 +132,7 @@ public final class VirtualScheduler implements Scheduler, Closeable {
             return null;
         }
         port.remark(USED);
-        return new AkkaTimer.Plan(host.process(owner.node()), job, executor, isOpen);
+        return new AkkaTimer.Plan(host.process(owner.node()), job, executor, () -> !closed);
     }
 
     /** Rounds a delay up to whole ticks, as Akka does. */

@@ -71,7 +71,7 @@ record Convergence(Duration stays) implements Invariant {
 
         @Override
         public boolean isOwedBy(Cluster cluster) {
-            return super.isOwedBy(cluster) || stays != null && hasCore(cluster);
+            return super.isOwedBy(cluster) || (stays != null && hasCore(cluster));
         }
 
         @Override
@@ -121,7 +121,7 @@ record Convergence(Duration stays) implements Invariant {
         BitSet voters = new BitSet();
         for (int node = 0; node < cluster.size(); node++) {
             if (!(cluster.view(node) instanceof RaftView view) || view.inTransition()
-                    || node > 0 && !Objects.equals(members, view.members())) {
+                    || (node > 0 && !Objects.equals(members, view.members()))) {
                 return false;
             }
             members = view.members();
@@ -171,7 +171,7 @@ record Convergence(Duration stays) implements Invariant {
     private static boolean endsInTerm(RaftLog log, long term) {
         boolean compacted = log.lastIndex() < log.firstIndex();
         long last = compacted ? log.termBefore() : log.termAt(log.lastIndex());
-        return last == term || compacted && log.firstIndex() > 1 && last == RaftLog.UNKNOWN_TERM;
+        return last == term || (compacted && log.firstIndex() > 1 && last == RaftLog.UNKNOWN_TERM);
     }
 
     private static boolean lags(RaftView member, RaftView leader, Cluster cluster) {

@@ -135,7 +135,10 @@ public final class HttpService<S extends Function<ServiceRequest, HttpReply>> im
 
     @Override
     public List<ProcessSpec> servers() {
-        return handler == null ? List.of() : List.of(Service.node(url.getHost(), port(), () -> {
+        if (handler == null) {
+            return List.of();
+        }
+        return List.of(Service.node(url.getHost(), port(), () -> {
             SSLContext tls = "https".equals(url.getScheme()) ? TlsServerStream.contextOf(url.getHost()) : null;
             ServiceProcess server = ServiceProcess.current(port());
             server.port().remark(Protocol.HTTP.remark());
