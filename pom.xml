@@ -82,6 +82,9 @@
     <test.excluded/>
     <!-- The profile "coverage" sets it. -->
     <test.agent/>
+    <!-- For the profile "lint". The systems under test disable the warnings: they have bugs on purpose, and saved
+         schedules name their lines. -->
+    <errorprone.options/>
     <!-- The profile "release" sets it. -->
     <scaladoc.phase>none</scaladoc.phase>
     <!-- Most tests run many classes for a short time, so the optimizing compiler costs more than it gains. A module
@@ -552,7 +555,7 @@
       </modules>
     </profile>
 
-    <!-- Static analysis of the main code: mvn clean package -Plint -Dmaven.test.skip -->
+    <!-- Static analysis: mvn clean package -Plint -Dmaven.test.skip -->
     <profile>
       <id>lint</id>
       <properties>
@@ -570,7 +573,40 @@
                   <compilerArgs combine.children="append">
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked</arg>
+                    <arg>
+                      -Xplugin:ErrorProne ${errorprone.options}
+                      <!-- Generated code is a translation of checked code. TODO: check search, run and runner too. -->
+                      -XepExcludedPaths:.*/(target/generated-sources|dev/heddle/harness/(search|run)|runner/src/main/java)/.*
+
+                      <!-- NullAway also checks the packages of the API, which are @NullMarked. -->
+                      -Xep:NullAway:ERROR
+                      -XepOpt:NullAway:AnnotatedPackages=dev.heddle.harness,dev.heddle.minimizer
+                      -XepOpt:NullAway:UnannotatedSubPackages=dev.heddle.harness.search,dev.heddle.harness.run
+
+                      <!-- These ask for Guava or for Error Prone's annotations, and Heddle depends on neither. -->
+                      -Xep:DoNotCallSuggester:OFF
+                      -Xep:ImmutableEnumChecker:OFF
+                      -Xep:InlineMeSuggester:OFF
+                      -Xep:StringSplitter:OFF
+                      <!-- Records carry bytes and stacks as arrays, and such records are not compared. -->
+                      -Xep:ArrayRecordComponent:OFF
+                      <!-- Code about clauses names Clause.Type on most lines, where the full name adds nothing. -->
+                      -Xep:BadImport:OFF
+                      <!-- Ordinals index arrays in hot code, and rank the constants. -->
+                      -Xep:EnumOrdinal:OFF
+                      <!-- The futures are those of callbacks, which report their own results. -->
+                      -Xep:FutureReturnValueIgnored:OFF
+                      <!-- Heddle intercepts methods that take a Date. -->
+                      -Xep:JavaUtilDate:OFF
+                      <!-- It objects to each method reference to a SortedMap or a SortedSet. -->
+                      -Xep:JdkObsolete:OFF
+                      <!-- Durations become doubles to be drawn at random or estimated, which needs no precision. -->
+                      -Xep:LongDoubleConversion:OFF
+                      <!-- A comment may explain just one parameter, if a summary would only repeat the name. -->
+                      -Xep:MissingSummary:OFF
+                      <!-- Equal events, notes and failures are still different occurrences, so identity matters. -->
+                      -Xep:ReferenceEquality:OFF
+                    </arg>
                   </compilerArgs>
                   <annotationProcessorPaths>
                     <path>
@@ -585,6 +621,48 @@
                       <version>0.12.10</version>
                     </path>
                   </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Runs once for all modules, and also reads the sources that no module compiles. -->
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <version>3.6.0</version>
+            <inherited>false</inherited>
+            <dependencies>
+              <dependency>
+                <groupId>com.puppycrawl.tools</groupId>
+                <artifactId>checkstyle</artifactId>
+                <!-- Version 13 needs Java 21. -->
+                <version>12.3.1</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <sourceDirectories><directory>${project.basedir}</directory></sourceDirectories>
+              <includeResources>false</includeResources>
+              <includeTestResources>false</includeTestResources>
+            </configuration>
+            <executions>
+              <execution>
+                <id>line-length</id>
+                <phase>process-sources</phase>
+                <goals><goal>check</goal></goals>
+                <configuration>
+                  <includes>**/*.java,**/*.aj</includes>
+                  <excludes>**/target/**,**/runs/**,**/node_modules/**</excludes>
+                  <configLocation>.mvn/checkstyle-lines.xml</configLocation>
+                </configuration>
+              </execution>
+              <execution>
+                <id>plain-code</id>
+                <phase>process-sources</phase>
+                <goals><goal>check</goal></goals>
+                <configuration>
+                  <includes>**/src/main/**/*.java</includes>
+                  <!-- Saved schedules name the lines of the systems under test. TODO: check search and run too. -->
+                  <excludes>**/target/**,**/src/it/**,checks/**,docs/**,examples/**,**/harness/search/**,**/harness/run/**</excludes>
+                  <configLocation>.mvn/checkstyle-code.xml</configLocation>
                 </configuration>
               </execution>
             </executions>

@@ -15,6 +15,7 @@
   <properties>
     <!-- A release builds this module for the command line, but does not publish it. -->
     <maven.deploy.skip>true</maven.deploy.skip>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
   </properties>
 
   <dependencies>

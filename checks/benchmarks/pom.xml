@@ -13,6 +13,10 @@
   <name>Heddle: benchmarks</name>
   <description>Measures the engine. For developers; not part of the distribution.</description>
 
+  <properties>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.heddle</groupId>

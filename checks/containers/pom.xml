@@ -14,6 +14,7 @@
   <!-- The main sources are ordinary tests. The test sources run them with heddle.jar. -->
   <properties>
     <test.tier>any() | none()</test.tier>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
   </properties>
 
   <dependencies>

@@ -14,6 +14,7 @@
 
   <properties>
     <pekko.version>1.7.0</pekko.version>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
     <test.tier>any() | none()</test.tier>
     <!-- Needed by Spring 7. -->
     <junit.version>6.0.1</junit.version>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
     <test.tier>!nightly</test.tier>
     <oldest.akka.version>2.6.0</oldest.akka.version>
     <middle.akka.version>2.6.14</middle.akka.version>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
   </properties>
 
   <dependencies>

@@ -14,6 +14,7 @@
   <!-- Not bundled in heddle.jar. Tested like a user's project. -->
   <properties>
     <test.tier>any() | none()</test.tier>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
     <test.compiler>${test.compiler.optimizing}</test.compiler>
     <test.tier>any() | none()</test.tier>
     <opendaylight.version>9.0.4</opendaylight.version>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
   </properties>
 
   <dependencies>

@@ -16,6 +16,7 @@
   <properties>
     <test.tier>any() | none()</test.tier>
     <opendaylight.version>9.0.4</opendaylight.version>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
     <test.tier>any() | none()</test.tier>
     <!-- The counts depend on the versions of the libraries. -->
     <pekko.version>1.1.5</pekko.version>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
   </properties>
 
   <dependencies>

@@ -11,6 +11,11 @@
   </parent>
   <artifactId>heddle-example-orders</artifactId>
   <name>Heddle: example orders</name>
+
+  <properties>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
+  </properties>
+
   <!-- Not bundled in heddle.jar; tested the same way as a user's project. -->
   <dependencies>
     <dependency>

@@ -15,6 +15,7 @@
 
   <properties>
     <pekko.version>1.1.5</pekko.version>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
   </properties>
 
   <dependencies>

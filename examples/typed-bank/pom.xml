@@ -11,6 +11,11 @@
   </parent>
   <artifactId>heddle-example-typed-bank</artifactId>
   <name>Heddle: example typed bank</name>
+
+  <properties>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
+  </properties>
+
   <!-- Not bundled, because heddle.jar does not include Akka Typed. Tested like a user's project. -->
   <dependencies>
     <dependency>

@@ -16,6 +16,7 @@
   <properties>
     <test.compiler>${test.compiler.optimizing}</test.compiler>
     <pekko.version>1.1.5</pekko.version>
+    <errorprone.options>-XepDisableAllWarnings</errorprone.options>
   </properties>
 
   <dependencies>
