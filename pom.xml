@@ -538,6 +538,36 @@
         <test.excluded>linux</test.excluded>
       </properties>
     </profile>
+    <!-- Ends "mvn verify" with the number of tests that ran. The script that counts them needs bash. -->
+    <profile>
+      <id>test-count</id>
+      <activation>
+        <os><family>unix</family></os>
+        <property><name>!skipTests</name></property>
+      </activation>
+      <modules>
+        <module>checks/test-count</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- All modules wait for their parent, so the reports of this build are newer than this file. -->
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>tests-started</id>
+                <inherited>false</inherited>
+                <phase>verify</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target><touch file="${project.build.directory}/tests-started" mkdirs="true"/></target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The Gradle plugin, which needs a large download. -->
     <profile>
       <id>gradle</id>
