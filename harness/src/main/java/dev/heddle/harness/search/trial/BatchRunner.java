@@ -41,16 +41,16 @@ public final class BatchRunner<T> {
     private void run(List<T> trials) {
         waiting.addFirst(trials);
         while (!waiting.isEmpty() && reporter.wantsMore()) {
-            playNext(waiting);
+            play(waiting.takeFirst(), waiting);
         }
         if (waiting.isEmpty()) {
             player.batchEnded(discoveries);
         }
     }
 
-    /** Plays one execution with some of the given trials. */
-    private void playNext(WaitingTrials<T> candidates) {
-        Suspects<T> suspects = player.play(candidates.takeFirst(), new Followers(candidates));
+    /** Plays one execution with a trial, and with some candidates after it. */
+    private void play(T first, WaitingTrials<T> candidates) {
+        Suspects<T> suspects = player.play(first, new Followers(candidates));
         if (suspects.failure().isPresent()) {
             trace(suspects.failure().get(), suspects.attempts());
         } else if (!suspects.attempts().isEmpty()) {
@@ -94,7 +94,8 @@ public final class BatchRunner<T> {
     /** Handles suspects without a failure to report. A shorter history may be decided, or may have a schedule. */
     private void repeatOrAccept(List<Attempt<T>> suspects) {
         if (last(suspects).repetition().isPresent()) {
-            queueRepetitions(suspects, waiting);
+            waiting.addRepetition(last(suspects).repetition().get());
+            earlierRepetitions(suspects).forEach(waiting::addLast);
         } else {
             accept(last(suspects));
         }
@@ -122,9 +123,11 @@ public final class BatchRunner<T> {
         int known = reported.size();
         BooleanSupplier isRepeated = () -> reported.stream().skip(known).anyMatch(failure::sameAs);
         WaitingTrials<T> repetitions = new WaitingTrials<>(player::sharingOf);
-        queueRepetitions(suspects, repetitions);
+        repetitions.addFirst(earlierRepetitions(suspects));
+        // The last suspect goes first, as a failure mostly follows its cause soon.
+        play(last(suspects).repetition().orElseThrow(), repetitions);
         while (!repetitions.isEmpty() && !isRepeated.getAsBoolean() && reporter.wantsMore()) {
-            playNext(repetitions);
+            play(repetitions.takeFirst(), repetitions);
         }
         // The remaining ones are no longer under suspicion.
         suspects.stream().filter(suspect -> repetitions.contains(suspect.repetition().orElseThrow()))
@@ -132,10 +135,9 @@ public final class BatchRunner<T> {
         return isRepeated.getAsBoolean();
     }
 
-    /** The last suspect gets a fresh start, as a failure mostly follows its cause soon. The others may follow it. */
-    private void queueRepetitions(List<Attempt<T>> suspects, WaitingTrials<T> queue) {
-        queue.addRepetition(last(suspects).repetition().orElseThrow());
-        suspects.subList(0, suspects.size() - 1).forEach(suspect -> queue.addLast(suspect.repetition().orElseThrow()));
+    /** Returns the repetitions of all suspects but the last. They may follow that one in its execution. */
+    private List<T> earlierRepetitions(List<Attempt<T>> suspects) {
+        return suspects.stream().limit(suspects.size() - 1L).map(suspect -> suspect.repetition().orElseThrow()).toList();
     }
 
     private Attempt<T> last(List<Attempt<T>> attempts) {

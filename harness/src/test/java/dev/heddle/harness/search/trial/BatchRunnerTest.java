@@ -123,6 +123,7 @@ class BatchRunnerTest {
     @Test
     void aFailureIsTracedToItsTrialAndTheOthersStillRun() {
         failTogether = "c";
+        sharings.put("C", new Sharing(Sharing.Position.ANYWHERE, 1, false));
         run("a", "b", "c");
         assertEquals(List.of("abc", "C", "ab"), executions);
         assertEquals(List.of(List.of("C"), List.of("abc")), List.of(reporter.reported, reporter.dismissed));

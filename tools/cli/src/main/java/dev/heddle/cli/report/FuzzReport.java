@@ -83,7 +83,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .put("violations", reportsSeveral() ? violations(result.failures()) : List.of())
                 .put("warnings", violations(result.warnings()))
                 .put("knownDefects", tally().statistics().discardedByDefect())
-                .put("masks", tally().statistics().texts(Remark.Topic.MASK))
+                .put("masks", tally().ledger().maskedFields())
                 .put("signatures", tally().statistics().signatures())
                 .put("blocked", tally().statistics().texts(Remark.Topic.BLOCKED_CALL))
                 .put("notCovered", result.notCovered())
