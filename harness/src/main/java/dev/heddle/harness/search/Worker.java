@@ -89,7 +89,8 @@ final class Worker {
             if (reporter.isEmpty()) {
                 return withoutEvents(upcoming, new Outcome.Unsupported(uncontrolled));
             }
-            return withEvents(reporter.get(), new Outcome.Unsupported(coordinator.orElseThrow().diagnose(uncontrolled)));
+            return withEvents(reporter.get(),
+                    new Outcome.Unsupported(coordinator.orElseThrow().diagnose(uncontrolled)));
         } finally {
             coordinator.ifPresent(hanging -> hanging.world().threads().abort());
         }

@@ -41,7 +41,8 @@ class JobQueueTest {
             LongFunction<Priority> priorities) implements Planner {
         @Override
         public Optional<Batch<?>> batch(long number) {
-            Batch<?> batch = Batch.of(SearchPhase.EXPLORING, "", (context, trial) -> Attempt.of(trial, TrialStatus.PASSED));
+            Batch<?> batch =
+                    Batch.of(SearchPhase.EXPLORING, "", (context, trial) -> Attempt.of(trial, TrialStatus.PASSED));
             return number < batches ? Optional.of(batch) : Optional.empty();
         }
 
@@ -84,7 +85,8 @@ class JobQueueTest {
 
     @Test
     void underATimeLimitRandomExecutionsWaitForTheRequiredTrials() throws InterruptedException {
-        assertEquals(List.of("survey 0", "trials 0", "trials 1", "random 0", "last 0", "random 1", "trials 2", "random 2"),
+        assertEquals(
+                List.of("survey 0", "trials 0", "trials 1", "random 0", "last 0", "random 1", "trials 2", "random 2"),
                 drain(queue(true, 0, 1, 2), true));
     }
 

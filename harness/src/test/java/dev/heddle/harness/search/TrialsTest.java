@@ -49,7 +49,8 @@ class TrialsTest {
             TrialContext context = new TrialContext(new Checker(coordinator), settings, 1, reporter);
             BatchRunner.run(CallSurvey.run(context).orElseThrow().batch(0).orElseThrow(), context);
         }
-        List<Matrix.Cell> cells = reporter.recorded.stream().flatMap(entries -> entries.matrix().cells().stream()).toList();
+        List<Matrix.Cell> cells =
+                reporter.recorded.stream().flatMap(entries -> entries.matrix().cells().stream()).toList();
         cells.forEach(cell -> plannedStages.add(cell.row().stage()));
         cells.stream().filter(cell -> cell.status() != TrialStatus.NOT_TRIED).forEach(results::add);
     }

@@ -112,7 +112,8 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
 
     /** Returns true if one of this shard's batches has yet to decide one of some entries. Shards take turns. */
     private boolean hasOwnWorkIn(List<LedgerEntry> entries) {
-        return entries.stream().filter(entry -> !entry.status().isDecided()).flatMap(entry -> entry.requiredIn().stream())
+        return entries.stream().filter(entry -> !entry.status().isDecided())
+                .flatMap(entry -> entry.requiredIn().stream())
                 .anyMatch(batch -> batch % completeness.shards == completeness.shard - 1);
     }
 

@@ -82,7 +82,8 @@ final class ProgressLine {
         if (awaited.isEmpty()) {
             return Optional.of(duration(leastNanos) + " left");
         }
-        boolean isRequired = progress.phase() == SearchPhase.REQUIRED_FAULTS || progress.phase() == SearchPhase.COMPARING;
+        boolean isRequired =
+                progress.phase() == SearchPhase.REQUIRED_FAULTS || progress.phase() == SearchPhase.COMPARING;
         if (isRequired && progress.done() > 1) {
             long neededNanos = extrapolate(tally.nanos() - trialsBeginNanos, progress.done(), progress.planned());
             return Optional.of(about(Math.max(leastNanos, Math.min(neededNanos, mostNanos))));

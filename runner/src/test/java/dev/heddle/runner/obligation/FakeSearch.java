@@ -111,7 +111,8 @@ final class FakeSearch {
     /** Adds a call to the database, named {@code n* -> db: PURPOSE}, with a trial for each status. */
     void call(Matrix.Stage stage, String purpose, TrialStatus... statuses) {
         CallId call = new CallId(new CallId.Route("n*", "db", purpose), 1, "", List.of());
-        Matrix.Row row = new Matrix.Row(stage, ledger.entries().size(), new CallSite(call, CallPurpose.Consequence.NONE, "A.java:1", 0), "");
+        Matrix.Row row = new Matrix.Row(stage, ledger.entries().size(),
+                new CallSite(call, CallPurpose.Consequence.NONE, "A.java:1", 0), "");
         for (int i = 0; i < statuses.length; i++) {
             record(new Claim.CallFails(row, CallFault.values()[i], ""), statuses[i]);
         }

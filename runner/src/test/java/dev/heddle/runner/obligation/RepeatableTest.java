@@ -15,7 +15,8 @@ class RepeatableTest {
 
         search.obstruct(new Claim.SerialRuns(), "they end differently");
         search.assertRefuted(
-                new Repeatable(new Claim.SerialRuns()), "the requests cannot be compared with serial runs: they end differently");
+                new Repeatable(new Claim.SerialRuns()),
+                "the requests cannot be compared with serial runs: they end differently");
     }
 
     @Test
@@ -23,7 +24,8 @@ class RepeatableTest {
         search.obstruct(new Claim.Restarted(), "the ids differ");
 
         assertEquals(
-                List.of(new Repeatable(new Claim.SerialRuns()), new Repeatable(new Claim.Restarted())), Repeatable.allOf(search.observed()).toList());
+                List.of(new Repeatable(new Claim.SerialRuns()), new Repeatable(new Claim.Restarted())),
+                Repeatable.allOf(search.observed()).toList());
         search.assertMet(new Repeatable(new Claim.SerialRuns()));
         search.assertRefuted(
                 new Repeatable(new Claim.Restarted()), "'restart' cannot be compared with serial runs: the ids differ");

@@ -44,7 +44,8 @@ class SearchEvidenceTest {
             new Remark(Remark.Topic.CHECKED, "balanced"), EXECUTIONS,
             new Remark(Remark.Topic.FAULT, "crash"), 1L));
     private final Map<Claim, LedgerEntry> entries = new HashMap<>(Map.of(
-            new Claim.Served("GET /health"), PASSED, new Claim.Served(TRANSFER), PASSED, new Claim.CallsListed(), PASSED));
+            new Claim.Served("GET /health"), PASSED, new Claim.Served(TRANSFER), PASSED, new Claim.CallsListed(),
+            PASSED));
     private RequestResults.RequestOutcome transfer = RequestResults.RequestOutcome.SUCCEEDED;
     private TrialStatus trial = TrialStatus.PASSED;
     private List<String> faults = List.of("crash");
@@ -74,7 +75,8 @@ class SearchEvidenceTest {
 
     private Ledger ledger() {
         return Ledger.sum(List.of(Ledger.of(entries), Ledger.of(cell(Matrix.Stage.REQUEST), LedgerEntry.requiredIn(0)),
-                Ledger.of(cell(Matrix.Stage.REQUEST), trial), Ledger.of(cell(Matrix.Stage.STARTUP), LedgerEntry.PLANNED)));
+                Ledger.of(cell(Matrix.Stage.REQUEST), trial),
+                Ledger.of(cell(Matrix.Stage.STARTUP), LedgerEntry.PLANNED)));
     }
 
     private void require(Claim claim, long batch) {

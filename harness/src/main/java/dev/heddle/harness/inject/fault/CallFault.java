@@ -84,6 +84,15 @@ public enum CallFault {
             };
         }
 
+        /** Returns true if a script can wait for this moment of a call, without an earlier execution. */
+        public boolean canBeAwaited(boolean isAnswered) {
+            return switch (this) {
+                case STEP -> false;
+                case REQUEST, REPLY -> true;
+                case EFFECT -> isAnswered;
+            };
+        }
+
         private Call.@Nullable Leg leg(Call call) {
             return this == REQUEST ? call.request() : call.reply();
         }
@@ -168,6 +177,11 @@ public enum CallFault {
     /** Returns true if the caller gets an error, and so need not detect the fault by a timeout. */
     public boolean isError() {
         return Set.of(LOST_BEFORE, LOST_AFTER, ERROR_BEFORE, ERROR_AFTER).contains(this);
+    }
+
+    /** Returns true if the fault shows nothing without further requests, which a script does not send. */
+    public boolean needsFurtherRequests() {
+        return this == UPGRADE_AFTER || this == STAYS_SLOW;
     }
 
     /** Returns true if the call is delayed, and then goes through. */

@@ -134,7 +134,8 @@ public final class Checker {
         if (mustSucceed && transcript.get().compared().stream().noneMatch(Exchange::succeeded)) {
             return Optional.of("it " + transcript.get().compared().get(0).result());
         }
-        return transcript.map(decided::get).flatMap(Comparison::obstacle).map("the serial runs are no specification: "::concat);
+        return transcript.map(decided::get).flatMap(Comparison::obstacle)
+                .map("the serial runs are no specification: "::concat);
     }
 
     private static String lastCommandOf(Script script) {
@@ -299,7 +300,8 @@ public final class Checker {
         // The trial has also waited for retries or for a restart.
         int extraSeconds = 2 * (int) TrialDurations.LATE_START.toSeconds();
         Script.Waits waits = script.waits().withHealing(script.waits().healing() + extraSeconds);
-        new ScriptRunner(second).play(coordinator.world().seed(), Script.serial(script.sends(), waits), StepListener.NONE);
+        new ScriptRunner(second).play(coordinator.world().seed(), Script.serial(script.sends(), waits),
+                StepListener.NONE);
         return second;
     }
 

@@ -27,19 +27,13 @@ public record CallRecord(CallId id, CallSite site, String statement, boolean wri
     /** Returns the record of a call that has completed. */
     static CallRecord of(Call call, World world) {
         Map<CallFault, List<String>> moves = new EnumMap<>(CallFault.class);
+        boolean isAnswered = call.reply() != null;
         for (CallFault fault : CallFault.values()) {
-            moves.put(fault, fault.injections(call, world).filter(injection -> canAim(injection, call))
-                    .map(CallFault.Injection::move).toList());
+            moves.put(fault,
+                    fault.injections(call, world).filter(injection -> injection.moment().canBeAwaited(isAnswered))
+                            .map(CallFault.Injection::move).toList());
         }
         return new CallRecord(call.id(), call.site(), call.statement(), call.parties().write() != null, moves);
-    }
-
-    private static boolean canAim(CallFault.Injection injection, Call call) {
-        return switch (injection.moment()) {
-            case STEP -> false;
-            case REQUEST, REPLY -> true;
-            case EFFECT -> call.reply() != null;
-        };
     }
 
     /** Returns true if the call may change something at its peer. */

@@ -44,6 +44,9 @@ public sealed interface Claim extends Comparable<Claim> {
         }
     }
 
+    /** Requests arrive in bursts, without faults. */
+    record Bursts() implements Claim {}
+
     /** The listed requests have run in order, and equal runs end alike, so that they can serve as a specification. */
     record SerialRuns() implements Claim {}
 

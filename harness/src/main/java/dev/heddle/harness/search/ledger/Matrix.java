@@ -94,7 +94,8 @@ public record Matrix(List<Cell> cells) {
         SortedMap<Claim.CallFails, LedgerEntry> cells = new TreeMap<>();
         entries.forEach((claim, entry) -> {
             if (claim instanceof Claim.CallFails cell) {
-                Row row = rows.computeIfAbsent(new DistinctCall(cell.row().stage, cell.row().site), first -> cell.row());
+                Row row =
+                        rows.computeIfAbsent(new DistinctCall(cell.row().stage, cell.row().site), first -> cell.row());
                 cells.merge(new Claim.CallFails(row, cell.fault(), cell.variant()), entry, LedgerEntry::plus);
             }
         });

@@ -137,7 +137,8 @@ public final class BatchRunner<T> {
 
     /** Returns the repetitions of all suspects but the last. They may follow that one in its execution. */
     private List<T> earlierRepetitions(List<Attempt<T>> suspects) {
-        return suspects.stream().limit(suspects.size() - 1L).map(suspect -> suspect.repetition().orElseThrow()).toList();
+        return suspects.stream().limit(suspects.size() - 1L).map(suspect -> suspect.repetition().orElseThrow())
+                .toList();
     }
 
     private Attempt<T> last(List<Attempt<T>> attempts) {

@@ -28,7 +28,8 @@ class LedgerTest {
         List<Ledger> parts = new ArrayList<>(List.of(Ledger.of(PAIR, LedgerEntry.requiredIn(3)),
                 Ledger.of(PAIR, LedgerEntry.of(TrialStatus.PASSED, "held")), Ledger.of(PAIR, TrialStatus.NOT_REACHED),
                 Ledger.of(PAIR, LedgerEntry.obstructedBy("the ids differ"))));
-        LedgerEntry expected = new LedgerEntry(TrialStatus.PASSED, "held", Optional.of(3L), Optional.of("the ids differ"));
+        LedgerEntry expected =
+                new LedgerEntry(TrialStatus.PASSED, "held", Optional.of(3L), Optional.of("the ids differ"));
         for (int turn = 0; turn < parts.size(); turn++) {
             Collections.rotate(parts, 1);
             assertEquals(Ledger.of(PAIR, expected), Ledger.sum(parts));

@@ -57,7 +57,8 @@ class BatchRunnerTest {
             }
             String letters = String.join("", trials);
             executions.add(letters);
-            boolean fails = failTogether.chars().allMatch(letter -> letters.toLowerCase(Locale.ROOT).indexOf(letter) >= 0);
+            boolean fails =
+                    failTogether.chars().allMatch(letter -> letters.toLowerCase(Locale.ROOT).indexOf(letter) >= 0);
             List<Attempt<String>> attempts = trials.stream().map(trial -> attempt(trial, trials, fails)).toList();
             if (fails) {
                 return new Suspects<>(attempts, Optional.of(reporter.hold(VIOLATED, letters)));

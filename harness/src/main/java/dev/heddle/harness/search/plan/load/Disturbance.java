@@ -99,12 +99,13 @@ sealed interface Disturbance {
         /** Returns a routine that delays a call to learn its timeout, and then runs the stages. */
         private static Optional<Routine> probe(Call call, World world, RoutineClock clock) {
             CallInjection injection = injectionAt(call, world);
-            return injection.inject(call, new CallInjection.Period(clock.nowNanos(), TrialDurations.OUTAGE)).map(fault -> {
-                SlowPeerStages stages = injection.slownessInStages(TrialDurations.OUTAGE);
-                world.port().calls().listen(stages::see, false);
-                return Routine.of(clock.perform(() -> fault), awaitTimeout(stages, clock),
-                        Routine.run(world.port().calls()::stopListening), runStages(stages, clock));
-            });
+            return injection.inject(call, new CallInjection.Period(clock.nowNanos(), TrialDurations.OUTAGE))
+                    .map(fault -> {
+                        SlowPeerStages stages = injection.slownessInStages(TrialDurations.OUTAGE);
+                        world.port().calls().listen(stages::see, false);
+                        return Routine.of(clock.perform(() -> fault), awaitTimeout(stages, clock),
+                                Routine.run(world.port().calls()::stopListening), runStages(stages, clock));
+                    });
         }
 
         private static Routine awaitTimeout(SlowPeerStages stages, RoutineClock clock) {

@@ -80,7 +80,8 @@ public final class LoadExecution {
         String served = watchWith(LoadWatch.Result.SUSTAINED, context).map(LoadWatch::sustainedLoad).orElse("");
         LoadPlanner planner = LoadPlanner.of(context.world(), context.settings(), context.seed());
         context.reporter()
-                .record(planner.requiredTrials().plus(Ledger.of(SUSTAINED, LedgerEntry.of(TrialStatus.PASSED, served))));
+                .record(planner.requiredTrials()
+                        .plus(Ledger.of(SUSTAINED, LedgerEntry.of(TrialStatus.PASSED, served))));
         return Optional.of(planner);
     }
 

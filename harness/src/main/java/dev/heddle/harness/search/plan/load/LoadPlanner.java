@@ -96,7 +96,8 @@ record LoadPlanner(List<Disturbance> required, List<Sequence> others, long seed)
                     new TimedFault("crash", new Crash(name), node.isServer() ? TrialDurations.OUTAGE : BRIEF_OUTAGE)));
         }
         if (settings.enables("shutdown") && node.host().isProcess()) {
-            return Optional.of(single(name + " restarts", new TimedFault("shutdown", new Shutdown(name), TrialDurations.OUTAGE)));
+            return Optional.of(
+                    single(name + " restarts", new TimedFault("shutdown", new Shutdown(name), TrialDurations.OUTAGE)));
         }
         return Optional.empty();
     }
@@ -104,14 +105,16 @@ record LoadPlanner(List<Disturbance> required, List<Sequence> others, long seed)
     private static Sequence slowRestart(String node, String peer) {
         return new Sequence(node + " restarts while " + peer + " is slow",
                 List.of(new TimedFault("crash", new Crash(node), Duration.ofSeconds(1)),
-                        new TimedFault(SlowPeer.NAME, new SlowPeer(peer, RESTART_DELAY, TrialDurations.OUTAGE), Duration.ZERO),
+                        new TimedFault(SlowPeer.NAME, new SlowPeer(peer, RESTART_DELAY, TrialDurations.OUTAGE),
+                                Duration.ZERO),
                         new TimedFault("recover", new Recover(node), TrialDurations.OUTAGE)));
     }
 
     private static Sequence isolation(Node node, World world) {
         List<String> rest = world.nodes().stream().filter(other -> other != node).map(Node::name).toList();
         return single(node.name() + " is cut off",
-                new TimedFault("split", new PartitionFault.Partition(List.of(List.of(node.name()), rest)), TrialDurations.OUTAGE));
+                new TimedFault("split", new PartitionFault.Partition(List.of(List.of(node.name()), rest)),
+                        TrialDurations.OUTAGE));
     }
 
     private static Sequence single(String words, TimedFault fault) {

@@ -63,7 +63,8 @@ public final class RandomPlanner implements Planner {
             return Attempt.of(planned, TrialStatus.PASSED);
         }
         avoidance.discarded(planned.execution(), Faults.actedIn(context.world()));
-        List<PlannedExecution> replacement = candidates.stream().skip(candidates.indexOf(planned) + 1L).limit(1).toList();
+        List<PlannedExecution> replacement =
+                candidates.stream().skip(candidates.indexOf(planned) + 1L).limit(1).toList();
         return Attempt.of(planned, TrialStatus.UNDECIDED).followedBy(replacement);
     }
 }

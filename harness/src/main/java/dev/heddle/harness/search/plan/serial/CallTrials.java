@@ -27,10 +27,7 @@ record CallTrials(Matrix.Row row, List<Script> scripts) {
     /** The most repetitions of a call from the same lines that get a row, for one request. */
     private static final int MAX_REPETITIONS = 3;
 
-    /** The faults that need further requests, and so are left to the sweep and to random executions. */
-    private static final Set<CallFault> BEYOND_ONE_REQUEST = Set.of(CallFault.UPGRADE_AFTER, CallFault.STAYS_SLOW);
-
-    /** Separates the rows of listed requests from those of the other commands. */
+    /** Puts the calls that only the serial runs have seen after those of the sweep's own survey. */
     private static final int FIRST_POSITION = 1_000_000;
 
     /** Returns the trials at each distinct call that follows a request, for the enabled faults. */
@@ -71,7 +68,7 @@ record CallTrials(Matrix.Row row, List<Script> scripts) {
         boolean isVisible = call.site().consequence() == CallPurpose.Consequence.VISIBLE;
         Comparator<CallFault> order = Comparator.comparingInt(CallFault::rank)
                 .thenComparing(fault -> isVisible != (fault == CallFault.LOST_AFTER));
-        return Stream.of(CallFault.values()).filter(fault -> !BEYOND_ONE_REQUEST.contains(fault)).sorted(order)
+        return Stream.of(CallFault.values()).filter(fault -> !fault.needsFurtherRequests()).sorted(order)
                 .flatMap(fault -> call.moves().get(fault).stream().filter(enabledMoves).limit(1)
                         .map(move -> new FailedCall(send, fault, move, call.id())))
                 .toList();
@@ -118,6 +115,7 @@ record CallTrials(Matrix.Row row, List<Script> scripts) {
     Stream<TrialGroup> others(int rank) {
         return scripts.stream().filter(script -> !first().contains(script) && faultOf(script).fault().rank() == rank)
                 .map(script -> new TrialGroup(
-                        faultOf(script).fault().restartsNode() ? ComparisonPlanner.RUNS_PER_START : 2, trialOf(script)));
+                        faultOf(script).fault().restartsNode() ? ComparisonPlanner.RUNS_PER_START : 2,
+                        trialOf(script)));
     }
 }

@@ -15,6 +15,7 @@ import dev.heddle.harness.search.ledger.LedgerEntry;
 import dev.heddle.harness.search.ledger.TrialStatus;
 import dev.heddle.harness.search.plan.serial.PairTrials.Selection;
 import dev.heddle.harness.search.strategy.FuzzSettings;
+import dev.heddle.harness.search.strategy.SweepLimits;
 import dev.heddle.harness.search.trial.Batch;
 import dev.heddle.harness.search.trial.Planner;
 import dev.heddle.harness.search.trial.Priority;
@@ -57,6 +58,7 @@ final class ComparisonPlanner implements Planner {
     final Footprints footprints;
 
     private final Scope scope;
+    private final SweepLimits limits;
     private final List<CallTrials> calls;
     private final List<List<TrialGroup>> batches = new ArrayList<>();
 
@@ -80,6 +82,7 @@ final class ComparisonPlanner implements Planner {
     ComparisonPlanner(ListSurvey survey, FuzzSettings settings, Scope scope) {
         this.survey = survey;
         this.scope = scope;
+        limits = settings.sweep();
         list = settings.workload().requestList();
         footprints = new Footprints(survey);
         calls = CallTrials.allOf(survey, settings::enables);
@@ -127,8 +130,9 @@ final class ComparisonPlanner implements Planner {
                     + " of requests that are like others, such as " + omitted.get(0).subject())));
         }
         if (!survey.unchecked().isEmpty() && survey.effects().values().stream().allMatch(Set::isEmpty)) {
-            parts.add(Ledger.of(new Claim.SerialRuns(), LedgerEntry.obstructedBy("no request has an effect that shows in"
-                    + " a row, a read or a call; add a GET that reads what the requests change")));
+            parts.add(
+                    Ledger.of(new Claim.SerialRuns(), LedgerEntry.obstructedBy("no request has an effect that shows in"
+                            + " a row, a read or a call; add a GET that reads what the requests change")));
         }
         return Ledger.sum(parts);
     }
@@ -286,8 +290,27 @@ final class ComparisonPlanner implements Planner {
     }
 
     private void addBatches(Stream<TrialGroup> groups) {
+        if (limits.isExplicit()) {
+            groups.forEach(this::addUpToLimit);
+        } else {
+            addByCost(groups.toList());
+        }
+    }
+
+    /** Adds a group to the last batch, unless that has the user's number of trials. A probe counts as one. */
+    private void addUpToLimit(TrialGroup group) {
+        boolean hasRoom = !batches.isEmpty() && batches.get(batches.size() - 1).stream()
+                .mapToInt(earlier -> earlier.trials().size()).sum() < limits.trials();
+        if (!hasRoom) {
+            batches.add(new ArrayList<>());
+        }
+        batches.get(batches.size() - 1).add(group);
+    }
+
+    /** Begins a new batch with some groups, and a further one whenever the last is costly enough. */
+    private void addByCost(List<TrialGroup> groups) {
         int runs = BATCH_RUNS;
-        for (TrialGroup group : groups.toList()) {
+        for (TrialGroup group : groups) {
             if (runs >= BATCH_RUNS) {
                 batches.add(new ArrayList<>());
                 runs = 0;

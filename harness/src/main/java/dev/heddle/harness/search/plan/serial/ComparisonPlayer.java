@@ -121,7 +121,8 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
         Outcome outcome = context.play(script);
         Transcript transcript = context.transcript();
         if (outcome instanceof Outcome.Passed) {
-            context.checker().recurrences().forEach(finding -> context.reporter().report(finding, TrialWords.of(script)));
+            context.checker().recurrences()
+                    .forEach(finding -> context.reporter().report(finding, TrialWords.of(script)));
         } else {
             // A violation needs a schedule, and not every reference can be written as one.
             Script written = Script.of(script.events());

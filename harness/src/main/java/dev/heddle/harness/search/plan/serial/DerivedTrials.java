@@ -44,7 +44,8 @@ record DerivedTrials(ComparisonPlanner plan) {
         Script alone = plan.survey.script(plan.survey.before(index), new InOrder(List.of(Slot.of(edit))));
         List<ListedSend> withEdit = Stream.concat(kept.stream(), Stream.of(edit)).toList();
         List<String> rest = bodies.subList(1, bodies.size());
-        return List.of(new ListTrial.Probe(alone, run -> tryEdits(index, rest, hasEdited(alone, run) ? withEdit : kept)));
+        return List
+                .of(new ListTrial.Probe(alone, run -> tryEdits(index, rest, hasEdited(alone, run) ? withEdit : kept)));
     }
 
     /** Returns false if the service has refused an edit, or is seen to have ignored it. */
@@ -74,7 +75,8 @@ record DerivedTrials(ComparisonPlanner plan) {
         int index = plan.survey.indexOf(send);
         return plan.partnersOf(index).filter(other -> other != index)
                 .mapToObj(other -> plan.pair(setup, send, plan.survey.exchange(other).send(), false))
-                .filter(PairTrials::isPossible).flatMap(pair -> pair.probes(PairTrials.Selection.ALL).stream()).toList();
+                .filter(PairTrials::isPossible).flatMap(pair -> pair.probes(PairTrials.Selection.ALL).stream())
+                .toList();
     }
 
     /** Returns the trials in the state just before a repeated request is refused, such as at the last seat. */
@@ -94,7 +96,8 @@ record DerivedTrials(ComparisonPlanner plan) {
         }
         ListedSend send = plan.survey.exchange(index).send();
         List<ListedSend> lastState = repeated(index, successes - 1);
-        List<ListTrial> trials = new ArrayList<>(plan.pair(lastState, send, send, false).probes(PairTrials.Selection.ALL));
+        List<ListTrial> trials =
+                new ArrayList<>(plan.pair(lastState, send, send, false).probes(PairTrials.Selection.ALL));
         trials.addAll(overlapWithPartners(lastState, send));
         trials.add(ListTrial.ComparedScript.of(plan.survey.script(repeated(index, successes), new Repetition(send))));
         return trials;

@@ -135,7 +135,8 @@ public final class ListSurveyor {
 
     private RequestResults.Best resultOf(Exchange exchange, String kind) {
         boolean isRedirect = exchange.status() >= HttpURLConnection.HTTP_MULT_CHOICE;
-        if (exchange.succeeded() && !isRedirect || context.trials().settings().workload().catalog().declares(kind, exchange.status())) {
+        if (exchange.succeeded() && !isRedirect
+                || context.trials().settings().workload().catalog().declares(kind, exchange.status())) {
             return new RequestResults.Best(RequestResults.RequestOutcome.SUCCEEDED, "");
         }
         RequestResults.RequestOutcome outcome = switch (exchange.fate()) {
@@ -165,7 +166,8 @@ public final class ListSurveyor {
         }
         boolean complete = passes.containsKey(PassKind.FIRST) && passes.containsKey(PassKind.SECOND);
         if (!complete && context.reporter().wantsMore()) {
-            context.cannotCompare(new Claim.SerialRuns(), "a serial run with reads between the requests did not complete");
+            context.cannotCompare(new Claim.SerialRuns(),
+                    "a serial run with reads between the requests did not complete");
         }
         return complete;
     }
@@ -202,7 +204,8 @@ public final class ListSurveyor {
             return plain;
         }
         SerialRun slower =
-                SerialRun.of(context.checker(), context.trials().executionSeed(), plain.script().with(waits.withPace(seconds)));
+                SerialRun.of(context.checker(), context.trials().executionSeed(),
+                        plain.script().with(waits.withPace(seconds)));
         context.discardRemarks();
         return slower.successes() >= plain.successes() ? slower : plain;
     }

@@ -24,7 +24,8 @@ final class ScriptShrinking {
     private Script shortest;
 
     /** @param guess a candidate to try before the removals of single requests */
-    ScriptShrinking(Suspicion guess, Script original, RequestList list, Function<Script, PendingComparison> comparisonOf) {
+    ScriptShrinking(Suspicion guess, Script original, RequestList list,
+            Function<Script, PendingComparison> comparisonOf) {
         this.list = list;
         this.comparisonOf = comparisonOf;
         suspected = guess.finding();

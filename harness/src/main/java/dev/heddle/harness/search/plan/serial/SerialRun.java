@@ -40,14 +40,16 @@ public record SerialRun(Script script, Outcome outcome, List<Exchange> exchanges
         if (first.exchanges.stream().allMatch(exchange -> isAsIntended(exchange, coordinator, catalog))) {
             return first;
         }
-        Script.Waits longer = prompt.waits().withStart((int) TrialDurations.LATE_START.toSeconds()).withPace(LAGGING_PACE_SECONDS);
+        Script.Waits longer =
+                prompt.waits().withStart((int) TrialDurations.LATE_START.toSeconds()).withPace(LAGGING_PACE_SECONDS);
         SerialRun patient = of(checker, seed, prompt.with(longer));
         return patient.successes() > first.successes() ? patient : of(checker, seed, prompt);
     }
 
     static SerialRun of(Checker checker, long seed, Script script) {
         ScriptRunner scripts = checker.scripts();
-        Outcome outcome = TrialContext.orFaulty(() -> scripts.play(seed, script, StepListener.NONE, SearchPosition.FIRST));
+        Outcome outcome =
+                TrialContext.orFaulty(() -> scripts.play(seed, script, StepListener.NONE, SearchPosition.FIRST));
         return new SerialRun(script, outcome, scripts.transcript().map(Transcript::setup).orElse(List.of()));
     }
 

@@ -3,6 +3,9 @@ package dev.heddle.harness.search.plan.sweep;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Ledger;
+import dev.heddle.harness.search.ledger.TrialStatus;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.search.trial.Attempt;
 import dev.heddle.harness.search.trial.Batch;
@@ -42,10 +45,16 @@ public final class BurstPlanner implements Planner {
         requests = FaultTrial.withoutFaults(new RequestSequence(SEQUENCE, byPosition, BURST), count);
     }
 
-    /** Returns the planner for a target. Plain actors need none, as their many random executions overlap commands. */
+    /**
+     * Returns the planner for a target. Plain actors need none, as their many random executions overlap commands.
+     * Neither does a list, whose requests are overlapped in pairs.
+     */
     public static Planner of(Target target, FuzzSettings settings, RunOptions run, Priority priority) {
         boolean hasProcesses = !target.declarations().processes().isEmpty();
-        if (!hasProcesses || !CallSurvey.isEnabled(settings, run) || SweepContext.maxCommands(settings) < 2) {
+        if (!hasProcesses || target.workload().isOnlyList()) {
+            return Planner.NONE;
+        }
+        if (!CallSurvey.isEnabled(settings, run) || SweepContext.maxCommands(settings) < 2) {
             return Planner.NONE;
         }
         return new BurstPlanner(target.workload().catalog().kinds(), settings.maxCommands(), priority);
@@ -65,6 +74,7 @@ public final class BurstPlanner implements Planner {
     private static Attempt<FaultTrial> run(TrialContext context, FaultTrial requests) {
         TrialExecution execution = TrialExecution.alone(SweepContext.of(context), new Baseline());
         Outcome outcome = execution.run(requests);
-        return Attempt.of(requests, context.conclude(outcome, execution.words()));
+        TrialStatus status = context.conclude(outcome, execution.words());
+        return Attempt.of(requests, status).recording(Ledger.of(new Claim.Bursts(), status));
     }
 }

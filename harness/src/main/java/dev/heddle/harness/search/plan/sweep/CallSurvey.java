@@ -27,7 +27,7 @@ import java.util.TreeSet;
 /**
  * The executions without faults that record the calls for the sweep. The first sends some random requests, and then one
  * of each kind. More follow while some kind of request has not succeeded in any, because the calls that it causes are
- * still unknown.
+ * still unknown. If the scenario only lists its requests, a single survey sends that list.
  */
 public final class CallSurvey {
     /** The consecutive surveys without a newly served kind after which the rest is left to the random executions. */
@@ -75,8 +75,10 @@ public final class CallSurvey {
             surveys.recordSurvey(context.world());
             context.reporter().record(FaultTrial.untried(baseline.trials).plus(surveys.servedRequests()));
         }
-        SweepPlanner planner = new SweepPlanner(baseline, context.settings().sweep(), sweep.allowsLongRounds());
-        context.reporter().record(planner.requiredTrials().plus(Ledger.of(new Claim.CallsListed(), TrialStatus.PASSED)));
+        SweepPlanner planner = new SweepPlanner(baseline, context.settings().sweep(), sweep.allowsLongRounds(),
+                context.settings().workload().isOnlyList());
+        context.reporter()
+                .record(planner.requiredTrials().plus(Ledger.of(new Claim.CallsListed(), TrialStatus.PASSED)));
         return Optional.of(planner);
     }
 
@@ -87,6 +89,9 @@ public final class CallSurvey {
 
     /** Returns the next survey, or empty if there have been enough. */
     private Optional<FaultTrial> next() {
+        if (context.settings().workload().isOnlyList()) {
+            return surveyCount == 0 ? Optional.of(wholeList()) : Optional.empty();
+        }
         if (surveyCount == 0) {
             List<String> kinds = catalog.kinds().size() > 1 ? catalog.kinds() : List.of();
             return Optional.of(afterRandomRequests(kinds));
@@ -98,6 +103,12 @@ public final class CallSurvey {
         // If a survey has room for few requests, a kind that always fails must not keep the others waiting.
         Collections.rotate(kinds, -surveyCount);
         return Optional.of(betweenRandomRequests(kinds));
+    }
+
+    private FaultTrial wholeList() {
+        int size = context.settings().workload().requestList().requests().size();
+        int room = context.allowsLongRounds() ? size : Math.min(size, MAX_REQUESTS);
+        return FaultTrial.withoutFaults(new RequestSequence(0, Map.of(), 1), Math.min(room, context.maxCommands()));
     }
 
     private FaultTrial afterRandomRequests(List<String> kinds) {

@@ -53,6 +53,16 @@ record FaultTrial(RequestSequence sequence, int requests, List<PlannedFault> fau
             return crashesDependency() ? context.outageRequests() : context.checkRequests();
         }
 
+        /** Returns true if a script can inject this fault too. */
+        boolean fitsScript() {
+            return !fault.needsFurtherRequests() && injection.moment().canBeAwaited(answered);
+        }
+
+        /** Returns true if the call stands for the reply to a client. */
+        boolean hitsReplyToClient() {
+            return !answered && parties.peer() == null && parties.write() == null;
+        }
+
         /** Returns true if the fault kills another service, and not just one of the caller's replicas. */
         boolean crashesDependency() {
             return fault == CallFault.PEER_CRASH && !CallId.areReplicas(parties.caller(), parties.peer());

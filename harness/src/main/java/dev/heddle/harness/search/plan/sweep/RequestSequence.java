@@ -17,6 +17,10 @@ record RequestSequence(int number, Map<Integer, String> kinds, int burst) {
     Workload.Draw draw(SweepContext context, int position, int sent) {
         Workload workload = context.settings().workload();
         Rng rng = rng(context.seed(), position, 0);
+        if (workload.isOnlyList()) {
+            // A list is sent in its own order, because its later requests need the earlier ones.
+            return workload.next(position % workload.requestList().requests().size(), rng);
+        }
         if (kinds.containsKey(position)) {
             return workload.catalog().draw(kinds.get(position), () -> workload.next(sent, rng));
         }

@@ -113,9 +113,7 @@ record SweepContext(Coordinator coordinator, FuzzSettings settings, long seed) {
     }
 
     static int maxCommands(FuzzSettings settings) {
-        // Listed requests have trials of their own.
-        boolean hasCommands = settings.sendsCommands() && !settings.workload().isOnlyList();
-        return hasCommands ? settings.sweep().commands() : 0;
+        return settings.sendsCommands() ? settings.sweep().commands() : 0;
     }
 
     /** Returns the number of requests that follow a trial, or overtake its slow call. */

@@ -35,12 +35,15 @@ final class SweepPlanner implements Planner {
         REQUEST,
         BACKGROUND,
         STARTUP,
+        /** The faults that the comparisons of a list try too. They are repeated for the sake of their second faults. */
+        COMPARED,
         SECOND_FAULT
     }
 
     private final Baseline baseline;
     private final SweepLimits limits;
     private final boolean sharesRounds;
+    private final boolean isList;
     private final Set<Claim.CallFails> required = new HashSet<>();
     private final List<List<FaultTrial>> singleFaults;
 
@@ -52,14 +55,26 @@ final class SweepPlanner implements Planner {
     /** The number of first batches whose second faults have been planned. */
     private long expanded;
 
-    /** @param sharesRounds true if several trials can share a recovery phase */
-    SweepPlanner(Baseline baseline, SweepLimits limits, boolean sharesRounds) {
+    /**
+     * @param sharesRounds true if several trials can share a recovery phase
+     * @param isList true if all requests are listed, so that their comparisons make most calls fail too
+     */
+    SweepPlanner(Baseline baseline, SweepLimits limits, boolean sharesRounds, boolean isList) {
         this.baseline = baseline;
         this.limits = limits;
         this.sharesRounds = sharesRounds;
+        this.isList = isList;
         baseline.trials.stream().filter(FaultTrial::isAllowed).map(trial -> trial.last().row())
-                .filter(Matrix.Row::causedByRequest).distinct().forEach(row -> required.add(trialsAt(row).get(0).id()));
+                .filter(Matrix.Row::causedByRequest).distinct().map(this::trialsAt).filter(this::needsOwnResult)
+                .forEach(atCall -> required.add(atCall.get(0).id()));
         singleFaults = inBatches(baseline.trials);
+    }
+
+    /** Returns false for a call that the comparisons cover, with a fault of their own or with a restart. */
+    private boolean needsOwnResult(List<FaultTrial> atCall) {
+        return !isList
+                || atCall.stream().map(FaultTrial::last)
+                        .noneMatch(fault -> fault.fitsScript() || fault.hitsReplyToClient());
     }
 
     Baseline baseline() {
@@ -140,11 +155,19 @@ final class SweepPlanner implements Planner {
 
     Tier tierOf(FaultTrial trial) {
         return switch (trial.last().row().stage()) {
-            case REQUEST -> required.contains(trial.id()) ? Tier.REQUIRED : Tier.REQUEST;
+            case REQUEST -> tierOfRequest(trial);
             case POLL -> Tier.BACKGROUND;
             case STARTUP -> Tier.STARTUP;
             case RETRY, FAILOVER, RESTART -> Tier.SECOND_FAULT;
         };
+    }
+
+    private Tier tierOfRequest(FaultTrial trial) {
+        if (required.contains(trial.id())) {
+            return Tier.REQUIRED;
+        }
+        boolean namesRequest = !trial.last().row().site().id().request().isEmpty();
+        return isList && namesRequest && trial.last().fitsScript() ? Tier.COMPARED : Tier.REQUEST;
     }
 
     /** Divides trials into batches. Within a tier, cheap trials overtake the costly ones that do not fit. */

@@ -107,7 +107,8 @@ final class SweepPlayer implements TrialPlayer<SweepTrial> {
             for (TrialRun run : execution.suspects()) {
                 SweepTrial trial = begun.get(execution.judged().size() + suspects.size());
                 Attempt<SweepTrial> attempt = attemptOf(trial, run, statusOfSuspect(run, outcome));
-                suspects.add(execution.isSingleThoroughTrial() ? attempt : attempt.repeatableAs(trial.at(Pace.THOROUGH)));
+                suspects.add(
+                        execution.isSingleThoroughTrial() ? attempt : attempt.repeatableAs(trial.at(Pace.THOROUGH)));
             }
             return new Suspects<>(suspects, failure);
         }

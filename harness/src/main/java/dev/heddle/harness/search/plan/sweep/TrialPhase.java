@@ -329,6 +329,7 @@ final class TrialPhase {
 
     /** Returns the faults that have been injected, as in a schedule. */
     String events() {
-        return faults.stream().limit(injected).map(pending -> pending.injection().line()).collect(Collectors.joining("; "));
+        return faults.stream().limit(injected).map(pending -> pending.injection().line())
+                .collect(Collectors.joining("; "));
     }
 }

@@ -47,8 +47,9 @@ final class TrialRequests {
             return null;
         }
         // At its position in the survey, a request has not been sent before, so its ids are still unique.
-        boolean isAtSurveyedPosition = number == sent;
-        Workload.Draw draw = isAtSurveyedPosition ? surveyed : drawLike(surveyed);
+        // A listed request gets new ones each time.
+        boolean hasUniqueIds = number == sent || workload.isOnlyList();
+        Workload.Draw draw = hasUniqueIds ? surveyed : drawLike(surveyed);
         if (draw == null) {
             return null;
         }

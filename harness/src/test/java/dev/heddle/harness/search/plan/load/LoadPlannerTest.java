@@ -25,7 +25,8 @@ class LoadPlannerTest {
         assertEquals(List.of(SLOW), planner.batch(0).orElseThrow().trials());
         assertEquals(List.of(CRASH), planner.batch(1).orElseThrow().trials());
         assertEquals(List.of(Priority.REQUIRED, Priority.OPTIONAL), List.of(planner.priority(0), planner.priority(1)));
-        assertEquals(Ledger.of(new Claim.UnderLoad("db stays slow"), LedgerEntry.requiredIn(0)), planner.requiredTrials());
+        assertEquals(Ledger.of(new Claim.UnderLoad("db stays slow"), LedgerEntry.requiredIn(0)),
+                planner.requiredTrials());
     }
 
     @Test

@@ -46,6 +46,7 @@ class GapPlannerTest {
     @Test
     void newEvidenceEarnsFurtherExecutions() {
         missing = new MissingEvidence(1, List.of(), false, List.of());
-        assertEquals(Optional.of(new WithoutFaults(3, List.of(), 1, 0)), planner.after(new WithoutFaults(2, List.of(), 2, 2)));
+        assertEquals(Optional.of(new WithoutFaults(3, List.of(), 1, 0)),
+                planner.after(new WithoutFaults(2, List.of(), 2, 2)));
     }
 }

@@ -3,7 +3,6 @@ package dev.heddle.harness.search.plan.serial;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.inject.command.ListedRequest;
 import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.command.Workload;
@@ -11,6 +10,7 @@ import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.inject.fault.Crash;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Masks;
@@ -33,6 +33,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -119,6 +120,17 @@ class ComparisonPlannerTest {
     }
 
     @Test
+    void theUsersNumberOfTrialsSetsTheSizeOfABatch() {
+        write("pay", "wallets");
+        write("rename", "users");
+        limits = SweepLimits.ofTrials(1000, Integer.MAX_VALUE);
+        assertEquals(Optional.empty(), planner().batch(1));
+
+        limits = SweepLimits.ofTrials(1, Integer.MAX_VALUE);
+        assertEquals(1, planner().batch(0).orElseThrow().trials().size());
+    }
+
+    @Test
     void theOverlapsFollowFromASerialOrder() {
         write("pay", "wallets");
         ListTrial.Probe probe = (ListTrial.Probe) planner().batch(0).orElseThrow().trials().get(0);
@@ -139,7 +151,8 @@ class ComparisonPlannerTest {
 
         assertEquals(Priority.AWAITED, planner.priority(awaited - 1));
         assertEquals(Priority.OPTIONAL, planner.priority(awaited));
-        ListTrial.ComparedScript later = (ListTrial.ComparedScript) planner.batch(awaited).orElseThrow().trials().get(0);
+        ListTrial.ComparedScript later =
+                (ListTrial.ComparedScript) planner.batch(awaited).orElseThrow().trials().get(0);
         assertEquals("a restart after pay", TrialWords.of(later.script()));
     }
 }

@@ -3,6 +3,7 @@ package dev.heddle.harness.search.plan.sweep;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.harness.inject.fault.CallFault;
+import dev.heddle.harness.inject.fault.SlowPeer;
 import dev.heddle.harness.run.Limits;
 import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.search.ledger.Claim;
@@ -44,11 +45,12 @@ class SweepPlannerTest {
     }
 
     private SweepPlanner planner(SweepLimits limits) {
-        return new SweepPlanner(baseline, limits, true);
+        return new SweepPlanner(baseline, limits, true, false);
     }
 
     private static List<SweepTrial> trialsIn(Planner planner, long batch) {
-        return planner.batch(batch).stream().flatMap(some -> some.trials().stream()).map(SweepTrial.class::cast).toList();
+        return planner.batch(batch).stream().flatMap(some -> some.trials().stream()).map(SweepTrial.class::cast)
+                .toList();
     }
 
     private static List<String> namesIn(Planner planner, long batch) {
@@ -72,6 +74,23 @@ class SweepPlannerTest {
         assertEquals(List.of("lost before login", "crash after login"), namesIn(planner, 2));
         assertEquals(List.of(Priority.REQUIRED, Priority.OPTIONAL), List.of(planner.priority(0), planner.priority(1)));
         assertEquals(2, planner.requiredTrials().required(Claim.CallFails.class).count());
+    }
+
+    @Test
+    void aListGetsWhatItsComparisonsLackFirstAndOnlyItsFileWritesAreRequired() {
+        survey(Stage.REQUEST, "get");
+        baseline.trials.add(trial(fault(Stage.REQUEST, "get", CallFault.STAYS_SLOW, SlowPeer.NAME)));
+        Matrix.Row file = fault(Stage.REQUEST, "write", CallFault.CRASH_AFTER, "crash").row();
+        Call.Parties writer = new Call.Parties("n1", null, new Call.DiskWrite(Optional.empty(), Optional.empty(), 1));
+        CallFault.Injection atStep =
+                new CallFault.Injection("crash-point", CallFault.Moment.STEP, call -> true, aim -> null);
+        baseline.trials.add(trial(new PlannedFault(file, CallFault.CRASH_AFTER, atStep, false, 1, writer)));
+
+        SweepPlanner planner = new SweepPlanner(baseline, SweepLimits.ofTrials(9, 100), true, true);
+
+        assertEquals(List.of("crash after write", "stays slow get", "lost before get", "crash after get"),
+                namesIn(planner, 0));
+        assertEquals(List.of(file), planner.requiredTrials().matrix().rows());
     }
 
     @Test
