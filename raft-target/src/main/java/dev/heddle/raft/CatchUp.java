@@ -10,7 +10,7 @@ import java.util.List;
  * <p>Catching up takes several rounds. Each round replicates the entries that the leader's log held when the round
  * began. Entries appended in the meantime are left to the next round, so rounds get shorter.
  *
- * @param ticket the ticket of the membership change
+ * @param requestId the id of the membership change
  * @param target all servers after the change
  * @param learners the new servers, as a bit mask of positions; they receive entries but have no vote
  * @param round the number of the current round, from 1
@@ -19,24 +19,24 @@ import java.util.List;
  *     mask
  * @param slow true if an election timeout expired in this round
  */
-record CatchUp(long ticket, List<String> target, long learners, int round, long goal, long heard, boolean slow) {
+record CatchUp(long requestId, List<String> target, long learners, int round, long goal, long heard, boolean slow) {
 
     /** Returns the first round. */
-    static CatchUp of(long ticket, List<String> target, long learners, long goal) {
-        return new CatchUp(ticket, target, learners, 1, goal, 0, false);
+    static CatchUp of(long requestId, List<String> target, long learners, long goal) {
+        return new CatchUp(requestId, target, learners, 1, goal, 0, false);
     }
 
     CatchUp nextRound(long goal) {
-        return new CatchUp(ticket, target, learners, round + 1, goal, 0, false);
+        return new CatchUp(requestId, target, learners, round + 1, goal, 0, false);
     }
 
     CatchUp heardFrom(int server) {
-        return new CatchUp(ticket, target, learners, round, goal, heard | ServerPositions.bit(server), slow);
+        return new CatchUp(requestId, target, learners, round, goal, heard | ServerPositions.bit(server), slow);
     }
 
     /** Records that an election timeout expired in this round. Learners must reply again before the next timeout. */
     CatchUp slower() {
-        return new CatchUp(ticket, target, learners, round, goal, 0, true);
+        return new CatchUp(requestId, target, learners, round, goal, 0, true);
     }
 
     boolean has(int server) {

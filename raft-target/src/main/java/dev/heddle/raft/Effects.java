@@ -21,7 +21,7 @@ public interface Effects {
     /**
      * Responds to a read or a membership change.
      *
-     * @param ticket the ticket of the request
+     * @param requestId the id of the request
      */
-    void answer(long ticket, RequestOutcome answer);
+    void answer(long requestId, RequestOutcome answer);
 }

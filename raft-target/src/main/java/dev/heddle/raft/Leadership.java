@@ -22,11 +22,11 @@ record Leadership(Rounds rounds, List<Read> reads, String transferTo, boolean ti
     /**
      * A client's read.
      *
-     * @param ticket the number that identifies the request
+     * @param requestId the number that identifies the request
      * @param round the heartbeat round that must confirm the read, 0 while the read waits for a committed entry from
      *     the leader's term
      */
-    record Read(long ticket, long round) {}
+    record Read(long requestId, long round) {}
 
     /** Returns the heartbeat round to include in AppendEntries, or 0 if no read or lease needs confirmation. */
     long tag(boolean leases) {

@@ -31,10 +31,10 @@ final class MembershipChanges {
     }
 
     /** Starts a change that the leader has accepted. */
-    RaftState begin(RaftState leader, ChangeMembership change, long ticket, long nowNanos, Effects effects) {
+    RaftState begin(RaftState leader, ChangeMembership change, long requestId, long nowNanos, Effects effects) {
         long learners = cluster.bits(change.servers())
                 & ~cluster.voters(rules.leaderMembership(leader)).all() & ~ServerPositions.bit(cluster.selfPosition());
-        CatchUp catchUp = CatchUp.of(ticket, change.servers(), learners, leader.log().lastIndex());
+        CatchUp catchUp = CatchUp.of(requestId, change.servers(), learners, leader.log().lastIndex());
         return learners == 0 ? append(leader, catchUp, nowNanos, effects) : round(leader, catchUp, effects);
     }
 
@@ -53,7 +53,7 @@ final class MembershipChanges {
     private RaftState append(RaftState leader, CatchUp catchUp, long nowNanos, Effects effects) {
         Membership current = cluster.membership(leader.log().membership());
         Membership first = rules.firstStep(current, catchUp.target());
-        effects.answer(catchUp.ticket(), new RequestOutcome.Appended(leader.log().lastIndex() + 1));
+        effects.answer(catchUp.requestId(), new RequestOutcome.Appended(leader.log().lastIndex() + 1));
         return replication.append(leader, first, nowNanos, effects);
     }
 
@@ -94,7 +94,7 @@ final class MembershipChanges {
         if (catchUp == null) {
             return leader;
         }
-        effects.answer(catchUp.ticket(), new RequestOutcome.Refused(reason));
+        effects.answer(catchUp.requestId(), new RequestOutcome.Refused(reason));
         return endCatchUp(leader, effects);
     }
 

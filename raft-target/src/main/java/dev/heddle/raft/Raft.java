@@ -112,12 +112,12 @@ public final class Raft {
     }
 
     /** Handles a client's read (thesis §6.4), which is answered through {@link Effects#answer} now or later. */
-    public RaftState read(RaftState state, long ticket, long nowNanos, Effects effects) {
+    public RaftState read(RaftState state, long requestId, long nowNanos, Effects effects) {
         if (state.role() != Role.LEADER) {
-            effects.answer(ticket, RequestOutcome.Plain.NOT_LEADER);
+            effects.answer(requestId, RequestOutcome.Plain.NOT_LEADER);
             return state;
         }
-        return replication.read(state, ticket, nowNanos, effects);
+        return replication.read(state, requestId, nowNanos, effects);
     }
 
     /** Returns the reason why the membership cannot be changed now, or null if it can. */
@@ -141,14 +141,14 @@ public final class Raft {
      * through {@link Effects#answer}: immediately, or after new servers have been brought up to date.
      */
     public RaftState changeMembership(
-            RaftState state, ChangeMembership change, long ticket, long nowNanos, Effects effects) {
+            RaftState state, ChangeMembership change, long requestId, long nowNanos, Effects effects) {
         String refusal = state.role() == Role.LEADER ? refusal(state, change) : null;
         if (refusal != null || !acceptsCommands(state)) {
-            effects.answer(ticket,
+            effects.answer(requestId,
                     refusal != null ? new RequestOutcome.Refused(refusal) : RequestOutcome.Plain.NOT_LEADER);
             return state;
         }
-        return changes.begin(state, change, ticket, nowNanos, effects);
+        return changes.begin(state, change, requestId, nowNanos, effects);
     }
 
     /** Returns the reason for refusing the transfer, or null if its target is valid. */

@@ -30,17 +30,17 @@ final class Reads {
      * Adds a read. It is answered immediately under a lease; otherwise it waits for a new heartbeat round or for a
      * committed entry from this term.
      */
-    RaftState add(RaftState leader, long ticket, long nowNanos, Effects effects) {
+    RaftState add(RaftState leader, long requestId, long nowNanos, Effects effects) {
         if (!rules.servesReads(leader)) {
-            return leader.withLeadership(leader.leadership().with(new Read(ticket, 0)));
+            return leader.withLeadership(leader.leadership().with(new Read(requestId, 0)));
         }
         if (holdsLease(leader, nowNanos)) {
-            effects.answer(ticket, RequestOutcome.Plain.READ_NOW);
+            effects.answer(requestId, RequestOutcome.Plain.READ_NOW);
             return leader;
         }
         RaftState begun = nextRound(leader, nowNanos);
         Leadership leadership = begun.leadership();
-        return begun.withLeadership(leadership.with(new Read(ticket, leadership.rounds().current())));
+        return begun.withLeadership(leadership.with(new Read(requestId, leadership.rounds().current())));
     }
 
     /** Starts a new heartbeat round. */
@@ -59,7 +59,7 @@ final class Reads {
         RaftState begun = nextRound(leader, nowNanos);
         long round = begun.leadership().rounds().current();
         return begun.withLeadership(begun.leadership().withReads(
-                reads.stream().map(read -> read.round() == 0 ? new Read(read.ticket(), round) : read).toList()));
+                reads.stream().map(read -> read.round() == 0 ? new Read(read.requestId(), round) : read).toList()));
     }
 
     /** Records a server's reply to the given heartbeat round. */
@@ -75,7 +75,7 @@ final class Reads {
         List<Read> left = new ArrayList<>();
         for (Read read : leadership.reads()) {
             if (read.round() > 0 && isConfirmed(leader, read.round())) {
-                effects.answer(read.ticket(), RequestOutcome.Plain.READ_NOW);
+                effects.answer(read.requestId(), RequestOutcome.Plain.READ_NOW);
             } else {
                 left.add(read);
             }

@@ -62,8 +62,8 @@ final class Replication {
     }
 
     /** Handles a read, which must reflect all commands committed before it arrived (thesis §6.4). */
-    RaftState read(RaftState leader, long ticket, long nowNanos, Effects effects) {
-        RaftState updated = reads.add(leader, ticket, nowNanos, effects);
+    RaftState read(RaftState leader, long requestId, long nowNanos, Effects effects) {
+        RaftState updated = reads.add(leader, requestId, nowNanos, effects);
         if (updated.leadership().rounds().current() > leader.leadership().rounds().current()) {
             return reads.answerConfirmed(send(updated, peers(updated), 0, effects), effects);
         }

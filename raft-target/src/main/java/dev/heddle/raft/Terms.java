@@ -108,11 +108,11 @@ final class Terms {
             effects.cancel(RaftTimer.HEARTBEAT);
             effects.arm(RaftTimer.ELECTION);
             for (Leadership.Read read : state.leadership().reads()) {
-                effects.answer(read.ticket(), RequestOutcome.Plain.NOT_LEADER);
+                effects.answer(read.requestId(), RequestOutcome.Plain.NOT_LEADER);
             }
             CatchUp catchUp = state.leadership().catchUp();
             if (catchUp != null) {
-                effects.answer(catchUp.ticket(), RequestOutcome.Plain.NOT_LEADER);
+                effects.answer(catchUp.requestId(), RequestOutcome.Plain.NOT_LEADER);
             }
         }
     }

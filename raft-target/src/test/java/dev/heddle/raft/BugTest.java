@@ -124,7 +124,7 @@ class BugTest {
         public void cancel(RaftTimer timer) {}
 
         @Override
-        public void answer(long ticket, RequestOutcome answer) {}
+        public void answer(long requestId, RequestOutcome answer) {}
     }
 
     @Test

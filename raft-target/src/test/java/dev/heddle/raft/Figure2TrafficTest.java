@@ -127,7 +127,7 @@ class Figure2TrafficTest {
         }
 
         @Override
-        public void answer(long ticket, RequestOutcome answer) {
+        public void answer(long requestId, RequestOutcome answer) {
             note("read");
         }
     }

@@ -183,12 +183,12 @@ final class SafetyChecks {
     }
 
     /** Records the start of a read, which must reflect every entry committed so far on any server. */
-    void readBegins(long ticket) {
-        readsSince.put(ticket, (long) committed.size());
+    void readBegins(long requestId) {
+        readsSince.put(requestId, (long) committed.size());
     }
 
-    void readEnds(SimulatedServer server, long ticket, boolean confirmed) {
-        Long since = readsSince.remove(ticket);
+    void readEnds(SimulatedServer server, long requestId, boolean confirmed) {
+        Long since = readsSince.remove(requestId);
         if (confirmed && since != null) {
             readsAnswered++;
             if (server.state.lastApplied() < since) {

@@ -166,8 +166,8 @@ final class Script {
             for (long index = first; index <= after.lastApplied(); index++) {
                 applied.apply(index, log.entryAt(index).command());
             }
-            for (long ticket : confirmed) {
-                output.append(name).append(" answers read ").append(ticket).append(' ')
+            for (long requestId : confirmed) {
+                output.append(name).append(" answers read ").append(requestId).append(' ')
                         .append(applied.query("read")).append('\n');
             }
             confirmed.clear();
@@ -185,11 +185,11 @@ final class Script {
         public void cancel(RaftTimer timer) {}
 
         @Override
-        public void answer(long ticket, RequestOutcome answer) {
+        public void answer(long requestId, RequestOutcome answer) {
             if (answer == RequestOutcome.Plain.READ_NOW) {
-                confirmed.add(ticket);
+                confirmed.add(requestId);
             } else if (answer == RequestOutcome.Plain.NOT_LEADER) {
-                output.append(name).append(" does not lead: request ").append(ticket).append('\n');
+                output.append(name).append(" does not lead: request ").append(requestId).append('\n');
             } else if (answer instanceof RequestOutcome.Refused refused) {
                 output.append("refused: ").append(refused.reason()).append('\n');
             }

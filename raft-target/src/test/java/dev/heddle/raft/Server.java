@@ -82,15 +82,15 @@ final class Server implements Effects {
         return this;
     }
 
-    Server read(long ticket) {
+    Server read(long requestId) {
         forget();
-        state = raft.read(state, ticket, nowNanos, this);
+        state = raft.read(state, requestId, nowNanos, this);
         return this;
     }
 
-    Server change(long ticket, String... servers) {
+    Server change(long requestId, String... servers) {
         forget();
-        state = raft.changeMembership(state, new ChangeMembership(List.of(servers)), ticket, nowNanos, this);
+        state = raft.changeMembership(state, new ChangeMembership(List.of(servers)), requestId, nowNanos, this);
         return this;
     }
 
@@ -144,9 +144,9 @@ final class Server implements Effects {
     }
 
     @Override
-    public void answer(long ticket, RequestOutcome answer) {
+    public void answer(long requestId, RequestOutcome answer) {
         boolean plain = answer instanceof RequestOutcome.Plain;
-        sent.add(plain ? "read " + ticket + (answer == RequestOutcome.Plain.READ_NOW ? " confirmed" : " refused")
-                : "change " + ticket + " " + answer);
+        sent.add(plain ? "read " + requestId + (answer == RequestOutcome.Plain.READ_NOW ? " confirmed" : " refused")
+                : "change " + requestId + " " + answer);
     }
 }

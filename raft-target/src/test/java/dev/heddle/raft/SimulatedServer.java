@@ -22,7 +22,7 @@ final class SimulatedServer implements Effects {
     interface Surroundings {
         void sent(SimulatedServer from, String to, RaftMessage message);
 
-        void answered(SimulatedServer server, long ticket, RequestOutcome answer);
+        void answered(SimulatedServer server, long requestId, RequestOutcome answer);
 
         /** Returns the microseconds elapsed since the simulation began. */
         long micros();
@@ -45,7 +45,7 @@ final class SimulatedServer implements Effects {
     private final Random random;
     private final Surroundings surroundings;
     private final double clockRate;
-    private final List<Outbox.Ticketed> answers = new ArrayList<>();
+    private final List<Outbox.Addressed> answers = new ArrayList<>();
     private final List<String> peers = new ArrayList<>();
     private final List<RaftMessage> messages = new ArrayList<>();
 
@@ -120,8 +120,8 @@ final class SimulatedServer implements Effects {
         if (after.lastApplied() > before.lastApplied()) {
             apply(before.lastApplied(), after);
         }
-        for (Outbox.Ticketed answer : answers) {
-            surroundings.answered(this, answer.ticket(), answer.answer());
+        for (Outbox.Addressed answer : answers) {
+            surroundings.answered(this, answer.requestId(), answer.answer());
         }
         answers.clear();
         int every = world.features().compactEvery();
@@ -191,7 +191,7 @@ final class SimulatedServer implements Effects {
     }
 
     @Override
-    public void answer(long ticket, RequestOutcome answer) {
-        answers.add(new Outbox.Ticketed(ticket, answer));
+    public void answer(long requestId, RequestOutcome answer) {
+        answers.add(new Outbox.Addressed(requestId, answer));
     }
 }

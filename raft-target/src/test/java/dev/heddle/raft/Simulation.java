@@ -333,9 +333,9 @@ final class Simulation implements SimulatedServer.Surroundings {
     }
 
     @Override
-    public void answered(SimulatedServer server, long ticket, RequestOutcome answer) {
+    public void answered(SimulatedServer server, long requestId, RequestOutcome answer) {
         if (answer instanceof RequestOutcome.Plain) {
-            checks.readEnds(server, ticket, answer == RequestOutcome.Plain.READ_NOW);
+            checks.readEnds(server, requestId, answer == RequestOutcome.Plain.READ_NOW);
         }
     }
 

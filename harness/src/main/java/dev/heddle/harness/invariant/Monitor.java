@@ -25,7 +25,7 @@ public interface Monitor {
     }
 
     /**
-     * Returns false while the system owes something that further commands could bring about, and thereby hide that it
+     * Returns false while a property awaits something that further commands could bring about, and thereby hide that it
      * had stalled. Called outside the recovery phase, but not in a replay, so it must not affect later results.
      */
     default boolean isSettled(Cluster cluster) {

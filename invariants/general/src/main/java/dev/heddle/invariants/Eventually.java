@@ -51,7 +51,7 @@ record Eventually(String id, Supplier<RecoveryPhaseMonitor> property) implements
 
         @Override
         public boolean mustLast(Cluster cluster) {
-            return isOwedBy(cluster) && property.mustLast(cluster);
+            return isRequiredOf(cluster) && property.mustLast(cluster);
         }
 
         @Override
@@ -80,8 +80,8 @@ record Eventually(String id, Supplier<RecoveryPhaseMonitor> property) implements
         }
 
         @Override
-        public boolean isOwedBy(Cluster cluster) {
-            return cluster.startedBeforeCommands() && property.isOwedBy(cluster);
+        public boolean isRequiredOf(Cluster cluster) {
+            return cluster.startedBeforeCommands() && property.isRequiredOf(cluster);
         }
 
         @Override

@@ -13,7 +13,7 @@ public abstract class LivenessMonitor implements RecoveryPhaseMonitor {
 
     @Override
     public final Violation atEnd(Cluster cluster, boolean afterRecovery) {
-        judged = afterRecovery && isOwedBy(cluster);
+        judged = afterRecovery && isRequiredOf(cluster);
         return judged ? unmet(cluster) : null;
     }
 

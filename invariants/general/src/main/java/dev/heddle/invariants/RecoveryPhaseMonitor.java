@@ -17,7 +17,7 @@ public interface RecoveryPhaseMonitor extends Monitor {
      * Returns true if the property is required to hold on the current network. By default all nodes must be able to
      * reach each other, so that nothing is required of a cluster with a severed link.
      */
-    default boolean isOwedBy(Cluster cluster) {
+    default boolean isRequiredOf(Cluster cluster) {
         for (int from = 0; from < cluster.size(); from++) {
             for (int to = 0; to < cluster.size(); to++) {
                 if (from != to && !cluster.connected(from, to)) {
@@ -35,11 +35,11 @@ public interface RecoveryPhaseMonitor extends Monitor {
 
     @Override
     default boolean awaits(Cluster cluster) {
-        return isOwedBy(cluster) && unmet(cluster) != null;
+        return isRequiredOf(cluster) && unmet(cluster) != null;
     }
 
     @Override
     default Violation atEnd(Cluster cluster, boolean afterRecovery) {
-        return afterRecovery && isOwedBy(cluster) ? unmet(cluster) : null;
+        return afterRecovery && isRequiredOf(cluster) ? unmet(cluster) : null;
     }
 }

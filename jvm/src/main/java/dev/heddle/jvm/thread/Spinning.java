@@ -85,8 +85,8 @@ public final class Spinning {
     private final IterationBatch batch = new IterationBatch(() -> Unsimulated.call(Frames::innermostCalls));
 
     /** The cost accumulated since the last pause. */
-    private long owedNanos;
-    /** The value of {@link #owedNanos} at which the next pause is due. */
+    private long accruedNanos;
+    /** The value of {@link #accruedNanos} at which the next pause is due. */
     private long dueNanos = FIRST_PAUSE_NANOS;
 
     /** The total length of the pauses in the current loop. */
@@ -116,7 +116,7 @@ public final class Spinning {
     }
 
     private void reset() {
-        owedNanos = 0;
+        accruedNanos = 0;
         dueNanos = FIRST_PAUSE_NANOS;
         sampler.reset();
         emptySelects = 0;
@@ -225,7 +225,7 @@ public final class Spinning {
             return;
         }
         long start = thread.process.runtime.port.nowNanos();
-        owedNanos = 0;
+        accruedNanos = 0;
         idling = true;
         sleep(idlePauseNanos());
         idle.resumeAfter(Math.max(1, thread.process.runtime.port.nowNanos() - start));
@@ -289,7 +289,7 @@ public final class Spinning {
     }
 
     private void payInBatch(long nanos) {
-        owedNanos = 0;
+        accruedNanos = 0;
         boolean isComplete = batch.add(nanos);
         if (isComplete) {
             endBatch();
@@ -297,14 +297,14 @@ public final class Spinning {
     }
 
     private void payInLoop(long nanos) {
-        owedNanos += nanos;
-        boolean pausesNow = owedNanos >= dueNanos;
-        if (!pausesNow && owedNanos >= FIRST_PAUSE_NANOS) {
+        accruedNanos += nanos;
+        boolean pausesNow = accruedNanos >= dueNanos;
+        if (!pausesNow && accruedNanos >= FIRST_PAUSE_NANOS) {
             // The throttle may omit the iterations until the pause is due.
             pausesNow = trySkip();
         }
         if (pausesNow) {
-            owedNanos = 0;
+            accruedNanos = 0;
             pauseOrBeginBatch();
         }
     }
@@ -354,7 +354,7 @@ public final class Spinning {
     /** Records that the thread passes a source location in a loop. Only the lowest six bits of its number count. */
     public void recordLocation(int location) {
         // The work between two pauses takes about as long as a pause.
-        boolean isInSecondHalf = 2 * owedNanos >= lastPauseNanos;
+        boolean isInSecondHalf = 2 * accruedNanos >= lastPauseNanos;
         reactions.recordLocation(location, isInSecondHalf);
     }
 
@@ -364,11 +364,11 @@ public final class Spinning {
             return;
         }
         idle.recordPoll();
-        owedNanos += nanos;
-        if (owedNanos < dueNanos) {
+        accruedNanos += nanos;
+        if (accruedNanos < dueNanos) {
             return;
         }
-        owedNanos = 0;
+        accruedNanos = 0;
         if (isHandingOff() || sampleShowsLoop()) {
             pause(FIRST_PAUSE_NANOS);
         }
@@ -388,22 +388,22 @@ public final class Spinning {
         }
         boolean pausesImmediately = pausedNanos < IMMEDIATE_YIELDS * GIVE_WAY_NANOS;
         if (!pausesImmediately) {
-            owedNanos += nanos;
-            if (owedNanos < nextPause(GIVE_WAY_NANOS)) {
+            accruedNanos += nanos;
+            if (accruedNanos < nextPause(GIVE_WAY_NANOS)) {
                 return;
             }
         }
         if (!thread.process.runtime.isPreempted()) {
             recordSideEffect();
         }
-        owedNanos = 0;
+        accruedNanos = 0;
         pause(GIVE_WAY_NANOS);
     }
 
     /** Charges the cost of {@link Thread#start}. Any pause is deferred, because the caller holds a JDK lock. */
     void countThreadStart() {
         if (isCharged()) {
-            owedNanos += START_NANOS;
+            accruedNanos += START_NANOS;
         }
     }
 

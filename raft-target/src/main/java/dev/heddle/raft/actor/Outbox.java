@@ -22,11 +22,11 @@ public final class Outbox implements Effects {
     private final Change[] timers = new Change[RaftTimer.values().length];
     private final List<String> peers = new ArrayList<>();
     private final List<RaftMessage> messages = new ArrayList<>();
-    private final List<Ticketed> answers = new ArrayList<>();
+    private final List<Addressed> answers = new ArrayList<>();
     private boolean timersChanged;
 
-    /** The reply to the request with this ticket. */
-    public record Ticketed(long ticket, RequestOutcome answer) {}
+    /** The reply to the request with this id. */
+    public record Addressed(long requestId, RequestOutcome answer) {}
 
     Outbox() {
         Arrays.fill(timers, Change.NONE);
@@ -51,12 +51,12 @@ public final class Outbox implements Effects {
     }
 
     @Override
-    public void answer(long ticket, RequestOutcome answer) {
-        answers.add(new Ticketed(ticket, answer));
+    public void answer(long requestId, RequestOutcome answer) {
+        answers.add(new Addressed(requestId, answer));
     }
 
     /** Returns the replies in the order they were added. */
-    List<Ticketed> answers() {
+    List<Addressed> answers() {
         return answers;
     }
 

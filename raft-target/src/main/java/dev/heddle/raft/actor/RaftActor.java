@@ -118,8 +118,8 @@ public final class RaftActor extends AbstractActorWithTimers {
         } else if (input instanceof ClientRead read) {
             finish(before, raft.read(before, clients.register(read, getSender()), nowNanos(), outbox));
         } else if (input instanceof ChangeMembership change) {
-            long ticket = clients.register(null, getSender());
-            finish(before, raft.changeMembership(before, change, ticket, nowNanos(), outbox));
+            long requestId = clients.register(null, getSender());
+            finish(before, raft.changeMembership(before, change, requestId, nowNanos(), outbox));
         } else if (input instanceof TransferLeadership transfer) {
             handleTransfer(before, transfer);
         } else {
@@ -164,7 +164,7 @@ public final class RaftActor extends AbstractActorWithTimers {
         if (after.lastApplied() > before.lastApplied()) {
             apply(before.lastApplied(), after);
         }
-        for (Outbox.Ticketed answer : outbox.answers()) {
+        for (Outbox.Addressed answer : outbox.answers()) {
             clients.answer(answer, after, applied, getSelf());
         }
         int compactEvery = config.features().compactEvery();

@@ -24,7 +24,7 @@ final class WaitingClients {
     private final List<Waiting> waiting = new ArrayList<>();
     private final Map<Long, Request> requests = new HashMap<>();
     private final Rules rules;
-    private long lastTicket;
+    private long lastRequestId;
 
     WaitingClients(Rules rules) {
         this.rules = rules;
@@ -36,19 +36,19 @@ final class WaitingClients {
     }
 
     /**
-     * Adds a client that is waiting for a read, or for a membership change if {@code read} is null. Returns its ticket.
+     * Adds a client that is waiting for a read, or for a membership change if {@code read} is null. Returns its id.
      */
     long register(ClientRead read, ActorRef client) {
-        requests.put(++lastTicket, new Request(read, client));
-        return lastTicket;
+        requests.put(++lastRequestId, new Request(read, client));
+        return lastRequestId;
     }
 
     /** Tracks clients whose membership change has been appended, until the entry is applied. */
-    void trackAppendedChanges(List<Outbox.Ticketed> answers, RaftState state) {
-        for (Outbox.Ticketed ticketed : answers) {
-            if (ticketed.answer() instanceof RequestOutcome.Appended appended) {
+    void trackAppendedChanges(List<Outbox.Addressed> answers, RaftState state) {
+        for (Outbox.Addressed addressed : answers) {
+            if (addressed.answer() instanceof RequestOutcome.Appended appended) {
                 long term = state.log().termAt(appended.index());
-                waiting.add(new Waiting(appended.index(), term, true, requests.remove(ticketed.ticket()).client));
+                waiting.add(new Waiting(appended.index(), term, true, requests.remove(addressed.requestId()).client));
             }
         }
     }
@@ -95,13 +95,13 @@ final class WaitingClients {
         return settled ? new ClientReply.Committed(index) : null;
     }
 
-    /** Replies to the client with the given ticket. Queries the state machine if the request is a confirmed read. */
-    void answer(Outbox.Ticketed ticketed, RaftState state, AppliedState applied, ActorRef self) {
-        if (ticketed.answer() instanceof RequestOutcome.Appended) {
+    /** Replies to the client of the given request. Queries the state machine if the request is a confirmed read. */
+    void answer(Outbox.Addressed addressed, RaftState state, AppliedState applied, ActorRef self) {
+        if (addressed.answer() instanceof RequestOutcome.Appended) {
             return;
         }
-        Request request = requests.remove(ticketed.ticket());
-        request.client.tell(replyTo(request, ticketed.answer(), state, applied), self);
+        Request request = requests.remove(addressed.requestId());
+        request.client.tell(replyTo(request, addressed.answer(), state, applied), self);
     }
 
     private static ClientReply replyTo(Request request, RequestOutcome answer, RaftState state, AppliedState applied) {

@@ -1,6 +1,6 @@
 package dev.heddle.raft.client;
 
-/** The algorithm's response to a pending read or membership change. A ticket number identifies the request. */
+/** The algorithm's response to a pending read or membership change. A number identifies the request. */
 public sealed interface RequestOutcome {
 
     /** A reply without details. */

@@ -16,7 +16,7 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The lines below a headline, which together with it make a ticket: the trigger of the failure, and its line. */
+/** The lines below a headline, which together with it make a bug report: the trigger of the failure, and its line. */
 final class Opening {
 
     private static final int MAX_TRIGGERS = 3;

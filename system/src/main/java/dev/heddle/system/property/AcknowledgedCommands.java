@@ -76,13 +76,13 @@ record AcknowledgedCommands(Definition scenario,
         private int seen;
 
         @Override
-        public boolean isOwedBy(Cluster cluster) {
-            return cluster.startedBeforeCommands() && RecoveryPhaseMonitor.super.isOwedBy(cluster);
+        public boolean isRequiredOf(Cluster cluster) {
+            return cluster.startedBeforeCommands() && RecoveryPhaseMonitor.super.isRequiredOf(cluster);
         }
 
         @Override
         public boolean awaits(Cluster cluster) {
-            if (!isOwedBy(cluster)) {
+            if (!isRequiredOf(cluster)) {
                 return false;
             }
             readNewEvents(cluster);

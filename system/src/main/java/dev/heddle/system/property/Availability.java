@@ -319,7 +319,7 @@ record Availability(Definition scenario, Duration limit,
 
         @Override
         public boolean awaits(Cluster cluster) {
-            if (!isOwedBy(cluster)) {
+            if (!isRequiredOf(cluster)) {
                 return false;
             }
             readNewEvents(cluster);

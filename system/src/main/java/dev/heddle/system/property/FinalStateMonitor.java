@@ -46,7 +46,7 @@ public final class FinalStateMonitor implements RecoveryPhaseMonitor {
 
     @Override
     public boolean awaits(Cluster cluster) {
-        return isOwedBy(cluster) && !holds(cluster);
+        return isRequiredOf(cluster) && !holds(cluster);
     }
 
     @Override

@@ -249,7 +249,7 @@ class AvailabilityTest {
     }
 
     @Test
-    void nothingIsOwedWhileALinkIsCut() {
+    void nothingIsRequiredWhileALinkIsCut() {
         cluster.send(0, "buy");
         retry();
         cluster.cut(0, 1);

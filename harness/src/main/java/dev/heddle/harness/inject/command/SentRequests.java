@@ -90,7 +90,7 @@ public final class SentRequests {
                 results.put(kind, result);
             }
         });
-        // No search can aim at a session's request, which may never be sent again. A fault must not make it owed.
+        // No search can aim at a session's request, which may never be sent again. A fault must not make it required.
         if (!world.faultFree()) {
             results.values().removeIf(best -> best.outcome().compareTo(RequestOutcome.FAILED_AFTER_FAULT) <= 0);
         }

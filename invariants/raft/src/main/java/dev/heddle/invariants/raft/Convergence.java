@@ -70,14 +70,14 @@ record Convergence(Duration stays) implements Invariant {
         private long sinceNanos;
 
         @Override
-        public boolean isOwedBy(Cluster cluster) {
-            return super.isOwedBy(cluster) || (stays != null && hasCore(cluster));
+        public boolean isRequiredOf(Cluster cluster) {
+            return super.isRequiredOf(cluster) || (stays != null && hasCore(cluster));
         }
 
         @Override
         public Violation unmet(Cluster cluster) {
             boolean changed = changed(cluster);
-            if (!super.isOwedBy(cluster) && changed) {
+            if (!super.isRequiredOf(cluster) && changed) {
                 return Violation.of(ID, leader < 0 ? List.of() : List.of(cluster.name(leader)),
                         "there is no stable leader although a majority is connected; "
                                 + (leader < 0 ? "there is currently no leader"
