@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * All numbers of the search. The components are drawn for each execution or round, which leaves out some heuristics
+ * The parameters of random executions. The components are drawn for each execution or round, which leaves out some heuristics
  * and varies the others over orders of magnitude (swarm testing; Groce et al., ISSTA 2012). A rate of 0 disables its
  * heuristic. The evidence for each heuristic is in docs/internals/search.md.
  *
