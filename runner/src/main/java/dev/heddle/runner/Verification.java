@@ -26,7 +26,7 @@ public record Verification(Status status, String output) {
 
     /** Returns the status of the failure that was replayed. The failure stands unless the replay contradicts it. */
     public Status ofFailure() {
-        return failed() ? status : Status.FAILED;
+        return contradictsFailure() ? status : Status.FAILED;
     }
 
     /** Returns a one-line description of uncontrolled behavior in the replay, or null. */
@@ -34,7 +34,7 @@ public record Verification(Status status, String output) {
         return status == Status.UNSUPPORTED ? "in a fresh JVM: " + output.lines().findFirst().orElse("") : null;
     }
 
-    public boolean failed() {
+    public boolean contradictsFailure() {
         return status == Status.DIVERGED || status == Status.UNSUPPORTED;
     }
 }

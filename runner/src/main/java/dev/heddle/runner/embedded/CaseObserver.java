@@ -46,7 +46,7 @@ final class CaseObserver implements RunObserver {
     }
 
     @Override
-    public void reproduced(String headline) {
+    public void regressionFailed(String headline) {
         log.failed(headline);
     }
 

@@ -5,6 +5,7 @@ import dev.heddle.harness.world.error.HookError;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.ScenarioSource;
+import dev.heddle.runner.UsageException;
 import dev.heddle.runner.Verification;
 import dev.heddle.runner.Verifier;
 import dev.heddle.runner.obligation.Waivers;
@@ -35,9 +36,17 @@ final class FreshLoaderVerifier implements Verifier {
             ResolvedTarget target = EmbeddedHost.open(source, schedule.header());
             ReplayJudge judge = new ReplayJudge(ScheduleFile.of(file, schedule), Waivers.NONE, false).comparingHashes();
             Replay replay = judge.comparesHashes() ? Replay.recording(schedule) : Replay.strict(schedule);
-            return verification(judge.asReproduction(replay.run(target.target(), target.invariants())));
+            return verification(judge, replay.run(target.target(), target.invariants()));
         } catch (Exception | HookError e) {
             return new Verification(Status.DIVERGED, e.toString());
+        }
+    }
+
+    private static Verification verification(ReplayJudge judge, Replay.Result replay) {
+        try {
+            return verification(judge.asReproduction(replay));
+        } catch (UsageException unreadableHashes) {
+            return Verification.NONE;
         }
     }
 
@@ -48,7 +57,7 @@ final class FreshLoaderVerifier implements Verifier {
         }
         return switch (replayed.status()) {
             case FAILED -> Verification.CONFIRMED;
-            case UNSUPPORTED -> new Verification(Status.UNSUPPORTED, replayed.message());
+            case UNSUPPORTED, DIVERGED -> new Verification(replayed.status(), replayed.message());
             default -> new Verification(Status.DIVERGED, "");
         };
     }

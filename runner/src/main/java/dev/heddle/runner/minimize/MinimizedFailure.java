@@ -41,7 +41,7 @@ public record MinimizedFailure(
 
     /** Returns true if a minimized schedule was saved and did not fail verification. */
     public boolean replayable() {
-        return schedule != null && minimized != null && !verification.failed();
+        return schedule != null && minimized != null && !verification.contradictsFailure();
     }
 
     /** Returns this result as plain data. */

@@ -72,7 +72,7 @@ final class ScenarioFailure implements Counterexample {
 
     /** Returns true if not even the schedule that the search found reproduces the violation. */
     boolean failedVerification() {
-        return verification.failed();
+        return verification.contradictsFailure();
     }
 
     @Override
@@ -91,7 +91,7 @@ final class ScenarioFailure implements Counterexample {
         ReplayCheck.Verified verified = check.finish(RunFiles.name("unrepeatable", all.indexOf(this), ".schedule"));
         schedule = verified.file();
         verification = verified.result();
-        if (verification.failed()) {
+        if (verification.contradictsFailure()) {
             explanation = Explanation.NONE;
         }
     }
@@ -149,7 +149,7 @@ final class ScenarioFailure implements Counterexample {
 
     /** Returns true for a violation that has not failed verification. */
     private boolean isRepeatableViolation() {
-        return failing.outcome() instanceof Outcome.Violated && !verification.failed();
+        return failing.outcome() instanceof Outcome.Violated && !verification.contradictsFailure();
     }
 
     /** Returns true if a violation's schedule was saved and did not fail verification. */

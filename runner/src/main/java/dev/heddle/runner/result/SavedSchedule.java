@@ -28,6 +28,6 @@ public record SavedSchedule(Optional<Path> file, Counts size, Verification verif
 
     /** Returns true if the schedule is on disk, and did not fail verification. */
     public boolean replayable() {
-        return file.isPresent() && !verification.failed();
+        return file.isPresent() && !verification.contradictsFailure();
     }
 }

@@ -124,7 +124,7 @@ public record SearchPage(SearchSummary result, ReachedCode code, boolean interru
         }
         Map<String, String> links = new LinkedHashMap<>();
         names.forEach((schedule, name) -> {
-            String warning = schedule.verification().failed() ? ", does not reproduce" : "";
+            String warning = schedule.verification().contradictsFailure() ? ", does not reproduce" : "";
             String description = name + ": " + schedule.size().length() + warning;
             schedule.file().ifPresent(file -> links.put(page.link(file), description));
         });

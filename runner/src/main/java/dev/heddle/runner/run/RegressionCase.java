@@ -65,7 +65,7 @@ record RegressionCase(ReplayJudge judge, ResolvedTarget target, RunContext conte
         String origin = "  when " + file() + " is replayed" + how;
         CaseResult result = switch (judged.status()) {
             case FAILED -> {
-                observer.reproduced(judged.message());
+                observer.regressionFailed(judged.message());
                 yield explained(replay, origin);
             }
             case UNSUPPORTED -> CaseResult.unsupported(

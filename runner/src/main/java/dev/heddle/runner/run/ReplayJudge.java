@@ -73,10 +73,16 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, boolean comparesH
     private CaseResult withoutViolation(CaseResult result) {
         String objection = result.status().failsBuild() ? "; but " + result.message() : "";
         if (recorded().isEmpty()) {
-            return result.as(result.status(), "no violation, and none was expected" + objection);
+            return result.as(result.status(), "no violation, and none was expected" + objection + remedyFor(result));
         }
         return result.as(Status.NOT_REPRODUCED,
                 "the recorded violation (" + recorded() + ") did not occur" + objection);
+    }
+
+    private String remedyFor(CaseResult result) {
+        boolean isStale = result.problem().filter(Problem.Stale.class::isInstance).isPresent();
+        String name = ObligationType.REPLAYED.nameFor(saved.path().getFileName().toString());
+        return isStale ? "; correct the request in the schedule or, " + Waivers.advice(List.of(name)) : "";
     }
 
     /** Judges whether the strict replay of a regression schedule violates nothing. */

@@ -23,8 +23,8 @@ public interface RunObserver extends SuiteRun.Verdicts {
     /** Called with a search's failure before it is minimized, and again if it then fails verification. */
     default void found(FailureSummary failure) {}
 
-    /** Called with the headline of a saved schedule's violation, before it is explained. */
-    default void reproduced(String headline) {}
+    /** Called with the headline of a regression schedule's violation, before it is explained. */
+    default void regressionFailed(String headline) {}
 
     /** Called with the result of a reproduction, before its violation is explained. */
     default void replayed(CaseResult unexplained) {}

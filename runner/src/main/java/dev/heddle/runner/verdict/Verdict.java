@@ -91,7 +91,7 @@ public record Verdict(Status status, String reason) {
             return new Verdict(Status.UNSUPPORTED, Quantity.of(unsupported, "test is", "tests are")
                     + " unsupported and therefore not checked; " + howToAccept(setting));
         }
-        long inconclusive = tests.stream().filter(TestVerdict::failsBuild).count();
+        long inconclusive = tests.stream().filter(test -> test.status() == Status.INCONCLUSIVE).count();
         if (inconclusive > 0) {
             return inconclusive(Quantity.of(inconclusive, "test is", "tests are") + " inconclusive, so races may have"
                     + " been missed; follow the advice for each");

@@ -58,7 +58,7 @@ public record ReplayCheck(RunContext context, Recordings recordings, RunFiles fi
             }
             Verification result = context.verifier().verify(file, schedule);
             // Ctrl-C reaches the replay too.
-            return result.failed() && context.control().stopRequested() ? Verification.NONE : result;
+            return result.contradictsFailure() && context.control().stopRequested() ? Verification.NONE : result;
         }
 
         /** Completes the replay. Renames the file and its hashes if the replay does not reproduce the violation. */
@@ -66,7 +66,7 @@ public record ReplayCheck(RunContext context, Recordings recordings, RunFiles fi
             context.listener().begins("replaying " + file.getFileName());
             start();
             Verification result = await();
-            if (!result.failed()) {
+            if (!result.contradictsFailure()) {
                 return new Verified(file, result);
             }
             if (annotated && result.status() == Status.DIVERGED) {

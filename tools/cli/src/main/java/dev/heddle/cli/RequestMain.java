@@ -89,7 +89,7 @@ public final class RequestMain {
         }
 
         @Override
-        public void reproduced(String headline) {
+        public void regressionFailed(String headline) {
             listener.failed(headline);
         }
 

@@ -80,7 +80,7 @@ public record MinimizeReport(MinimizerSummary result) {
 
     private List<String> lines(Reduced small) {
         List<String> lines = new ArrayList<>(List.of(headline(small)));
-        if (verification().failed()) {
+        if (verification().contradictsFailure()) {
             lines.add("  DOES NOT REPRODUCE: " + message() + ":");
             verification().output().lines().forEach(line -> lines.add("    " + line));
         }
