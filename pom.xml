@@ -605,13 +605,13 @@
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>
                       -Xplugin:ErrorProne ${errorprone.options}
-                      <!-- Generated code is a translation of checked code. TODO: check search, run and runner too. -->
-                      -XepExcludedPaths:.*/(target/generated-sources|dev/heddle/harness/(search|run)|runner/src/main/java)/.*
+                      <!-- Generated code is a translation of checked code. -->
+                      -XepExcludedPaths:.*/target/generated-sources/.*
 
                       <!-- NullAway also checks the packages of the API, which are @NullMarked. -->
                       -Xep:NullAway:ERROR
-                      -XepOpt:NullAway:AnnotatedPackages=dev.heddle.harness,dev.heddle.minimizer
-                      -XepOpt:NullAway:UnannotatedSubPackages=dev.heddle.harness.search,dev.heddle.harness.run
+                      -XepOpt:NullAway:AnnotatedPackages=dev.heddle.harness,dev.heddle.minimizer,dev.heddle.runner,dev.heddle.frameworks
+                      -XepOpt:NullAway:CustomContractAnnotations=dev.heddle.harness.support.Contract
 
                       <!-- These ask for Guava or for Error Prone's annotations, and Heddle depends on neither. -->
                       -Xep:DoNotCallSuggester:OFF
@@ -690,8 +690,8 @@
                 <goals><goal>check</goal></goals>
                 <configuration>
                   <includes>**/src/main/**/*.java</includes>
-                  <!-- Saved schedules name the lines of the systems under test. TODO: check search and run too. -->
-                  <excludes>**/target/**,**/src/it/**,checks/**,docs/**,examples/**,**/harness/search/**,**/harness/run/**</excludes>
+                  <!-- Saved schedules name the lines of the systems under test. -->
+                  <excludes>**/target/**,**/src/it/**,checks/**,docs/**,examples/**</excludes>
                   <configLocation>.mvn/checkstyle-code.xml</configLocation>
                 </configuration>
               </execution>

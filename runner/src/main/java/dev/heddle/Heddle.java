@@ -3,6 +3,7 @@ package dev.heddle;
 import dev.heddle.api.fuzz.Fuzzer;
 import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.runner.embedded.CheckSettings;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Tests scenarios from any test framework, or from a {@code main} method:
@@ -14,6 +15,7 @@ import dev.heddle.runner.embedded.CheckSettings;
  * }
  * }</pre>
  */
+@NullMarked
 public final class Heddle {
     private Heddle() {}
 

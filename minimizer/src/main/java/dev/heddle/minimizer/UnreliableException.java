@@ -1,5 +1,7 @@
 package dev.heddle.minimizer;
 
+import java.util.Objects;
+
 /** Thrown if a schedule does not reproduce its violation every time. */
 public final class UnreliableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -24,5 +26,10 @@ public final class UnreliableException extends RuntimeException {
     /** Returns true if the violation never occurs, false if it occurs sometimes. */
     public boolean absent() {
         return absent;
+    }
+
+    @Override
+    public String getMessage() {
+        return Objects.requireNonNull(super.getMessage());
     }
 }

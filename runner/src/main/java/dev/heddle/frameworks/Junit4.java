@@ -1,5 +1,6 @@
 package dev.heddle.frameworks;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.text.ScalaParts;
 import dev.heddle.system.suite.TestFramework;
 import dev.heddle.system.suite.TestProgress;
@@ -40,7 +41,7 @@ final class Junit4 implements TestFramework {
     }
 
     /** Returns the annotation that names a class's runner, or null. Ignores the runner that started Heddle. */
-    private static RunWith runWith(Class<?> type) {
+    private static @Nullable RunWith runWith(Class<?> type) {
         RunWith runner = type.getAnnotation(RunWith.class);
         boolean ours = runner != null && runner.value().getName().startsWith("dev.heddle.junit.");
         return ours ? runWith(type.getSuperclass()) : runner;
@@ -143,8 +144,8 @@ final class Junit4 implements TestFramework {
         private final TestProgress progress;
 
         /** The result of the running test so far, or null between two tests. */
-        private Status status;
-        private Throwable thrown;
+        private @Nullable Status status;
+        private @Nullable Throwable thrown;
 
         Reporter(TestSelection selection, TestProgress progress) {
             this.selection = selection;

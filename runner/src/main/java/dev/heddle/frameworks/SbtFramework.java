@@ -1,5 +1,7 @@
 package dev.heddle.frameworks;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.support.text.ScalaParts;
 import dev.heddle.system.suite.TestFramework;
@@ -81,7 +83,7 @@ final class SbtFramework implements TestFramework {
     public void list(Class<?> type, TestProgress progress) {
         try {
             Object suite = type.getConstructor().newInstance();
-            Map<?, ?> tags = (Map<?, ?>) ScalaParts.toJava(type.getMethod("tags").invoke(suite));
+            Map<?, ?> tags = (Map<?, ?>) Objects.requireNonNull(ScalaParts.toJava(type.getMethod("tags").invoke(suite)));
             strings(type.getMethod("testNames").invoke(suite))
                     .forEach(test -> progress.listed(test, strings(tags.get(test))));
         } catch (ReflectiveOperationException unknown) {
@@ -89,7 +91,7 @@ final class SbtFramework implements TestFramework {
         }
     }
 
-    private static List<String> strings(Object set) {
+    private static List<String> strings(@Nullable Object set) {
         return ScalaParts.toJava(set) instanceof List<?> all ? all.stream().map(String::valueOf).toList() : List.of();
     }
 

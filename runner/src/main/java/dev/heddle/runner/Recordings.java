@@ -1,5 +1,7 @@
 package dev.heddle.runner;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.trace.ExecutionRecord;
@@ -41,7 +43,7 @@ public final class Recordings {
         Entry entry = cached(schedule);
         if (entry == null) {
             Replay.Result result = target.record(schedule);
-            entry = new Entry(result.record(), result.outcome(), false);
+            entry = new Entry(Objects.requireNonNull(result.record()), result.outcome(), false);
             entries.put(key(schedule), new SoftReference<>(entry));
         }
         return entry;
@@ -82,7 +84,7 @@ public final class Recordings {
         entries.remove(key(schedule));
     }
 
-    private Entry cached(Schedule schedule) {
+    private @Nullable Entry cached(Schedule schedule) {
         SoftReference<Entry> reference = entries.get(key(schedule));
         return reference == null ? null : reference.get();
     }

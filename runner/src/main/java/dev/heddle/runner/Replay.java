@@ -1,5 +1,7 @@
 package dev.heddle.runner;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.SentRequests;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
@@ -48,8 +50,8 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
             Outcome outcome,
             List<Integer> skippedEvents,
             long deliveries,
-            ExecutionRecord record,
-            Schedule executed,
+            @Nullable ExecutionRecord record,
+            @Nullable Schedule executed,
             int differing,
             Caveats caveats) {
         /** Returns the result for a target that showed uncontrolled behavior before anything was recorded. */
@@ -68,7 +70,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
 
         /** Explains the violation, if there is one. */
         public Explanation explanation(ResolvedTarget target) {
-            return outcome instanceof Outcome.Violated end ? target.explanation(executed, end.violation(), Map.of())
+            return outcome instanceof Outcome.Violated end ? target.explanation(Objects.requireNonNull(executed), end.violation(), Map.of())
                     : Explanation.NONE;
         }
 
@@ -171,6 +173,6 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         return a.outcome().sameAs(b.outcome())
                 && a.deliveries() == b.deliveries()
                 && a.skippedEvents().equals(b.skippedEvents())
-                && (a.record() == null || a.record().sameAs(b.record()));
+                && (a.record() == null || (b.record() != null && a.record().sameAs(b.record())));
     }
 }

@@ -205,7 +205,7 @@ public record ResolvedTarget(TargetSource source, Header header, Target target) 
         try {
             return factory.create(header);
         } catch (IllegalArgumentException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         }
     }
 

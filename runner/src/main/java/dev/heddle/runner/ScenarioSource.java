@@ -1,5 +1,6 @@
 package dev.heddle.runner;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
@@ -15,10 +16,10 @@ import java.util.Queue;
 /** The source of a user's scenario. All workers share its classes. */
 public final class ScenarioSource implements TargetSource {
     /** The class loaders available for reuse between scenarios, or null if this source uses only its own. */
-    private final Queue<TargetClassPath> spare;
+    private final @Nullable Queue<TargetClassPath> spare;
     private final TargetFactory factory;
     /** The scenario's classpath, or null once it has been released or closed. */
-    private TargetClassPath targetPath;
+    private @Nullable TargetClassPath targetPath;
 
     /**
      * Loads a scenario from these jars and directories.
@@ -35,7 +36,7 @@ public final class ScenarioSource implements TargetSource {
      *
      * @param spare a thread-safe queue of open classpaths with the same jars and directories
      */
-    public ScenarioSource(String scenario, List<Path> classPath, Queue<TargetClassPath> spare) {
+    public ScenarioSource(String scenario, List<Path> classPath, @Nullable Queue<TargetClassPath> spare) {
         this.spare = spare;
         factory = load(scenario, classPath);
     }
@@ -68,7 +69,7 @@ public final class ScenarioSource implements TargetSource {
         try {
             return new ScenarioTargets(targetPath.load(parts[0]), method, Plugin.of(targetPath));
         } catch (IllegalArgumentException refused) {
-            throw new UsageException(refused.getMessage(), refused);
+            throw new UsageException(refused);
         }
     }
 
@@ -87,7 +88,7 @@ public final class ScenarioSource implements TargetSource {
                 throw new UsageException(targetPath.missing(scenario, missing), e);
             }
             if (e instanceof LoadingException) {
-                throw new UsageException(e.getMessage(), e);
+                throw new UsageException(e);
             }
             if (e instanceof LinkageError) {
                 throw new UsageException("the scenario class " + scenario + " cannot be linked: " + e

@@ -1,5 +1,7 @@
 package dev.heddle.runner;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import dev.heddle.harness.support.secret.Secrets;
 
 /** Invalid input. The message is one line: what is wrong, the value, and the fix. */
@@ -10,12 +12,22 @@ public final class UsageException extends RuntimeException {
         super(Secrets.mask(message));
     }
 
-    public UsageException(String message, Throwable cause) {
+    /** Creates an error with the message of its cause. */
+    public UsageException(Throwable cause) {
+        this(Objects.requireNonNullElseGet(cause.getMessage(), cause::toString), cause);
+    }
+
+    public UsageException(String message, @Nullable Throwable cause) {
         super(Secrets.mask(message), cause);
     }
 
     /** Returns this error with the file name as a prefix. */
     public UsageException about(String file) {
         return getMessage().startsWith(file) ? this : new UsageException(file + ": " + getMessage(), this);
+    }
+
+    @Override
+    public String getMessage() {
+        return Objects.requireNonNull(super.getMessage());
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.runner;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.runner.verdict.Status;
 
 /**
@@ -20,7 +21,7 @@ public record Verification(Status status, String output) {
     }
 
     /** Returns true if the violation was confirmed, false if not, and null if that is unknown. */
-    public Boolean confirmed() {
+    public @Nullable Boolean confirmed() {
         return status == Status.SKIPPED ? null : isConfirmed();
     }
 
@@ -30,7 +31,7 @@ public record Verification(Status status, String output) {
     }
 
     /** Returns a one-line description of uncontrolled behavior in the replay, or null. */
-    public String rejection() {
+    public @Nullable String rejection() {
         return status == Status.UNSUPPORTED ? "in a fresh JVM: " + output.lines().findFirst().orElse("") : null;
     }
 

@@ -1,5 +1,7 @@
 package dev.heddle.harness.run;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.LoadRequests;
 import dev.heddle.harness.inject.command.WorkloadSample;
 import dev.heddle.harness.inject.fault.HitCalls;
@@ -56,7 +58,7 @@ public final class Coordinator implements AutoCloseable {
 
     private long steps;
     private boolean hasRun;
-    private ExecutionEnd end;
+    private ExecutionEnd end = ExecutionEnd.FAILURE;
 
     /** The number of the running step. A coordinator shares it with the one that runs its references. */
     private static final class StepCounter {
@@ -121,7 +123,7 @@ public final class Coordinator implements AutoCloseable {
             UncontrolledBehavior beforeStopping = world.uncontrolled();
             stopNodes();
             if (world.uncontrolled() != beforeStopping) {
-                return new Outcome.Unsupported(world.uncontrolled());
+                return new Outcome.Unsupported(Objects.requireNonNull(world.uncontrolled()));
             }
             prepare(seed, position);
             script = strategy instanceof Strategy.Scripted scripted ? Optional.of(scripted.script()) : Optional.empty();
@@ -188,7 +190,7 @@ public final class Coordinator implements AutoCloseable {
         }
 
         /** Returns the next action, or null if there is none. At the end of a round, runs the final checks first. */
-        private Action choose() {
+        private @Nullable Action choose() {
             if (recurrenceWatch.isPresent()) {
                 return recurrenceWatch.get().next();
             }
@@ -208,7 +210,7 @@ public final class Coordinator implements AutoCloseable {
         }
 
         /** Returns the first step that shows whether an exception keeps recurring, or null if the execution is over. */
-        private Action beginWatch() {
+        private @Nullable Action beginWatch() {
             if (!checks(SelfCheck.NO_RECURRING_EXCEPTION.id()) || !driver.hasRecovered()) {
                 return null;
             }
@@ -236,7 +238,7 @@ public final class Coordinator implements AutoCloseable {
         }
 
         /** Records the result of a check, which is null if it passed. Uncontrolled behavior overrides any result. */
-        private void conclude(Outcome.Violated violated) {
+        private void conclude(Outcome.@Nullable Violated violated) {
             if (world.uncontrolled() != null) {
                 outcome = new Outcome.Unsupported(world.uncontrolled());
             } else if (violated != null) {
@@ -250,7 +252,7 @@ public final class Coordinator implements AutoCloseable {
 
         private void reportStep() {
             reportedSteps = steps;
-            listener.stepped(world.history().current(), world);
+            listener.stepped(Objects.requireNonNull(world.history().current()), world);
         }
 
         /** Reports a step in which the scenario's own code failed, because its log may explain the error. */

@@ -1,5 +1,6 @@
 package dev.heddle.harness.run;
 
+import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
@@ -10,7 +11,7 @@ import java.util.List;
  * @param blockedReason the reason why it was not possible, as a clause, or null if unknown
  * @param pending the events that were possible instead, as lines; at most a thousand
  */
-public record Divergence(int event, String expected, String blockedReason, List<String> pending) {
+public record Divergence(int event, String expected, @Nullable String blockedReason, List<String> pending) {
     public Divergence {
         pending = List.copyOf(pending);
     }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.run;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.invariant.Goal;
 import dev.heddle.harness.invariant.Violation;
@@ -61,7 +62,7 @@ final class GoalDeadlines {
     }
 
     /** Returns the next query that is due before the given time, or null. */
-    Command query(long nanos) {
+    @Nullable Command query(long nanos) {
         for (QueryRounds ofGoal : rounds) {
             Command query = ofGoal.before(nanos);
             if (query != null) {
@@ -72,7 +73,7 @@ final class GoalDeadlines {
     }
 
     /** Returns the violation of the first goal whose deadline is before the given time, or null if there is none. */
-    Violation missedBefore(long nanos) {
+    @Nullable Violation missedBefore(long nanos) {
         while (!open.isEmpty() && nextNanos() < nanos) {
             Goal goal = open.remove(0);
             Violation missed = goal.violation();
@@ -85,7 +86,7 @@ final class GoalDeadlines {
 
     /** Adds a goal's deadline to its violation, unless the goal has the whole recovery phase. */
     Violation withDeadline(Violation missed, Goal goal) {
-        if (dueNanos(goal) == overNanos) {
+        if (goal.within() == null || dueNanos(goal) == overNanos) {
             return missed;
         }
         return missed.withWords(missed.detail()

@@ -1,5 +1,7 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.support.Initializer;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Monitors;
 import dev.heddle.harness.invariant.Remark;
@@ -50,6 +52,7 @@ final class PhaseDriver {
     }
 
     /** Begins an execution. The strategy chooses all steps except those of recovery phases. */
+    @Initializer
     void begin(TargetSystem newSystem, Strategy newStrategy) {
         system = newSystem;
         strategy = newStrategy;
@@ -64,7 +67,7 @@ final class PhaseDriver {
     }
 
     /** Returns the next action, or null if the round is over. */
-    Action choose() {
+    @Nullable Action choose() {
         if (!phases.isReady() && isStartupOver()) {
             world.operator().becomeReady();
         }
@@ -125,7 +128,7 @@ final class PhaseDriver {
     }
 
     /** Runs the final checks of a round that is over. Returns null if they pass. */
-    Outcome.Violated checkRound() {
+    Outcome.@Nullable Violated checkRound() {
         if (!phases.isRecovering()) {
             return checkSafety();
         }
@@ -141,12 +144,12 @@ final class PhaseDriver {
         return onlyQuietPeriod ? checkSafety() : checkSafetyAndLiveness();
     }
 
-    private Outcome.Violated checkSafety() {
+    private Outcome.@Nullable Violated checkSafety() {
         Violation violation = monitors.checkEnd(Monitors.RoundEnd.UNRECOVERED, recovery.met());
         return violation == null ? null : new Outcome.Violated(violation);
     }
 
-    private Outcome.Violated checkSafetyAndLiveness() {
+    private Outcome.@Nullable Violated checkSafetyAndLiveness() {
         Violation violation = monitors.checkEnd(Monitors.RoundEnd.RECOVERED, recovery.met());
         return violation == null ? null : Outcome.Violated.ofLiveness(violation);
     }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.run;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.invariant.Query;
 import java.util.ArrayDeque;
@@ -28,7 +29,7 @@ final class QueryRounds {
     }
 
     /** Returns the next command that is due before the given time, or null. */
-    Command before(long nanos) {
+    @Nullable Command before(long nanos) {
         for (; unsent.isEmpty() && round < ROUNDS && dueNanos() < nanos; round++) {
             for (Query query : open.get()) {
                 List<String> nodes = round == 0 ? query.nodes().subList(0, 1) : query.nodes();

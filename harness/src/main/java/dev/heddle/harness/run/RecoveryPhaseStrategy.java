@@ -1,5 +1,7 @@
 package dev.heddle.harness.run;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.Crash;
@@ -60,13 +62,13 @@ final class RecoveryPhaseStrategy implements Strategy {
     private final List<Goal> met = new ArrayList<>();
     private Stage stage = Stage.NEW;
     private List<BooleanSupplier> aftereffects = List.of();
-    private GoalDeadlines deadlines;
+    private @Nullable GoalDeadlines deadlines;
     private long lastDelivery;
     private long overNanos;
     private int nextNodeToStart;
     private boolean triedToEndEarly;
     private boolean completed;
-    private Violation missed;
+    private @Nullable Violation missed;
 
     /** @param loadWatch returns the judge of the execution's load, if it has one */
     RecoveryPhaseStrategy(Workload workload, List<Goal> goals, Supplier<Optional<LoadWatch>> loadWatch) {
@@ -90,7 +92,7 @@ final class RecoveryPhaseStrategy implements Strategy {
     }
 
     /** Returns the violation of the invariant whose deadline ended the recovery phase early, or null. */
-    Violation missed() {
+    @Nullable Violation missed() {
         return missed;
     }
 
@@ -100,7 +102,7 @@ final class RecoveryPhaseStrategy implements Strategy {
     }
 
     @Override
-    public Action choose(World world) {
+    public @Nullable Action choose(World world) {
         assert world.phases().isRecovering() : "the recovery phase has not begun";
         return switch (stage) {
             case NEW -> begin(world);
@@ -111,13 +113,13 @@ final class RecoveryPhaseStrategy implements Strategy {
         };
     }
 
-    private Action begin(World world) {
+    private @Nullable Action begin(World world) {
         lastDelivery = world.deliveries() + MAX_DELIVERIES;
         stage = Stage.STARTING;
         return startNodes(world);
     }
 
-    private Action startNodes(World world) {
+    private @Nullable Action startNodes(World world) {
         Action start = start(world);
         if (start != null) {
             return start;
@@ -127,7 +129,7 @@ final class RecoveryPhaseStrategy implements Strategy {
         return awaitAftereffects(world);
     }
 
-    private Action awaitAftereffects(World world) {
+    private @Nullable Action awaitAftereffects(World world) {
         boolean hasLoad = world.load().flow().isPresent();
         long extraDeliveries = hasLoad ? MAX_DELIVERIES_UNDER_LOAD : periodicDeliveries(world);
         if (world.deliveries() >= lastDelivery + extraDeliveries) {
@@ -152,7 +154,7 @@ final class RecoveryPhaseStrategy implements Strategy {
         return oldest != null ? oldest : awaitGoals(world);
     }
 
-    private Action pursueGoals(World world) {
+    private @Nullable Action pursueGoals(World world) {
         if (world.deliveries() >= lastDelivery + periodicDeliveries(world)) {
             return endAtDeliveryLimit(world);
         }
@@ -164,7 +166,7 @@ final class RecoveryPhaseStrategy implements Strategy {
     }
 
     /** Ends the recovery phase. It counts as complete only if the timers that it cuts off seem to change nothing. */
-    private Action endAtDeliveryLimit(World world) {
+    private @Nullable Action endAtDeliveryLimit(World world) {
         completed = stage == Stage.LASTING && lasting.stream().allMatch(LastingGoal::holdsSteadily);
         if (completed) {
             world.port().remark(LastingGoal.CUT_SHORT);
@@ -173,7 +175,7 @@ final class RecoveryPhaseStrategy implements Strategy {
     }
 
     /** Returns the next step under load, or null if the system has not kept up, so that its backlog is endless. */
-    private Action underLoad(World world) {
+    private @Nullable Action underLoad(World world) {
         Optional<LoadWatch.Result> result = loadWatch.get().map(LoadWatch::judge);
         if (result.filter(LoadWatch.Result::endsExecution).isPresent()) {
             return null;
@@ -213,8 +215,12 @@ final class RecoveryPhaseStrategy implements Strategy {
         }
     }
 
+    private GoalDeadlines deadlines() {
+        return Objects.requireNonNull(deadlines, "the deadlines have not started");
+    }
+
     /** Returns the action that starts the next node that is down, or null. */
-    private Action start(World world) {
+    private @Nullable Action start(World world) {
         while (nextNodeToStart < world.size()) {
             Node node = world.nodes().get(nextNodeToStart);
             // Without a fault, an actor that has stopped did so deliberately, and nothing would restart it.
@@ -235,28 +241,28 @@ final class RecoveryPhaseStrategy implements Strategy {
         return world.simulated() ? Math.min(millis, MAX_PERIODIC_DELIVERIES) : 0;
     }
 
-    private Action awaitGoals(World world) {
+    private @Nullable Action awaitGoals(World world) {
         Optional<Workload.Draw> probe = probes.draw();
         // A goal may hold only because no probe has asked for anything yet.
         boolean owesFirstProbe = probe.isPresent() && !probes.hasSent();
         if (!owesFirstProbe) {
-            boolean allHold = deadlines.checkGoals();
+            boolean allHold = deadlines().checkGoals();
             if (allHold) {
                 return whenAllHold(world);
             }
         }
         Timer due = world.model().dueFirst();
         long dueNanos = due == null ? Long.MAX_VALUE : due.deadlineNanos();
-        probes.plan(world.nowNanos(), dueNanos, deadlines);
+        probes.plan(world.nowNanos(), dueNanos, deadlines());
         if (probe.isPresent() && probes.isDue()) {
             world.census().probesBegin();
             return send(probes.address(probe.get()), world);
         }
-        Command query = deadlines.query(dueNanos);
+        Command query = deadlines().query(dueNanos);
         if (query != null) {
             return send(query, world);
         }
-        missed = deadlines.missedBefore(dueNanos);
+        missed = deadlines().missedBefore(dueNanos);
         if (missed != null || dueNanos > overNanos) {
             return complete();
         }
@@ -276,7 +282,7 @@ final class RecoveryPhaseStrategy implements Strategy {
         return command.masked(world.operator());
     }
 
-    private Action whenAllHold(World world) {
+    private @Nullable Action whenAllHold(World world) {
         if (lasting.isEmpty()) {
             return complete();
         }
@@ -290,7 +296,7 @@ final class RecoveryPhaseStrategy implements Strategy {
         return runRemainingTimers(world);
     }
 
-    private Action runRemainingTimers(World world) {
+    private @Nullable Action runRemainingTimers(World world) {
         for (Iterator<LastingGoal> open = lasting.iterator(); open.hasNext();) {
             LastingGoal lastingGoal = open.next();
             LastingGoal.Status status = lastingGoal.check(world, nextTimerNanos(world));
@@ -313,7 +319,7 @@ final class RecoveryPhaseStrategy implements Strategy {
      * Leaves the later turns of periodic timers to the execution's last recovery phase. Only a pass may end early,
      * because a failed round is the last one in its schedule, and must replay in the same way.
      */
-    private Action endEarly(World world) {
+    private @Nullable Action endEarly(World world) {
         triedToEndEarly = true;
         List<Goal> open = goals.stream().filter(goal -> !met.contains(goal)).toList();
         if (open.stream().anyMatch(goal -> goal.violation() != null)) {
@@ -330,12 +336,12 @@ final class RecoveryPhaseStrategy implements Strategy {
         if (violation == null) {
             met.add(goal);
         } else if (missed == null) {
-            missed = deadlines.withDeadline(violation, goal);
+            missed = deadlines().withDeadline(violation, goal);
         }
     }
 
     /** Ends the recovery phase, and returns the null that tells the coordinator so. */
-    private Action complete() {
+    private @Nullable Action complete() {
         completed = true;
         return null;
     }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.run;
 
+import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.inject.command.Addressees;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Workload;
@@ -33,6 +34,7 @@ final class RecoveryProbes {
     }
 
     /** Plans a first probe for each node. */
+    @Initializer
     void begin(World world) {
         beginNanos = world.nowNanos();
         receivers = new Addressees(world.nodeSet(), workload);

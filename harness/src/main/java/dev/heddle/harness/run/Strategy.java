@@ -1,5 +1,6 @@
 package dev.heddle.harness.run;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;
@@ -7,7 +8,7 @@ import dev.heddle.harness.world.World;
 /** A policy that decides, step by step, what happens next in one execution. */
 public interface Strategy {
     /** Returns one of the actions that are possible now, or null to end the execution. */
-    Action choose(World world);
+    @Nullable Action choose(World world);
 
     /** A strategy that ends its execution itself, so that the limits of a round do not apply. */
     interface WithOwnLimits extends Strategy {}

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search;
 
+import java.util.Objects;
 import dev.heddle.harness.search.trial.Batch;
 import dev.heddle.harness.search.trial.Planner;
 import dev.heddle.harness.search.trial.Prerequisite;
@@ -160,7 +161,7 @@ final class JobQueue {
             unfinished.add(input.get());
             return jobFor(input.get(), batch);
         }
-        waiting.get(batch.planner()).remove();
+        Objects.requireNonNull(waiting.get(batch.planner())).remove();
         repeated.remove(batch);
         if (input.isPresent()) {
             // The search has ended while the input was being repeated.

@@ -85,6 +85,7 @@ public final class SearchWorkers {
     }
 
     private boolean isOverdue() {
-        return isStopped() && WallClock.nanos() - stopNanos.get() > GRACE_NANOS;
+        Long stoppedNanos = stopNanos.get();
+        return stoppedNanos != null && WallClock.nanos() - stoppedNanos > GRACE_NANOS;
     }
 }

@@ -34,9 +34,10 @@ final class StackSamples {
 
     /** Names the thread or actor with the most samples, and its hottest line. Requires at least one sample. */
     String describeHotSpot() {
-        String owner = Collections.max(byOwner.keySet(), Comparator.comparingInt(name -> byOwner.get(name).size()));
-        List<List<StackTraceElement>> stacks = byOwner.get(owner);
-        return "the largest share, " + 100 * stacks.size() / count + "%, went to " + owner
+        Map.Entry<String, List<List<StackTraceElement>>> busiest =
+                Collections.max(byOwner.entrySet(), Comparator.comparingInt(owner -> owner.getValue().size()));
+        List<List<StackTraceElement>> stacks = busiest.getValue();
+        return "the largest share, " + 100 * stacks.size() / count + "%, went to " + busiest.getKey()
                 + hottestFrame(stacks).map(frame -> ", at " + frame.getClassName() + "." + frame.getMethodName()
                         + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")").orElse("");
     }
@@ -60,7 +61,7 @@ final class StackSamples {
             }
         }
         return counts.keySet().stream()
-                .max(Comparator.comparingInt((StackTraceElement frame) -> Math.min(majority, counts.get(frame)))
+                .max(Comparator.comparingInt((StackTraceElement frame) -> Math.min(majority, counts.getOrDefault(frame, 0)))
                         .thenComparingInt(depths::get));
     }
 }

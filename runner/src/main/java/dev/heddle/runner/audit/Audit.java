@@ -1,5 +1,6 @@
 package dev.heddle.runner.audit;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.search.determinism.TraceComparison;
 import dev.heddle.harness.search.determinism.TraceComparison.Difference;
@@ -49,7 +50,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
      * @param compared descriptions of the other recordings
      * @param difference the first difference from the last recording compared, or null
      */
-    public record Verdict(int exit, String message, long steps, List<String> compared, Difference difference) {}
+    public record Verdict(int exit, @Nullable String message, long steps, List<String> compared, @Nullable Difference difference) {}
 
     /**
      * Records and compares. Deletes all temporary files.
@@ -124,7 +125,7 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
     }
 
     /** Returns the first difference, or null. A JVM in which the scenario fails may have written no recording. */
-    private static Difference difference(Path first, Path other) throws IOException {
+    private static @Nullable Difference difference(Path first, Path other) throws IOException {
         try (Reader a = Files.newBufferedReader(first);
                 Reader b = Files.exists(other) ? Files.newBufferedReader(other) : Reader.nullReader()) {
             return TraceComparison.compare(a, b).orElse(null);

@@ -1,5 +1,7 @@
 package dev.heddle.runner.audit;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Schedule;
@@ -28,9 +30,9 @@ import java.util.stream.IntStream;
  *
  * @param schedule the schedule to replay, or null to fuzz
  */
-public record AuditPlan(ResolvedTarget target, Schedule schedule, SearchOptions options, int executions) {
+public record AuditPlan(ResolvedTarget target, @Nullable Schedule schedule, SearchOptions options, int executions) {
     /** A finished recording, with the first unsupported or diverged outcome, or null. */
-    public record Recorded(long steps, Outcome failure) {
+    public record Recorded(long steps, @Nullable Outcome failure) {
         public int exit() {
             if (failure == null) {
                 return ExitCode.OK;
@@ -39,7 +41,7 @@ public record AuditPlan(ResolvedTarget target, Schedule schedule, SearchOptions 
         }
 
         /** Returns the reason why the recording is incomplete, or null. */
-        public String message() {
+        public @Nullable String message() {
             if (failure instanceof Outcome.Unsupported rejected) {
                 return rejected.uncontrolled().what() + "\n" + String.join("\n", rejected.uncontrolled().stack());
             }
@@ -61,10 +63,10 @@ public record AuditPlan(ResolvedTarget target, Schedule schedule, SearchOptions 
             } catch (UncontrolledException hung) {
                 return new Recorded(recording.steps(), new Outcome.Unsupported(hung.behavior()));
             } catch (IllegalArgumentException | HookError e) {
-                throw new UsageException(e.getMessage(), e);
+                throw new UsageException(e);
             }
         } catch (IOException | UncheckedIOException e) {
-            IOException cause = e instanceof IOException io ? io : ((UncheckedIOException) e).getCause();
+            IOException cause = e instanceof IOException io ? io : Objects.requireNonNull(((UncheckedIOException) e).getCause());
             throw new UsageException("cannot write the recording '" + path + "' (" + FileErrors.to(path, cause)
                     + "); specify another file with --record FILE", e);
         }

@@ -1,5 +1,7 @@
 package dev.heddle.runner.embedded;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.support.text.InertText;
 import dev.heddle.report.text.TextLayout;
@@ -101,7 +103,7 @@ public final class EmbeddedSuite {
                 ended = result.join();
             } catch (CompletionException e) {
                 boolean reported = classes.values().stream().anyMatch(CompletableFuture::isCompletedExceptionally);
-                return reported ? Optional.empty() : Optional.of(e.getCause());
+                return reported ? Optional.empty() : Optional.of(Objects.requireNonNull(e.getCause()));
             }
             List<TestVerdict> failed =
                     ended.suite().orElseThrow().verdicts().stream().filter(TestVerdict::failsBuild).toList();
@@ -134,7 +136,7 @@ public final class EmbeddedSuite {
             RunTask.EmbeddedTests task = new RunTask.EmbeddedTests(selected,
                     RunTask.Unrunnable.withoutClass(withoutClass), first.desiredAssertionStatus(),
                     Optional.of(build.module()));
-            return run(task, first, build, (className, verdicts) -> futures.get(className).complete(verdicts));
+            return run(task, first, build, (className, verdicts) -> Objects.requireNonNull(futures.get(className)).complete(verdicts));
         };
         CompletableFuture<RunResult> result =
                 CompletableFuture.supplyAsync(run, work -> new Thread(work, "heddle-suite").start());
@@ -142,7 +144,7 @@ public final class EmbeddedSuite {
     }
 
     /** @param error the error that has ended the run, or null */
-    private static void completeRemaining(Collection<CompletableFuture<List<TestVerdict>>> classes, Throwable error) {
+    private static void completeRemaining(Collection<CompletableFuture<List<TestVerdict>>> classes, @Nullable Throwable error) {
         for (CompletableFuture<List<TestVerdict>> verdicts : classes) {
             if (error == null) {
                 verdicts.complete(List.of());
@@ -200,7 +202,7 @@ public final class EmbeddedSuite {
 
     private static String replayCommand(Path schedule, List<TestSelection> classes, Build build) {
         // Build tools select a nested class by its binary name, but its directory name uses only dots.
-        String directory = schedule.getParent().getFileName().toString();
+        String directory = Objects.requireNonNull(schedule.getParent()).getFileName().toString();
         String testClass = classes.stream().map(TestSelection::className)
                 .filter(name -> name.replace('$', '.').equals(directory))
                 .findFirst().orElse(directory);

@@ -1,5 +1,6 @@
 package dev.heddle.runner.embedded;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.text.InertText;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.RunListener;
@@ -16,7 +17,7 @@ public final class TestLog extends StatusLog implements RunListener {
     /** The shutdown hook that reports why a test has no result. */
     private final Thread onShutdown;
 
-    private volatile String lastVerdict;
+    private volatile @Nullable String lastVerdict;
 
     /**
      * @param test the name that precedes each status line

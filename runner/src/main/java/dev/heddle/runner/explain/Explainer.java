@@ -1,5 +1,6 @@
 package dev.heddle.runner.explain;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Schedule;
@@ -70,7 +71,7 @@ public record Explainer(RunContext context, Recordings recordings, RunFiles file
      * @param schedules the schedules to show, beginning with the one that is explained
      * @param summary the name of the summary page to link to, or null
      */
-    public Path savePage(String name, List<Shown> schedules, Explanation explanation, String summary) {
+    public @Nullable Path savePage(String name, List<Shown> schedules, Explanation explanation, @Nullable String summary) {
         context.listener().begins("writing " + name);
         Shown first = schedules.get(0);
         return save(name, () -> {
@@ -88,7 +89,7 @@ public record Explainer(RunContext context, Recordings recordings, RunFiles file
         });
     }
 
-    private Path save(String name, Callable<String> content) {
+    private @Nullable Path save(String name, Callable<String> content) {
         return files.saveOptional(name, () -> context.unlessOverdue(content));
     }
 }

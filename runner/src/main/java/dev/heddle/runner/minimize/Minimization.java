@@ -1,5 +1,6 @@
 package dev.heddle.runner.minimize;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
@@ -134,9 +135,9 @@ public record Minimization(RunContext context, Recordings recordings, RunFiles f
         private final ScheduleOrigin origin;
         private final String name;
         private final List<EngineExperiment> experiments = new CopyOnWriteArrayList<>();
-        private Execution best;
-        private Execution saved;
-        private Path file;
+        private @Nullable Execution best;
+        private @Nullable Execution saved;
+        private @Nullable Path file;
         private long savedNanos;
 
         ProgressListener(Schedule from, ScheduleOrigin origin, String name) {
@@ -152,7 +153,7 @@ public record Minimization(RunContext context, Recordings recordings, RunFiles f
         }
 
         @Override
-        public void progress(Execution best, long replays) {
+        public void progress(@Nullable Execution best, long replays) {
             for (EngineExperiment experiment : experiments) {
                 UncontrolledBehavior uncontrolled = experiment.hangReason();
                 if (uncontrolled != null) {
@@ -171,8 +172,8 @@ public record Minimization(RunContext context, Recordings recordings, RunFiles f
         }
 
         /** Saves the best schedule so far. Returns its file, or null if there is none. */
-        Path saveBest() {
-            if (best != saved) {
+        @Nullable Path saveBest() {
+            if (best != null && best != saved) {
                 saved = best;
                 savedNanos = WallClock.nanos();
                 file = files.saveSchedule(name + ".schedule", text(best));

@@ -1,5 +1,7 @@
 package dev.heddle.runner.minimize;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Minimized;
@@ -22,20 +24,20 @@ import java.util.Optional;
  * @param refusal the reason it could not be minimized, or null
  */
 public record MinimizedFailure(
-        Minimized minimized, Path schedule, Explanation explanation, List<Other> others, Verification verification,
-        Refusal refusal) {
+        @Nullable Minimized minimized, @Nullable Path schedule, Explanation explanation, List<Other> others, Verification verification,
+        @Nullable Refusal refusal) {
     /** An execution with a different violation. Its file is null if it could not be saved. */
-    public record Other(Execution execution, Path file) {}
+    public record Other(Execution execution, @Nullable Path file) {}
 
     /**
      * A reason why a schedule was not minimized.
      *
      * @param uncontrolled the target's uncontrolled behavior, or null
      */
-    public record Refusal(int exit, String message, UncontrolledBehavior uncontrolled) {}
+    public record Refusal(int exit, String message, @Nullable UncontrolledBehavior uncontrolled) {}
 
     /** @param best the best schedule so far, or null */
-    static MinimizedFailure refused(Refusal refusal, Path best) {
+    static MinimizedFailure refused(Refusal refusal, @Nullable Path best) {
         return new MinimizedFailure(null, best, Explanation.NONE, List.of(), Verification.NONE, refusal);
     }
 
@@ -51,6 +53,7 @@ public record MinimizedFailure(
                     Optional.ofNullable(refusal.uncontrolled).map(Problem.Unsupported::of),
                     Optional.ofNullable(schedule));
         }
+        Objects.requireNonNull(minimized);
         MinimizerSummary.Effort effort = new MinimizerSummary.Effort(
                 minimized.replays(), minimized.nanos(), minimized.oneMinimal(), minimized.ending());
         return new MinimizerSummary.Reduced(variant(minimized.execution(), schedule, verification),
@@ -58,7 +61,7 @@ public record MinimizedFailure(
                 others.stream().map(other -> variant(other.execution, other.file, Verification.NONE)).toList());
     }
 
-    private static MinimizerSummary.Variant variant(Execution execution, Path file, Verification verified) {
+    private static MinimizerSummary.Variant variant(Execution execution, @Nullable Path file, Verification verified) {
         return new MinimizerSummary.Variant(
                 SavedSchedule.of(file, execution.schedule(), verified), Problem.Violated.of(execution.violation()));
     }
@@ -69,6 +72,6 @@ public record MinimizedFailure(
 
     /** Returns a {@linkplain #replayable replayable} schedule for display on a report page. */
     public Explainer.Shown shown() {
-        return new Explainer.Shown("minimized", minimized.execution().schedule(), schedule);
+        return new Explainer.Shown("minimized", Objects.requireNonNull(minimized).execution().schedule(), schedule);
     }
 }

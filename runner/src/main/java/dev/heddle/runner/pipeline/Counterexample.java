@@ -1,5 +1,6 @@
 package dev.heddle.runner.pipeline;
 
+import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 
 /**
@@ -8,7 +9,7 @@ import java.nio.file.Path;
  */
 public interface Counterexample {
     /** Returns the schedule file, or null if the schedule could only be printed. */
-    Path schedule();
+    @Nullable Path schedule();
 
     /** Examines the failure. Returns false if the stages do not apply to it. */
     boolean screen();

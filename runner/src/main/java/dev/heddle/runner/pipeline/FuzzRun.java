@@ -1,5 +1,6 @@
 package dev.heddle.runner.pipeline;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.runner.ResolvedTarget;
@@ -35,7 +36,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      * @param distribution divides the search among processes
      * @param accepted the failures that are only counted
      */
-    public record Plan(SearchOptions options, Minimization.Terms minimizing, Distribution distribution,
+    public record Plan(SearchOptions options, Minimization.@Nullable Terms minimizing, Distribution distribution,
             AcceptedFailures accepted, boolean failsOnWarnings, ScenarioFacts scenario) {
         private SearchEvidence evidenceOf(Tally tally, Optional<String> lost) {
             Shard shard = distribution.shard();

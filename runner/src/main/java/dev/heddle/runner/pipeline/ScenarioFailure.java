@@ -1,5 +1,6 @@
 package dev.heddle.runner.pipeline;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
@@ -39,11 +40,11 @@ final class ScenarioFailure implements Counterexample {
     private final List<ScenarioFailure> all;
     private final Recordings recordings;
     private final Explainer explainer;
-    private Path schedule;
+    private @Nullable Path schedule;
     private Verification verification = Verification.NONE;
-    private MinimizedFailure minimized;
+    private @Nullable MinimizedFailure minimized;
     private Explanation explanation;
-    private Path page;
+    private @Nullable Path page;
 
     ScenarioFailure(FuzzRun run, CounterexampleFiles.Saved saved, List<ScenarioFailure> all) {
         this.run = run;
@@ -77,7 +78,7 @@ final class ScenarioFailure implements Counterexample {
 
     @Override
     public void explain() {
-        if (hasReplayableMinimized()) {
+        if (replayableMinimized().isPresent()) {
             return;
         }
         if (schedule == null) {
@@ -126,25 +127,26 @@ final class ScenarioFailure implements Counterexample {
     /** Returns the schedules of the page. Showing the original beside the minimized one takes a replay. */
     private List<Explainer.Shown> shown() {
         Explainer.Shown found = new Explainer.Shown("found", failing.schedule(), schedule);
-        if (!hasReplayableMinimized()) {
+        if (replayableMinimized().isEmpty()) {
             return List.of(found);
         }
-        return failing.cost() > Tuning.EXPENSIVE_STEPS ? List.of(minimized.shown()) : List.of(minimized.shown(), found);
+        Explainer.Shown shortest = replayableMinimized().get().shown();
+        return failing.cost() > Tuning.EXPENSIVE_STEPS ? List.of(shortest) : List.of(shortest, found);
     }
 
     @Override
-    public Path schedule() {
+    public @Nullable Path schedule() {
         return schedule;
     }
 
     /** Returns the explanation of the shortest schedule. */
     private Explanation explanation() {
-        return hasReplayableMinimized() ? minimized.explanation() : explanation;
+        return replayableMinimized().map(MinimizedFailure::explanation).orElse(explanation);
     }
 
-    /** Returns the violation, or null. */
+    /** Returns the violation of an execution that is known to have one. */
     private Violation violation() {
-        return failing.outcome() instanceof Outcome.Violated violated ? violated.violation() : null;
+        return ((Outcome.Violated) failing.outcome()).violation();
     }
 
     /** Returns true for a violation that has not failed verification. */
@@ -157,16 +159,16 @@ final class ScenarioFailure implements Counterexample {
         return isRepeatableViolation() && schedule != null;
     }
 
-    /** Returns true if a minimized schedule was saved and did not fail verification. */
-    private boolean hasReplayableMinimized() {
-        return minimized != null && minimized.replayable();
+    /** Returns the minimized failure, if its schedule was saved and did not fail verification. */
+    private Optional<MinimizedFailure> replayableMinimized() {
+        return Optional.ofNullable(minimized).filter(MinimizedFailure::replayable);
     }
 
     /** Returns the results so far as plain data. */
     FailureSummary summary() {
         FailureSummary.Found found = FailureSummary.Found.of(
                 failing, run.plan().options(), SavedSchedule.of(schedule, failing.schedule(), verification));
-        Path shortest = hasReplayableMinimized() ? minimized.schedule() : schedule;
+        Path shortest = replayableMinimized().map(MinimizedFailure::schedule).orElse(schedule);
         String replay = shortest == null ? "" : run.context().verifier().command(shortest);
         return new FailureSummary(problem(), found, Optional.ofNullable(minimized).map(MinimizedFailure::summary),
                 FailureSummary.Explained.of(explanation(), page, replay));

@@ -1,5 +1,6 @@
 package dev.heddle.runner.pipeline;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
@@ -37,7 +38,7 @@ final class ScenarioWarning implements Counterexample {
     private final Violation violation;
     private final Explainer explainer;
     private Explanation explanation;
-    private Path page;
+    private @Nullable Path page;
 
     /** @param number its 0-based index among the warnings of the run */
     ScenarioWarning(FuzzRun run, CounterexampleFiles.Saved saved, int number) {
@@ -68,7 +69,7 @@ final class ScenarioWarning implements Counterexample {
     }
 
     @Override
-    public Path schedule() {
+    public @Nullable Path schedule() {
         return saved.schedule();
     }
 

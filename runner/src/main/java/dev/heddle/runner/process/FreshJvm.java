@@ -1,5 +1,6 @@
 package dev.heddle.runner.process;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.secret.SecretOptions;
 import dev.heddle.jvm.agent.AgentJar;
 import java.io.IOException;
@@ -31,7 +32,7 @@ public class FreshJvm {
     // System properties are read before any application code runs, because that code may change them.
 
     /** The command that the user types instead of {@code java -jar heddle.jar}, or null; set by the script. */
-    static final String SCRIPT = System.getProperty("heddle.command");
+    static final @Nullable String SCRIPT = System.getProperty("heddle.command");
 
     static final String CLASS_PATH = System.getProperty("java.class.path");
     /** The main class or the jar, followed by the arguments. */

@@ -1,5 +1,6 @@
 package dev.heddle.runner.process;
 
+import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +22,7 @@ public final class Interrupts {
     private final CountDownLatch finished = new CountDownLatch(1);
     private volatile boolean requested;
     private volatile boolean overdue;
-    private volatile Runnable stop;
+    private volatile @Nullable Runnable stop;
     private volatile Runnable lastWords = () -> {};
     private volatile Consumer<Throwable> exited = caller -> {};
 

@@ -1,5 +1,6 @@
 package dev.heddle.runner.result;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.search.FailingExecution;
@@ -55,7 +56,7 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
     public record Explained(List<String> steps, List<String> conclusion, Optional<Path> page, String replay) {
 
         /** @param page null if there is none */
-        public static Explained of(Explanation explanation, Path page, String replay) {
+        public static Explained of(Explanation explanation, @Nullable Path page, String replay) {
             return new Explained(explanation.body(), explanation.ending(), Optional.ofNullable(page), replay);
         }
     }

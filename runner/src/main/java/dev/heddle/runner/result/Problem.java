@@ -65,9 +65,10 @@ public sealed interface Problem {
         }
 
         public static Mistake of(Throwable reported) {
+            String headline = Objects.requireNonNullElseGet(reported.getMessage(), reported::toString);
             Throwable rootCause = Stream.iterate(reported, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES)
                     .reduce(reported, (outer, cause) -> cause);
-            return new Mistake(reported.getMessage(), Stream.of(rootCause.getStackTrace())
+            return new Mistake(headline, Stream.of(rootCause.getStackTrace())
                     .takeWhile(frame -> !frame.getClassName().startsWith("dev.heddle.runner."))
                     .filter(frame -> ApplicationCode.contains(frame.getClassName())).map(Frame::of).toList());
         }

@@ -1,5 +1,6 @@
 package dev.heddle.runner.result;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.runner.Verification;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ public record SavedSchedule(Optional<Path> file, Counts size, Verification verif
     }
 
     /** @param file null if the schedule could only be printed */
-    public static SavedSchedule of(Path file, Schedule schedule, Verification verification) {
+    public static SavedSchedule of(@Nullable Path file, Schedule schedule, Verification verification) {
         return new SavedSchedule(Optional.ofNullable(file), Counts.of(schedule), verification);
     }
 

@@ -157,7 +157,7 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
         try {
             TargetClassPath.requireUsable(wanted.scanned(), "--scan");
         } catch (LoadingException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         }
         List<Path> scanned = wanted.scanned().isEmpty() ? request.classPath() : wanted.scanned();
         List<String> names = wanted.names();

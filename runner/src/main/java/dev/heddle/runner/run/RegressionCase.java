@@ -1,5 +1,6 @@
 package dev.heddle.runner.run;
 
+import java.util.Objects;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.run.Outcome;
@@ -96,13 +97,14 @@ record RegressionCase(ReplayJudge judge, ResolvedTarget target, RunContext conte
         if (!header.bugs().isEmpty() || !header.targetOptions().isEmpty()) {
             what.add("  with the seeded bugs and target options that the schedule has recorded");
         }
+        Schedule executed = Objects.requireNonNull(replay.executed());
         Recordings recordings = new Recordings(target);
         Explanation explanation =
-                recordings.explain(replay.executed(), violation, Map.of(), context.control(), () -> {});
-        RunFiles files = RunFiles.in(page.getParent(), header, context.listener()::note);
+                recordings.explain(executed, violation, Map.of(), context.control(), () -> {});
+        RunFiles files = RunFiles.in(Objects.requireNonNull(page.getParent()), header, context.listener()::note);
         String tab = file().getFileName().toString().replaceFirst("\\.schedule$", "");
         Path report = new Explainer(context, recordings, files).savePage(page.getFileName().toString(),
-                List.of(new Explainer.Shown(tab, replay.executed(), file())), explanation, null);
+                List.of(new Explainer.Shown(tab, executed, file())), explanation, null);
         return CaseResult.failed(Status.FAILED, what, explanation.body(), CaseResult.replaying(command()))
                 .causedBy(Problem.Violated.of(violation)).noting(replay.caveats().ofFailure())
                 .shownIn(Optional.ofNullable(report));

@@ -199,7 +199,7 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, boolean comparesH
 
     /** Returns a sentence if this judge compares hashes, and the replay differs from them. */
     Optional<String> differenceFromHashes(Replay.Result replay) {
-        if (!comparesHashes) {
+        if (!comparesHashes || replay.record() == null) {
             return Optional.empty();
         }
         try {

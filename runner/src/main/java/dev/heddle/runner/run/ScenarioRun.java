@@ -1,5 +1,6 @@
 package dev.heddle.runner.run;
 
+import java.util.Objects;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.runner.ResolvedTarget;
@@ -137,7 +138,7 @@ final class ScenarioRun {
             SearchSummary search = new FuzzRun(host.context(), target, files, plan).run(observer::found);
             if (plan.accepted().growing()) {
                 // All tests of a build must lock the same directory.
-                Path locked = task.directory() == RunTask.Directory.NEW ? request.out() : request.out().getParent();
+                Path locked = task.directory() == RunTask.Directory.NEW ? request.out() : Objects.requireNonNull(request.out().getParent());
                 observer.saved(plan.accepted().update(search.verdicts(), locked));
             }
             return search;

@@ -1,5 +1,6 @@
 package dev.heddle.runner.run;
 
+import java.util.Objects;
 import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
@@ -132,7 +133,7 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
     /** @param name the schedule's relative path, after which its report page is named */
     private CaseResult replayAsTest(ScheduleFile saved, String target, String name) {
         Path page = request.out().resolve(name + ".html");
-        RunFiles.deleteEarlier(page.getParent(), page.getFileName().toString()::equals);
+        RunFiles.deleteEarlier(Objects.requireNonNull(page.getParent()), page.getFileName().toString()::equals);
         return withTarget(saved, target, opened -> {
             host.context().listener().begins("replaying " + name);
             ReplayJudge judge = ReplayJudge.of(saved, opened, request.settings());
@@ -145,7 +146,7 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
         try {
             return host.withTarget(target, saved.schedule().header(), work);
         } catch (UsageException | HookError e) {
-            throw new UsageException(e.getMessage(), e).about(saved.name());
+            throw new UsageException(e).about(saved.name());
         }
     }
 
@@ -177,7 +178,7 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
         List<Path> files = schedules.stream().map(ScheduleCases::normal).toList();
         Path directory = normal(regressions);
         if (!holds(directory, files)) {
-            directory = files.get(0).getParent();
+            directory = Objects.requireNonNull(files.get(0).getParent());
         }
         while (directory.getParent() != null && !holds(directory, files)) {
             directory = directory.getParent();

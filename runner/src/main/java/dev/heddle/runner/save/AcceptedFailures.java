@@ -1,5 +1,7 @@
 package dev.heddle.runner.save;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.search.FailureSignature;
 import dev.heddle.harness.support.file.FileErrors;
@@ -30,7 +32,7 @@ import java.util.stream.Stream;
  * @param entries the entries by test or scenario name
  * @param growing true if all violations and flaky tests are accepted, because they are about to be added to the file
  */
-public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, boolean growing) {
+public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> entries, boolean growing) {
     public static final AcceptedFailures NONE = new AcceptedFailures(null, Collections.emptySortedMap(), false);
 
     /** The default file name, in the regression schedule directory. */
@@ -112,9 +114,9 @@ public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, bool
 
     /** @throws UsageException if a schedule is malformed */
     public List<Schedule> schedules() {
-        return entries.keySet().stream().filter(this::hasSchedule)
-                .map(name -> ScheduleFile.parse(file + ", the schedule of " + name,
-                        entries.get(name).schedule.strip() + "\n"))
+        return entries.entrySet().stream().filter(entry -> hasSchedule(entry.getKey()))
+                .map(entry -> ScheduleFile.parse(file + ", the schedule of " + entry.getKey(),
+                        entry.getValue().schedule.strip() + "\n"))
                 .toList();
     }
 
@@ -130,6 +132,7 @@ public record AcceptedFailures(Path file, SortedMap<String, Entry> entries, bool
     }
 
     private String update(List<TestVerdict> verdicts) {
+        Objects.requireNonNull(file, "there is no file to update");
         // Another JVM in the same build may have added its tests since this one read the file.
         SortedMap<String, Entry> updated = read(file, false).entries;
         try {

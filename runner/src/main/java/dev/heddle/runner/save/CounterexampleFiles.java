@@ -1,5 +1,6 @@
 package dev.heddle.runner.save;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
@@ -15,7 +16,7 @@ public final class CounterexampleFiles {
     private List<Saved> saved = List.of();
 
     /** @param schedule the file, or null if the schedule could only be printed */
-    public record Saved(FailingExecution failing, Path schedule) {}
+    public record Saved(FailingExecution failing, @Nullable Path schedule) {}
 
     /** @param stem the beginning of the files' names */
     public CounterexampleFiles(RunFiles files, String stem) {

@@ -1,5 +1,6 @@
 package dev.heddle.runner.save;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.OutputFiles;
@@ -30,10 +31,10 @@ public final class RunFiles {
     private final Map<String, Integer> used = new HashMap<>();
     private final Header header;
     private Path out;
-    private Path directory;
+    private @Nullable Path directory;
     private boolean hasMoved;
 
-    private RunFiles(Consumer<String> notes, Header header, Path out, Path directory) {
+    private RunFiles(Consumer<String> notes, Header header, Path out, @Nullable Path directory) {
         this.notes = notes;
         this.header = header;
         this.out = out;
@@ -126,7 +127,7 @@ public final class RunFiles {
     }
 
     /** Saves a schedule. Returns the file, or null if the schedule could only be printed. */
-    public Path saveSchedule(String name, String content) {
+    public @Nullable Path saveSchedule(String name, String content) {
         Path file = save(name, content);
         if (file == null) {
             notes.accept(name + " could not be saved; its content is:\n" + content);
@@ -135,7 +136,7 @@ public final class RunFiles {
     }
 
     /** Saves a schedule under the next unused name that starts with the given prefix. */
-    public Path saveNext(String word, String content) {
+    public @Nullable Path saveNext(String word, String content) {
         int count = used.merge(word, 1, Integer::sum);
         return saveSchedule(name(word, count - 1, ".schedule"), content);
     }
@@ -146,12 +147,12 @@ public final class RunFiles {
     }
 
     /** Saves a file. Returns it, or null if that failed. */
-    public Path save(String name, String content) {
+    public @Nullable Path save(String name, String content) {
         return save(name, content.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Saves a nonessential file, so an error only produces a note. Returns the file, or null. */
-    public Path saveOptional(String name, Supplier<Optional<String>> content) {
+    public @Nullable Path saveOptional(String name, Supplier<Optional<String>> content) {
         try {
             return content.get().map(text -> save(name, text)).orElse(null);
         } catch (HookError | RuntimeException e) {
@@ -161,18 +162,19 @@ public final class RunFiles {
     }
 
     /** Saves a binary file. Returns it, or null if that failed. */
-    public Path save(String name, byte[] content) {
+    public @Nullable Path save(String name, byte[] content) {
         return write(name, directory -> content);
     }
 
     /** Saves a file that contains paths relative to its directory. Returns it, or null if that failed. */
-    public Path saveRelative(String name, Function<Path, String> content) {
+    public @Nullable Path saveRelative(String name, Function<Path, String> content) {
         return write(name, directory -> content.apply(directory).getBytes(StandardCharsets.UTF_8));
     }
 
-    private Path write(String name, Function<Path, byte[]> content) {
+    private @Nullable Path write(String name, Function<Path, byte[]> content) {
         try {
-            return OutputFiles.write(directory().resolve(name), content.apply(directory));
+            Path parent = directory();
+            return OutputFiles.write(parent.resolve(name), content.apply(parent));
         } catch (IOException | UnsupportedOperationException e) {
             String problem = "cannot write " + name + " under " + out + ": " + FileErrors.words(e);
             boolean moved = moveToTemporaryDirectory();
@@ -197,7 +199,7 @@ public final class RunFiles {
     }
 
     /** Deletes a saved file, if there is one. */
-    void delete(Path file) {
+    void delete(@Nullable Path file) {
         try {
             if (file != null) {
                 Files.deleteIfExists(file);

@@ -1,5 +1,6 @@
 package dev.heddle.runner.schedule;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.run.replay.Replayer;
 import dev.heddle.harness.schedule.Header;
@@ -40,7 +41,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
             String text = Files.readString(path);
             return new ScheduleFile(name, schedule, linesOfEvents(text.lines().toList()), ScheduleOrigin.of(text));
         } catch (ScheduleException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         } catch (IOException e) {
             throw new UsageException("cannot read '" + name + "': " + FileErrors.words(e), e);
         }
@@ -71,7 +72,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
         try {
             return ScheduleFormat.parse(text, location, Faults.VOCABULARY);
         } catch (ScheduleException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         }
     }
 
@@ -81,7 +82,7 @@ public record ScheduleFile(String name, Schedule schedule, List<Integer> lines, 
      * @param targets the names of the bundled targets
      * @param ownTargets true if the argument may be the name of a scenario class
      */
-    public static Schedule orTarget(List<String> targets, String name, boolean ownTargets) {
+    public static @Nullable Schedule orTarget(List<String> targets, String name, boolean ownTargets) {
         if (targets.contains(name)) {
             return null;
         } else if (name.endsWith(".schedule") || name.contains("/") || Files.isRegularFile(Path.of(name))) {

@@ -1,5 +1,6 @@
 package dev.heddle.runner.settings;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.Declarations;
 import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.schedule.StartDate;
@@ -14,7 +15,7 @@ import java.util.Set;
  * @param spuriousWakeups true if a search may end waits spuriously
  */
 public record InterleavingPlan(
-        long seed, StartDate beginsAt, Set<Replacement> real, SuiteBudget budget, boolean spuriousWakeups,
+        long seed, @Nullable StartDate beginsAt, Set<Replacement> real, SuiteBudget budget, boolean spuriousWakeups,
         Waivers waivers) {
     /** The number of schedules of a single test or class that an annotation selects. */
     public static final int EXECUTIONS = 100;

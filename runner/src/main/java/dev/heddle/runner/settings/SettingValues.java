@@ -1,5 +1,6 @@
 package dev.heddle.runner.settings;
 
+import java.util.Objects;
 import dev.heddle.harness.run.Declarations;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.Shard;
@@ -124,8 +125,8 @@ public record SettingValues(Map<String, Given> given) {
 
     /** Returns the specified value, or else the default of the setting's type. */
     public <T> Optional<T> find(Setting<T> setting) {
-        return has(setting) ? Optional.of(parse(setting, given.get(setting.name())))
-                : setting.type().defaultValue();
+        Given entry = given.get(setting.name());
+        return entry != null ? Optional.of(parse(setting, entry)) : setting.type().defaultValue();
     }
 
     /** Returns the value of a flag, of a list, or of a setting that has a default. */
@@ -166,7 +167,7 @@ public record SettingValues(Map<String, Given> given) {
 
     /** Returns the name that the user specified for a setting. */
     public String spelling(Setting<?> setting) {
-        return given.get(setting.name()).spelling;
+        return Objects.requireNonNull(given.get(setting.name())).spelling;
     }
 
     /** Returns a specified setting's value as a system property would have it. */
@@ -176,7 +177,8 @@ public record SettingValues(Map<String, Given> given) {
 
     /** Returns the strings that the user specified for a setting, if any. */
     public List<String> texts(Setting<?> setting) {
-        return has(setting) ? given.get(setting.name()).texts : List.of();
+        Given entry = given.get(setting.name());
+        return entry != null ? entry.texts : List.of();
     }
 
     /** Returns the given settings as command-line arguments, omitting any that are not set. */
@@ -197,7 +199,7 @@ public record SettingValues(Map<String, Given> given) {
         } catch (ValueType.Malformed e) {
             throw new UsageException(given.spelling + " " + e.getMessage(), e);
         } catch (IllegalArgumentException | UsageException e) {
-            throw new UsageException(e.getMessage(), e).about(given.spelling);
+            throw new UsageException(e).about(given.spelling);
         }
     }
 
@@ -210,7 +212,7 @@ public record SettingValues(Map<String, Given> given) {
         try {
             return new Waivers(get(Settings.WAIVE)).plus(target.waivers());
         } catch (IllegalArgumentException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         }
     }
 }

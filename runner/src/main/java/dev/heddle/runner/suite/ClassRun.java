@@ -1,5 +1,7 @@
 package dev.heddle.runner.suite;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
@@ -32,7 +34,7 @@ final class ClassRun {
     private final ClassVerdicts repeatedVerdicts;
 
     /** The reason why the class cannot be run, or null. */
-    private volatile Throwable broken;
+    private volatile @Nullable Throwable broken;
     /** The number of tests with confirmed failures when the class was last evaluated. */
     private volatile long judgedFailures;
 
@@ -93,7 +95,7 @@ final class ClassRun {
             return broken == null ? compared(executor) : List.of(notRun(selection, broken));
         } catch (RuntimeException | LinkageError | HookError e) {
             giveUp(executor, e);
-            return List.of(notRun(selection, broken));
+            return List.of(notRun(selection, e));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
 import dev.heddle.harness.support.text.Clause;
@@ -62,6 +63,7 @@ final class ClassVerdicts {
         this.stopped = stopped;
     }
 
+    @Initializer
     Result of(ClassSearch search, TestExecutor ofWorker) {
         executor = ofWorker;
         comparable.clear();
@@ -133,9 +135,13 @@ final class ClassVerdicts {
                 byCheck.entrySet().stream().map(entry -> warning(entry.getKey(), entry.getValue())).toList());
     }
 
+    private TestCounterexample exampleOf(String test, TestTally tally) {
+        return Objects.requireNonNull(explained.get(List.of(test, tally.signature)), "the failure is not explained");
+    }
+
     private Warning warning(String check, TestTally tally) {
-        TestCounterexample example = explained.get(List.of(check, tally.signature));
-        TestFailure failure = example.shortest().orElse(tally.failing).failures().get(check);
+        TestCounterexample example = exampleOf(check, tally);
+        TestFailure failure = example.shortest().orElse(tally.requireFailing()).failure(check);
         List<String> details = new ArrayList<>(failure.linesWithStack());
         details.set(0, failure.message());
         details.addAll(example.lines());
@@ -205,21 +211,21 @@ final class ClassVerdicts {
     }
 
     private TestVerdict failure(String test, TestTally tally) {
-        TestCounterexample example = explained.get(List.of(test, tally.signature));
+        TestCounterexample example = exampleOf(test, tally);
         if (example.repeats()) {
             return failure(test, tally, example);
         }
         repeatable = false;
-        List<String> details = new ArrayList<>(tally.failing.failures().get(test).linesWithStack());
+        List<String> details = new ArrayList<>(tally.requireFailing().failure(test).linesWithStack());
         details.add("fix: look for state that outlives an execution, such as a static field in Akka, Scala or Mockito");
         return of(test, files.options().accepts(tally) ? Status.KNOWN : Status.FLAKY, tally,
                 "failed once, but not when the same schedule was replayed", details);
     }
 
     private TestVerdict failure(String test, TestTally tally, TestCounterexample example) {
-        Trial failing = example.shortest().orElse(tally.failing);
-        TestFailure failure = failing.failures().get(test);
-        if (tally.failing.excess(test) != null && !tally.failing.excess(test).isDeadlock()) {
+        Trial failing = example.shortest().orElse(tally.requireFailing());
+        TestFailure failure = failing.failure(test);
+        if (tally.requireFailing().isOverLimit(test)) {
             overLimit.put(test, failure.neutralLine());
         }
         boolean passes = tally.failures < tally.executions || example.passesSomehow();
@@ -240,8 +246,8 @@ final class ClassVerdicts {
 
     /** Returns the lines that describe a failure, in a list that the caller may change. */
     private List<String> details(String test, TestTally tally, TestCounterexample example, boolean passes) {
-        Trial failing = example.shortest().orElse(tally.failing);
-        TestFailure failure = failing.failures().get(test);
+        Trial failing = example.shortest().orElse(tally.requireFailing());
+        TestFailure failure = failing.failure(test);
         boolean hasExplanation = passes && example.shortest().isPresent() && !example.lines().isEmpty();
         List<String> details = new ArrayList<>(hasExplanation ? failure.lines() : failure.linesWithStack());
         Clause deadlock = failing.progress().deadlock(test);
@@ -263,7 +269,7 @@ final class ClassVerdicts {
 
     /** A normal JVM does not detect races and lacks Heddle's servers, so its result would then be meaningless. */
     private static boolean canRunWithoutHeddle(String test, TestTally tally, Trial failing) {
-        boolean isRace = failing.failures().get(test).isRace();
+        boolean isRace = failing.failure(test).isRace();
         boolean usesServers = !Remark.Topic.CONTAINER.textsIn(failing.progress().remarks()).isEmpty();
         return tally.rejection == null && !isRace && !usesServers;
     }

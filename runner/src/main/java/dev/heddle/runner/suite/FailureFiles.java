@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
@@ -17,22 +18,22 @@ record FailureFiles(SuiteOptions options, RunListener listener) {
     private static final int MAX_NAME = 120;
 
     /** Saves a schedule. Returns its file, or null if the schedule could only be printed. */
-    Path saveSchedule(String test, Trial failing) {
+    @Nullable Path saveSchedule(String test, Trial failing) {
         Schedule schedule = schedule(test, failing);
         return files(schedule).saveSchedule(name(test) + ".schedule",
                 ScheduleFormat.write(schedule, ScheduleOrigin.FOUND,
-                        List.of(failing.failures().get(test).violation().detail())));
+                        List.of(failing.failure(test).violation().detail())));
     }
 
     /** Saves the report page for a failure. Returns its file, or null. */
-    Path savePage(String test, Trial failing, RecordedExecution execution, String replay) {
+    @Nullable Path savePage(String test, Trial failing, RecordedExecution execution, String replay) {
         ReportPage page = new ReportPage(List.of(execution), replay, "../" + RunSummary.SUMMARY);
         return files(schedule(test, failing)).save(name(test) + ".html", page.html());
     }
 
     static Schedule schedule(String test, Trial failing) {
         Schedule schedule = failing.interleaving().schedule(test);
-        String signature = failing.failures().get(test).violation().signature();
+        String signature = failing.failure(test).violation().signature();
         List<String> servers = Remark.Topic.SERVER.textsIn(failing.progress().remarks());
         return new Schedule(schedule.header().withViolation(signature).withServers(servers), schedule.events());
     }

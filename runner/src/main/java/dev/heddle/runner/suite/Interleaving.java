@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * @param deviations the differences from the {@linkplain Deviations default schedule}
  */
 record Interleaving(
-        TestSelection selection, StartDate beginsAt, Set<Replacement> real, long seed, List<Event> deviations) {
+        TestSelection selection, @Nullable StartDate beginsAt, Set<Replacement> real, long seed, List<Event> deviations) {
     /** The name prefix for test targets. */
     static final String TARGET = "test:";
 

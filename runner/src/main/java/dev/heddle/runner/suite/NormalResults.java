@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
@@ -204,7 +205,7 @@ final class NormalResults {
      * Returns the worst result among the fixture and all invocations of a test method, or null. If the test is
      * unsupported, Heddle may have seen only its first few invocations.
      */
-    private static NormalRun.Result worst(Map<String, NormalRun.Result> results, String test) {
+    private static NormalRun.@Nullable Result worst(Map<String, NormalRun.Result> results, String test) {
         return results.keySet().stream().filter(name -> !name.equals(NormalRun.NOT_RUN))
                 .filter(name -> name.equals(TestProgress.FIXTURE) || test.equals(TestProgress.FIXTURE)
                         || TestSelection.method(name).equals(TestSelection.method(test)))

@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.harness.support.secret.Secrets;
@@ -64,7 +65,7 @@ final class NormalRun {
     private static final Object ONE_AT_A_TIME = new Object();
 
     /** The failure of the test that reached the time limit, or null. Used only in the child JVM. */
-    private static volatile Throwable timeout;
+    private static volatile @Nullable Throwable timeout;
 
     private final TestClasses classes;
     private final Consumer<String> notes;

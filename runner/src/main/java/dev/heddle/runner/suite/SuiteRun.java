@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import java.util.Objects;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
 import dev.heddle.harness.search.ExecutionProfiler;
@@ -200,11 +201,11 @@ public final class SuiteRun {
 
         private void reportReadyClasses() {
             for (ClassRun run : List.copyOf(unreported)) {
-                if (latest.get(run).last()) {
+                if (latestOf(run).last()) {
                     reportClass(run);
                     continue;
                 }
-                latest.get(run).verdicts().stream().filter(TestVerdict::isFailure).forEach(this::reportOnce);
+                latestOf(run).verdicts().stream().filter(TestVerdict::isFailure).forEach(this::reportOnce);
                 if (!options.plan().isTimed()) {
                     // The later classes wait for this one, so that the output does not depend on the workers.
                     return;
@@ -212,8 +213,12 @@ public final class SuiteRun {
             }
         }
 
+        private Judged latestOf(ClassRun run) {
+            return Objects.requireNonNull(latest.get(run));
+        }
+
         private void reportClass(ClassRun run) {
-            List<TestVerdict> verdicts = latest.get(run).verdicts();
+            List<TestVerdict> verdicts = latestOf(run).verdicts();
             verdicts.forEach(this::reportOnce);
             receiver.ofClass(run.className(), verdicts);
             unreported.remove(run);

@@ -1,5 +1,7 @@
 package dev.heddle.runner.suite;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.search.strategy.NumberedExecution;
@@ -36,21 +38,25 @@ final class TestCounterexample implements Counterexample {
     private final InterleavingPlan plan;
     private final TestReplays replays;
     private final List<String> remarks = new ArrayList<>();
-    private Path schedule;
-    private Path page;
+    private @Nullable Path schedule;
+    private @Nullable Path page;
     private boolean repeats = true;
     private Examples examples;
     /** The shortest failing execution, or null if it has not been recorded. */
-    private TestExecutor.Recorded shortest;
+    private TestExecutor.@Nullable Recorded shortest;
     private boolean minimized;
     private Explanation explanation = Explanation.NONE;
 
     /** A failing and a passing trial, either of which may be null. */
-    private record Examples(Trial failing, Trial passing) {
+    private record Examples(@Nullable Trial failing, @Nullable Trial passing) {
         static final Examples NONE = new Examples(null, null);
 
         boolean isComplete() {
             return failing != null && passing != null;
+        }
+
+        Trial requireFailing() {
+            return Objects.requireNonNull(failing);
         }
     }
 
@@ -62,8 +68,8 @@ final class TestCounterexample implements Counterexample {
         this.files = files;
         plan = files.options().plan();
         replays = new TestReplays(executor, test);
-        examples = new Examples(tally.failing, tally.passing);
-        schedule = files.saveSchedule(test, tally.failing);
+        examples = new Examples(tally.requireFailing(), tally.passing);
+        schedule = files.saveSchedule(test, tally.requireFailing());
     }
 
     @Override
@@ -74,22 +80,22 @@ final class TestCounterexample implements Counterexample {
         }
         if (isOverLimit()) {
             // A loop within one step has no steps to explain. Its stack is reported instead.
-            return tally.passing != null && tally.failing.steps() > livelockSteps();
+            return tally.passing != null && tally.requireFailing().steps() > livelockSteps();
         }
         // If a stop request interrupted the replay, its result is inconclusive.
-        Trial again = executor.replay(tally.failing.interleaving(), test);
+        Trial again = executor.replay(tally.requireFailing().interleaving(), test);
         repeats = again.failed(test) || executor.isStopped();
         return repeats;
     }
 
     /** Returns true if a whole replay would run until it reaches a limit, which takes too long. */
     private boolean isOverLimit() {
-        return tally.failing.excess(test) != null;
+        return tally.requireFailing().excess(test) != null;
     }
 
     /** Returns the number of steps of a livelock that are explained. */
     private long livelockSteps() {
-        return LIVELOCK_FACTOR * tally.passing.steps();
+        return LIVELOCK_FACTOR * Objects.requireNonNull(tally.passing).steps();
     }
 
     @Override
@@ -101,7 +107,7 @@ final class TestCounterexample implements Counterexample {
             lookForPass();
             boolean isWorthMinimizing = isolate();
             if (isWorthMinimizing) {
-                minimized = record(replays.shortest(examples.failing), this::failsAlike);
+                minimized = record(replays.shortest(examples.requireFailing()), this::failsAlike);
             }
         });
     }
@@ -109,7 +115,7 @@ final class TestCounterexample implements Counterexample {
     /** Looks for a passing execution if the search has tried only a few. */
     private void lookForPass() {
         if (tally.isOpen()) {
-            TestSelection all = examples.failing.interleaving().selection();
+            TestSelection all = examples.requireFailing().interleaving().selection();
             // Run this test alone if possible, because the rest of a large class would take most of the time.
             TestSelection alone = alone();
             boolean failsAlone = failsAlike(executor.replay(Interleaving.fixed(alone, plan), test));
@@ -124,7 +130,7 @@ final class TestCounterexample implements Counterexample {
                     plan.isTimed() ? Math.max(InterleavingPlan.EXECUTIONS, tally.executions) : plan.executions();
             Examples alone = search(alone(),
                     Math.max(TestTally.FEWEST_SCHEDULES, executions), Examples.NONE);
-            if (alone.isComplete() && tally.executions == 1 && !alone.failing.interleaving().deviations().isEmpty()) {
+            if (alone.isComplete() && tally.executions == 1 && !alone.requireFailing().interleaving().deviations().isEmpty()) {
                 // Only the default schedule was requested, so explaining a failure under another schedule would be
                 // misleading.
                 return false;
@@ -137,12 +143,12 @@ final class TestCounterexample implements Counterexample {
     }
 
     private TestSelection alone() {
-        return examples.failing.interleaving().selection().with(List.of(TestCheck.named(test).test()));
+        return examples.requireFailing().interleaving().selection().with(List.of(TestCheck.named(test).test()));
     }
 
     /** Runs executions until the test has both passed and reproduced the original failure. */
     private Examples search(TestSelection selection, int executions, Examples known) {
-        Interleaving fixed = examples.failing.interleaving().fixedFor(selection);
+        Interleaving fixed = examples.requireFailing().interleaving().fixedFor(selection);
         Examples found = known;
         ClassSurvey survey = ClassSurvey.NONE;
         long steps = 0;
@@ -165,7 +171,7 @@ final class TestCounterexample implements Counterexample {
     }
 
     private boolean failsAlike(Trial trial) {
-        return trial.failedAs(examples.failing, test);
+        return trial.failedAs(examples.requireFailing(), test);
     }
 
     /** Records a schedule, and saves it as the shortest. Returns false if it does not fail during recording. */
@@ -187,21 +193,21 @@ final class TestCounterexample implements Counterexample {
     }
 
     private void explainLivelock() {
-        Violation livelock = tally.failing.failures().get(test).violation();
-        replays.addPassing(tally.passing);
+        Violation livelock = tally.requireFailing().failure(test).violation();
+        replays.addPassing(Objects.requireNonNull(tally.passing));
         explanation = Narrator.tell(replays.within(livelockSteps(), livelock), null,
-                tally.failing.interleaving().schedule(test), livelock, replays.passed(), executor::isStopped);
+                tally.requireFailing().interleaving().schedule(test), livelock, replays.passed(), executor::isStopped);
         remarks.add("Only the first " + Quantity.of(livelockSteps(), "step") + " were examined.");
     }
 
     private void explainShortest() {
         if (!minimized) {
-            boolean failsAgain = record(examples.failing.interleaving(), trial -> trial.failed(test));
+            boolean failsAgain = record(examples.requireFailing().interleaving(), trial -> trial.failed(test));
             if (!failsAgain) {
                 return;
             }
         }
-        narrate(shortest.trial());
+        narrate(Objects.requireNonNull(shortest).trial());
     }
 
     private void narrate(Trial failing) {
@@ -215,7 +221,7 @@ final class TestCounterexample implements Counterexample {
         }
         Replays variants = passesSomehow() || tally.kept ? replays : replays.withoutVariants();
         explanation = Narrator.tell(variants, null, interleaving.schedule(test),
-                failing.failures().get(test).violation(), replays.passed(), executor::isStopped);
+                failing.failure(test).violation(), replays.passed(), executor::isStopped);
         failing.failedBefore(test).ifPresent(
                 first -> remarks.add("The earlier test " + first + " failed too, and may have caused this failure."));
     }
@@ -232,7 +238,7 @@ final class TestCounterexample implements Counterexample {
     public void save() {
         if (shortest != null) {
             Trial failing = shortest.trial();
-            Outcome failed = new Outcome.Violated(failing.failures().get(test).violation());
+            Outcome failed = new Outcome.Violated(failing.failure(test).violation());
             SpaceTime diagram = new SpaceTime(FailureFiles.schedule(test, failing), shortest.record(), failed);
             RecordedExecution execution = RecordedExecution.of("failing", diagram, explanation, executor::source);
             page = files.savePage(test, failing, execution, saved().replay());
@@ -240,7 +246,7 @@ final class TestCounterexample implements Counterexample {
     }
 
     @Override
-    public Path schedule() {
+    public @Nullable Path schedule() {
         return schedule;
     }
 

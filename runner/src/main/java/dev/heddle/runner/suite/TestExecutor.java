@@ -1,5 +1,6 @@
 package dev.heddle.runner.suite;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.run.Coordinator;
@@ -76,8 +77,8 @@ final class TestExecutor implements AutoCloseable {
     private final RunControl control;
     private final List<TestLoader> loaders = new ArrayList<>();
     private ExecutionProfiler profiler = ExecutionProfiler.silent();
-    private TestLoader loader;
-    private Opened opened;
+    private @Nullable TestLoader loader;
+    private @Nullable Opened opened;
     private boolean hurried;
     private long maxSteps = Long.MAX_VALUE;
     private boolean spuriousWakeups;
@@ -262,7 +263,7 @@ final class TestExecutor implements AutoCloseable {
         long stepsBefore = history.steps();
         ScheduleReplay replay = ScheduleReplay.lenient(interleaving.events());
         boolean isDefault = TestProgram.isDefaultSchedule(interleaving.seed()) && !examining;
-        Optional<BooleanSupplier> watch = isDefault ? changes.map(loader::watch) : Optional.empty();
+        Optional<BooleanSupplier> watch = isDefault ? changes.map(load()::watch) : Optional.empty();
         long[] stepsHash = {0};
         Runnable[] beforeStep = {() -> {}};
         Strategy strategy = world -> {
@@ -284,7 +285,7 @@ final class TestExecutor implements AutoCloseable {
         runWithinLimits(() -> coordinator.run(interleaving.seed(), strategy, listener), own, interleaving.seed());
         if (!wasAbandoned(own)) {
             program.progress().remark(coordinator.world().port().takeRemarks());
-            program.progress().remark(loader.code().remarks());
+            program.progress().remark(load().code().remarks());
         }
         List<Event> chosen = coordinator.world().deviations().chosen();
         Interleaving executed = chosen.isEmpty() ? interleaving : interleaving.with(chosen);
@@ -317,7 +318,7 @@ final class TestExecutor implements AutoCloseable {
             abandon(own, progress -> progress.abandoned(
                     new UncontrolledBehavior(refusal.getMessage(), "run this test without Heddle", refusal)));
             if (refusal.isFatal()) {
-                throw new UsageException(refusal.getMessage(), refusal);
+                throw new UsageException(refusal);
             }
         } catch (CancellationException cancelled) {
             abandon(own, progress -> progress.ended(false));
@@ -365,15 +366,16 @@ final class TestExecutor implements AutoCloseable {
     }
 
     /**
-     * Opens the classpath, unless it is already open.
+     * Opens the classpath, unless it is already open. Returns its loader.
      *
      * @throws UsageException if it is not usable
      */
-    void load() {
+    TestLoader load() {
         if (loader == null) {
             loader = new TestLoader(classes);
             loaders.add(loader);
         }
+        return loader;
     }
 
     /** Reloads the classes for later executions. The old ones stay open, because a hung thread may need them. */
@@ -385,9 +387,9 @@ final class TestExecutor implements AutoCloseable {
     private Opened open(Interleaving interleaving, String focus) {
         if (opened == null || !opened.canRun(interleaving) || !opened.focus.equals(focus)) {
             closeCoordinator();
-            load();
-            TestProgram program = loader.program(interleaving.selection());
-            Target target = loader.target(program, focus);
+            TestLoader current = load();
+            TestProgram program = current.program(interleaving.selection());
+            Target target = current.target(program, focus);
             RunOptions options = OPTIONS.withTiming(interleaving.timing()).withReal(interleaving.real());
             opened = new Opened(interleaving, focus, program, new Coordinator(target, target.invariants(), options));
         }

@@ -34,7 +34,7 @@ final class TestLoader implements AutoCloseable {
         try {
             classes = TargetClassPath.open(tests.path(), getClass().getClassLoader());
         } catch (LoadingException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         }
         classes.loader().setDefaultAssertionStatus(tests.assertions());
         frameworks = observing(() -> frameworks(classes.loader()));
@@ -63,7 +63,7 @@ final class TestLoader implements AutoCloseable {
             }
             return new TestProgram(type, frameworks, selection, classes::isApplication);
         } catch (LoadingException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.world.error.UncontrolledBehavior;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
@@ -81,8 +84,9 @@ final class TestReplays implements Experiment, Replays {
         if (fixed.failedAs(failing, test)) {
             return fixed.interleaving();
         }
-        Minimized result = LocalSearch.minimize(
-                this, count(failing), () -> totalSteps > Tuning.TEST_STEPS || executor.isStopped());
+        Execution start = Objects.requireNonNull(count(failing));
+        Minimized result =
+                LocalSearch.minimize(this, start, () -> totalSteps > Tuning.TEST_STEPS || executor.isStopped());
         passed.putAll(result.passed());
         Interleaving minimal = Interleaving.of(result.execution().schedule());
         return executor.isStopped() ? minimal : withOneWait(minimal, failing);
@@ -117,7 +121,7 @@ final class TestReplays implements Experiment, Replays {
     }
 
     /** Counts a trial of the minimizer. Returns its execution, or null if the test did not fail. */
-    private Execution count(Trial trial) {
+    private @Nullable Execution count(Trial trial) {
         totalSteps += trial.steps();
         hasPassed |= trial.passed(test);
         passingSteps = trial.passed(test) ? trial.steps() : 0;
@@ -125,11 +129,11 @@ final class TestReplays implements Experiment, Replays {
             return null;
         }
         return Execution.of(List.of(TestNode.NAME), trial.interleaving().schedule(test),
-                trial.failures().get(test).violation(), trial.steps());
+                trial.failure(test).violation(), trial.steps());
     }
 
     @Override
-    public Execution run(Candidate candidate) {
+    public @Nullable Execution run(Candidate candidate) {
         // In a test, another seed would change the input instead of the latencies.
         return count(executor.replay(Interleaving.of(candidate.schedule()).withSeed(seed), test));
     }
@@ -143,9 +147,17 @@ final class TestReplays implements Experiment, Replays {
     public Outcome run(Schedule schedule, StepListener listener) {
         Trial trial = executor.replay(Interleaving.of(schedule), test, listener);
         if (trial.failed(test)) {
-            return new Outcome.Violated(trial.failures().get(test).violation());
+            return new Outcome.Violated(trial.failure(test).violation());
         }
-        return trial.passed(test) ? new Outcome.Passed() : new Outcome.Unsupported(trial.uncontrolled(test));
+        if (trial.passed(test)) {
+            return new Outcome.Passed();
+        }
+        UncontrolledBehavior uncontrolled = trial.uncontrolled(test);
+        if (uncontrolled == null) {
+            String what = "the test has neither passed nor failed";
+            uncontrolled = new UncontrolledBehavior(what, "run this test on its own", new Throwable(what));
+        }
+        return new Outcome.Unsupported(uncontrolled);
     }
 
     /** Leaves the executor open, because it belongs to the worker. */

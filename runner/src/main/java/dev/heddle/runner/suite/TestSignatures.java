@@ -28,7 +28,7 @@ final class TestSignatures {
 
     /** Returns the failure signature of a test that failed in a trial. */
     FailureSignature of(Trial trial, String test) {
-        TestFailure failure = trial.failures().get(test);
+        TestFailure failure = trial.failure(test);
         if (trial.excess(test) != null || failure.location().isEmpty()) {
             // Omit the location, because the watchdog stops a test at an arbitrary line.
             return new FailureSignature(failure.type(), List.of(), List.of(), List.of());

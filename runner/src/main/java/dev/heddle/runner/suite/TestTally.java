@@ -1,5 +1,7 @@
 package dev.heddle.runner.suite;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.Optional;
 import java.util.Set;
@@ -16,9 +18,9 @@ final class TestTally {
     int executions;
     int failures;
     /** The number of the first execution in which the test failed, or null. */
-    Long firstFailed;
+    @Nullable Long firstFailed;
     /** The reason why the test is unsupported, or null. */
-    UncontrolledBehavior rejection;
+    @Nullable UncontrolledBehavior rejection;
 
     /** True if the framework deliberately skipped the test. */
     boolean skipped;
@@ -26,7 +28,7 @@ final class TestTally {
     Optional<String> whyOneSchedule = Optional.empty();
 
     /** A failing trial, preferably one in which no other test failed first; or null. */
-    Trial failing;
+    @Nullable Trial failing;
 
     /** True if {@link #failing} is the replay of a regression schedule. */
     boolean kept;
@@ -35,13 +37,13 @@ final class TestTally {
     final Set<String> otherVersions = new TreeSet<>();
 
     /** A passing trial, or null. */
-    Trial passing;
+    @Nullable Trial passing;
 
     /** The signatures of all failures. */
     final Set<String> signatures = new TreeSet<>();
 
     /** The signature of {@link #failing}. */
-    String signature;
+    @Nullable String signature;
 
     private final Function<Trial, String> signatureOf;
     private final Predicate<String> listed;
@@ -108,6 +110,11 @@ final class TestTally {
 
     boolean hasFailed() {
         return failing != null;
+    }
+
+    /** Returns the failing trial of a test that {@linkplain #hasFailed has failed}. */
+    Trial requireFailing() {
+        return Objects.requireNonNull(failing, "the test has not failed");
     }
 
     /** Returns true if the signature of the test's failure in a trial has been recorded before. */

@@ -1,5 +1,7 @@
 package dev.heddle.runner.suite;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestSelection;
 import dev.heddle.system.suite.ThreadProblem;
@@ -81,7 +83,7 @@ final class ThreadWarnings {
     }
 
     private void count(TestCheck check, TestTally tally, Trial trial) {
-        TestTally all = checked.get(check.test());
+        TestTally all = Objects.requireNonNull(checked.get(check.test()));
         tally.executions = all.executions;
         if (trial.failed(check.name())) {
             tally.failures++;
@@ -96,7 +98,7 @@ final class ThreadWarnings {
     /** Confirms or dismisses the sightings of a problem, except those that need more schedules to decide. */
     private void decideSightings(Suspect suspect, TestExecutor executor) {
         for (Origin origin : List.copyOf(suspect.unconfirmed.keySet())) {
-            Sighting seen = suspect.unconfirmed.get(origin);
+            Sighting seen = Objects.requireNonNull(suspect.unconfirmed.get(origin));
             boolean isOpen = !suspect.tally.hasFailed() && suspect.replays < MAX_REPLAYS;
             if (isOpen && mayBeIdleWorker(seen, witnesses.get(origin))) {
                 continue;
@@ -109,7 +111,7 @@ final class ThreadWarnings {
     }
 
     /** @param witness a trial in which the same thread has terminated, or null */
-    private static boolean mayBeIdleWorker(Sighting seen, Trial witness) {
+    private static boolean mayBeIdleWorker(Sighting seen, @Nullable Trial witness) {
         if (seen.problem.type() != Type.BLOCKED) {
             return false;
         }
@@ -169,7 +171,7 @@ final class ThreadWarnings {
             if (!check.test().equals(test) || !tally.hasFailed() || warnings.size() == MAX_WARNINGS) {
                 return;
             }
-            if (occasions.add(new Occasion(tally.failing.interleaving(), tally.failures))) {
+            if (occasions.add(new Occasion(tally.requireFailing().interleaving(), tally.failures))) {
                 warnings.put(check.name(), tally);
             }
         });

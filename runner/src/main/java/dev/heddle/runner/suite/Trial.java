@@ -1,5 +1,7 @@
 package dev.heddle.runner.suite;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.system.suite.TestCheck;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 record Trial(
         Interleaving interleaving, TestProgress progress, Map<String, TestFailure> failures, long steps,
         long fingerprint,
-        ClassSurvey survey, Preempt unreached, boolean throttled) {
+        ClassSurvey survey, @Nullable Preempt unreached, boolean throttled) {
 
     Trial with(ClassSurvey other) {
         return new Trial(interleaving, progress, failures, steps, fingerprint, other, unreached, throttled);
@@ -57,29 +59,40 @@ record Trial(
         return failures.containsKey(test);
     }
 
+    /** Returns the failure of a test that has {@linkplain #failed failed}. */
+    TestFailure failure(String test) {
+        return Objects.requireNonNull(failures.get(test), "the test has not failed");
+    }
+
     /** Returns the reason why a test is unsupported, or null. */
-    UncontrolledBehavior rejection(String test) {
+    @Nullable UncontrolledBehavior rejection(String test) {
         return failed(test) || isInconclusive(test) ? null : uncontrolled(test);
     }
 
     /** Returns true if deviations led a test to a lock that Heddle does not simulate. The test is not to blame. */
     boolean isInconclusive(String test) {
-        return uncontrolled(test) != null && uncontrolled(test).blockedThread().isPresent()
-                && !interleaving.deviations().isEmpty();
+        UncontrolledBehavior behavior = uncontrolled(test);
+        return behavior != null && behavior.blockedThread().isPresent() && !interleaving.deviations().isEmpty();
     }
 
     /** Returns the limit that a failed test exceeded, or null. */
-    UncontrolledBehavior excess(String test) {
+    @Nullable UncontrolledBehavior excess(String test) {
         return failed(test) ? uncontrolled(test) : null;
     }
 
     /** Returns the tests that have exceeded a limit on their work. */
     List<String> overLimit() {
-        return tests().stream().filter(test -> excess(test) != null && !excess(test).isDeadlock()).toList();
+        return tests().stream().filter(this::isOverLimit).toList();
+    }
+
+    /** Returns true if a test has exceeded a limit on its work. */
+    boolean isOverLimit(String test) {
+        UncontrolledBehavior excess = excess(test);
+        return excess != null && !excess.isDeadlock();
     }
 
     /** Returns the {@link #rejection} or the {@link #excess} of a test, or null. */
-    UncontrolledBehavior uncontrolled(String test) {
+    @Nullable UncontrolledBehavior uncontrolled(String test) {
         TestResult result = progress.result(test);
         return result == null ? null : result.uncontrolled();
     }
@@ -101,7 +114,7 @@ record Trial(
 
     /** Returns true if a test failed with the same exception type, at the same line, as in another trial. */
     boolean failedAs(Trial other, String test) {
-        return failed(test) && failures.get(test).violation().sameSignature(other.failures.get(test).violation());
+        return failed(test) && failure(test).violation().sameSignature(other.failure(test).violation());
     }
 
     /** Returns the first test that failed, unless it is the given test. */

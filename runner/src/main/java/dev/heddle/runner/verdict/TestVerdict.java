@@ -1,5 +1,6 @@
 package dev.heddle.runner.verdict;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.text.InertText;
 import dev.heddle.report.text.TextLayout;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * @param files the saved failure, or null
  */
 public record TestVerdict(
-        String className, String test, Status status, Executions executions, Reason reason, Saved files,
+        String className, String test, Status status, Executions executions, Reason reason, @Nullable Saved files,
         List<Warning> warnings) {
     public TestVerdict {
         Stream.of(className, test, status, executions, reason).forEach(Objects::requireNonNull);
@@ -27,7 +28,7 @@ public record TestVerdict(
 
     /** Creates a verdict without warnings. */
     public TestVerdict(String className, String test, Status status, Executions executions, Reason reason,
-            Saved files) {
+            @Nullable Saved files) {
         this(className, test, status, executions, reason, files, List.of());
     }
 
@@ -83,7 +84,7 @@ public record TestVerdict(
      * @param signatures the signatures of its failures
      */
     public record Executions(
-            int count, int failed, Long firstFailed, double seconds, Set<String> signatures) {
+            int count, int failed, @Nullable Long firstFailed, double seconds, Set<String> signatures) {
         /** The executions of a test that has not run. */
         public static final Executions NONE = new Executions(0, 0, null, 0);
 
@@ -97,20 +98,20 @@ public record TestVerdict(
         }
 
         /** Creates executions without signatures. */
-        public Executions(int count, int failed, Long firstFailed, double seconds) {
+        public Executions(int count, int failed, @Nullable Long firstFailed, double seconds) {
             this(count, failed, firstFailed, seconds, Set.of());
         }
     }
 
     /**
-     * The files saved for a failure. Each is null if it could not be written.
+     * The files saved for a failure. A file is null if it could not be written.
      *
      * @param replay the command that replays the schedule
      */
-    public record Saved(Path schedule, Path page, String replay) {}
+    public record Saved(@Nullable Path schedule, @Nullable Path page, String replay) {}
 
     public TestVerdict(String className, String test, Status status, Executions executions, String message,
-            List<String> details, Saved files) {
+            List<String> details, @Nullable Saved files) {
         this(className, test, status, executions, new Reason(message, details), files);
     }
 

@@ -42,7 +42,7 @@ public record FreshJvmVerifier(FreshJvm jvm, Function<Path, List<String>> argume
             command.addAll(List.of("--no-explanation", "--json"));
             result = jvm.run(JvmFlags.SHORT_RUN.compiler(), command);
         } catch (IOException e) {
-            return unknown(e.getMessage());
+            return unknown(String.valueOf(e.getMessage()));
         }
         Optional<Replayed> replayed = parse(result.out());
         String said = replayed.map(one -> String.join("\n", one.details)).orElse(result.text());

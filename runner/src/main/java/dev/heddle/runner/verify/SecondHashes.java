@@ -1,5 +1,6 @@
 package dev.heddle.runner.verify;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.trace.ExecutionRecord;
 import dev.heddle.harness.run.trace.StepRecord;
 import dev.heddle.harness.run.trace.TraceWriter;
@@ -49,7 +50,7 @@ public final class SecondHashes {
      *
      * @return the first difference as a sentence, or null if there is none or the schedule was edited
      */
-    public static String difference(Path file, Schedule schedule, ExecutionRecord replayed) throws IOException {
+    public static @Nullable String difference(Path file, Schedule schedule, ExecutionRecord replayed) throws IOException {
         List<String> recorded = Files.readAllLines(beside(file));
         List<String> now = new ArrayList<>(of(schedule, replayed).lines().toList());
         boolean isSameSchedule = !recorded.isEmpty() && recorded.get(0).equals(now.get(0));

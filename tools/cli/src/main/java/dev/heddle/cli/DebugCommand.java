@@ -130,7 +130,7 @@ final class DebugCommand extends Subcommand {
                     && session.position() == session.timeline().size();
             return isAtUnsupportedEnd ? ExitCode.UNSUPPORTED : ExitCode.OK;
         } catch (DebuggerException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         } catch (UnrepeatableException e) {
             output().remark(e.getMessage());
             return ExitCode.DIVERGED;

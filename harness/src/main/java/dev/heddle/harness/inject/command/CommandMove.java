@@ -64,7 +64,7 @@ public final class CommandMove extends Move {
     }
 
     /** Like {@link #next}, but prefers the given node. */
-    public List<Action> nextNear(Node node, World world, Rng rng) {
+    public List<Action> nextNear(@Nullable Node node, World world, Rng rng) {
         for (int i = 0; i < count(world); i++) {
             if (addressees(world.nodeSet()).up(i) == node) {
                 return Stream.ofNullable(at(world, i, rng)).toList();

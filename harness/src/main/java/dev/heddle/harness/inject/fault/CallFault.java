@@ -30,7 +30,7 @@ public enum CallFault {
     LOST_BEFORE(0, failCall(Moment.REQUEST), impair(Impairment.CUT_OFF, Moment.REQUEST, 0),
             new Injection("reset", Moment.REQUEST, CallFault::isMessage, aim -> new Reset(aim.caller(), aim.peer())),
             new Injection("drop", Moment.REQUEST, CallFault::isMessage,
-                    aim -> ((Message) aim.leg).canBeDropped() ? Drop.drop((Message) aim.leg) : null),
+                    Aim::drop),
             new Injection("storage", Moment.STEP, CallFault::isWrite,
                     aim -> new StorageError(aim.caller(), DiskError.WRITE, aim.write().attempt()))),
     LOST_AFTER(0, failCall(Moment.REPLY), impair(Impairment.CUT_OFF, Moment.REPLY, 0),
@@ -122,10 +122,11 @@ public enum CallFault {
     /**
      * The call that a fault is about to hit.
      *
-     * @param leg the request or reply, or the step that makes the call
+     * @param leg the request or reply, or the step that makes the call; null for the reply to a client, or if no
+     *     step is due
      * @param millis the duration of a fault that has one
      */
-    public record Aim(World world, Call.Parties parties, Pending leg, long millis) {
+    public record Aim(World world, Call.Parties parties, @Nullable Pending leg, long millis) {
         private String caller() {
             return parties.caller();
         }
@@ -143,8 +144,12 @@ public enum CallFault {
             return Objects.requireNonNull(parties.write(), "the call is not a write");
         }
 
+        private @Nullable Action drop() {
+            return leg instanceof Message message && message.canBeDropped() ? Drop.drop(message) : null;
+        }
+
         private @Nullable Action crashAt(DiskPoint point, boolean losesPower) {
-            return CrashPoint.attempt(world, leg, point, losesPower);
+            return CrashPoint.attempt(world, Objects.requireNonNull(leg, "no step makes the write"), point, losesPower);
         }
     }
 
@@ -169,9 +174,9 @@ public enum CallFault {
                 UPGRADE_AFTER).contains(this);
     }
 
-    /** Returns the node that this fault hits, if it is a node fault. */
-    public @Nullable Node victimOf(Aim aim) {
-        return aim.world.node(this == PEER_CRASH ? aim.peer() : aim.victim());
+    /** Returns the node that this fault hits, if it is a node fault. The fault must be possible. */
+    public Node victimOf(Aim aim) {
+        return aim.world.requireNode(this == PEER_CRASH ? aim.peer() : aim.victim());
     }
 
     /** Returns true if the caller gets an error, and so need not detect the fault by a timeout. */

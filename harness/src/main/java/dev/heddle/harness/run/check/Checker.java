@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.check;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Load;
 import dev.heddle.harness.inject.command.Workload;
@@ -317,7 +318,7 @@ public final class Checker {
         return second;
     }
 
-    private static Action nextOf(Deque<At> events, World world) {
+    private static @Nullable Action nextOf(Deque<At> events, World world) {
         Optional<Node> unstarted = world.nodes().stream().filter(node -> node.incarnation() == 0).findFirst();
         if (unstarted.isPresent()) {
             return new Boot(unstarted.get().name());

@@ -92,7 +92,7 @@ final class Atomicity extends SerialOrders {
 
         String claim = failed.send().name() + " " + exchange.result() + " when '" + call + "' fails ("
                 + failed.fault().words() + "), " + effect(references);
-        Transcript done = references.runs().get(references().get(references().size() - 1));
+        Transcript done = references.runOf(references().get(references().size() - 1));
         return run.finding(new Headline(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), run.kindOf(failed.send()),
                 lastDifference(done, references), sentences);
     }

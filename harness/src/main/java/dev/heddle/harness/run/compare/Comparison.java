@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.compare;
 
+import java.util.Objects;
 import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation.InOrder;
@@ -83,7 +84,7 @@ public final class Comparison {
     /** Returns the fields in which the trial differs from a serial order, and which a counter may have filled. */
     private List<FieldPath> possibleCounters(Script order) {
         Observation actual = expectation.outcomeOf(trial);
-        Observation serial = expectation.outcomeOf(runs.get(order));
+        Observation serial = expectation.outcomeOf(runOf(order));
         return given.difference(actual, serial).changedValues().stream()
                 .filter(field -> Counters.mayNumberRows(field, actual) && Counters.mayNumberRows(field, serial))
                 .toList();
@@ -92,7 +93,7 @@ public final class Comparison {
     /** Returns the serial order that is most like the trial, among those that differ from it in some field. */
     private Optional<Script> closestOrder() {
         Function<Script, OutcomeDiff> difference =
-                order -> given.difference(expectation.outcomeOf(trial), expectation.outcomeOf(runs.get(order)));
+                order -> given.difference(expectation.outcomeOf(trial), expectation.outcomeOf(runOf(order)));
         return expectation.references().stream()
                 .filter(script -> script.perturbation() instanceof InOrder order && !order.slots().isEmpty())
                 .filter(order -> completeRun(order).isPresent() && !difference.apply(order).changedValues().isEmpty())
@@ -101,7 +102,7 @@ public final class Comparison {
 
     private boolean anyReferenceFailed() {
         return expectation.references().stream().flatMap(reference -> Stream.of(reference, repetitionOf(reference)))
-                .anyMatch(reference -> runs.containsKey(reference) && !runs.get(reference).isComplete());
+                .anyMatch(reference -> runs.containsKey(reference) && !runOf(reference).isComplete());
     }
 
     /** Returns the references that have run, with the masks that their repetitions have revealed. */
@@ -147,14 +148,14 @@ public final class Comparison {
     private boolean usesCounter(Script order) {
         Optional<Observation> advanced =
                 completeRun(renumbered(order, Numbering.COUNTERS_ADVANCED)).map(expectation::outcomeOf);
-        Observation serial = expectation.outcomeOf(runs.get(order));
+        Observation serial = expectation.outcomeOf(runOf(order));
         return advanced.isPresent() && possibleCounters(order).stream()
                 .anyMatch(field -> Counters.hasAdvanced(field, serial, advanced.get()));
     }
 
     private Masks withRenumberedFields(Masks masks, Script order, Numbering numbering) {
         Observation actual = expectation.outcomeOf(trial);
-        Observation serial = expectation.outcomeOf(runs.get(order));
+        Observation serial = expectation.outcomeOf(runOf(order));
         SortedSet<FieldPath> fields = new TreeSet<>(masks.fields());
         // A sequence never gives a number twice, unlike max(id) + 1.
         learnFromVariant(masks, order, renumbered(order, numbering)).fields().stream()
@@ -167,13 +168,13 @@ public final class Comparison {
         if (completeRun(order).isEmpty() || completeRun(variant).isEmpty()) {
             return masks;
         }
-        if (disagreement(runs.get(order).compared(), runs.get(variant).compared()).isPresent()) {
+        if (disagreement(runOf(order).compared(), runOf(variant).compared()).isPresent()) {
             return masks;
         }
         // A read with a literal id gets 404 if its row has another number. That must not hide a 404 in the trial.
         Predicate<FactSource> isData = source -> !source.part().equals(ReadFacts.STATUS);
-        return masks.learnFieldsFrom(expectation.outcomeOf(runs.get(order)).only(isData),
-                expectation.outcomeOf(runs.get(variant)).only(isData));
+        return masks.learnFieldsFrom(expectation.outcomeOf(runOf(order)).only(isData),
+                expectation.outcomeOf(runOf(variant)).only(isData));
     }
 
     /** Returns true if the trial has tested nothing, because its requests fail even one after another. */
@@ -191,6 +192,10 @@ public final class Comparison {
                 .anyMatch(first -> first.send().equals(send) && first.fate() == Exchange.Fate.FAILED);
     }
 
+    private Transcript runOf(Script reference) {
+        return Objects.requireNonNull(runs.get(reference), "the reference has not run");
+    }
+
     private Optional<Transcript> completeRun(Script script) {
         return Optional.ofNullable(runs.get(script)).filter(Transcript::isComplete);
     }
@@ -204,8 +209,8 @@ public final class Comparison {
             return Optional.of("a serial run of the same requests did not complete");
         }
         return expectation.references().stream()
-                .flatMap(reference -> disagreement(runs.get(reference).compared(),
-                        runs.get(repetitionOf(reference)).compared()).stream())
+                .flatMap(reference -> disagreement(runOf(reference).compared(),
+                        runOf(repetitionOf(reference)).compared()).stream())
                 .findFirst();
     }
 

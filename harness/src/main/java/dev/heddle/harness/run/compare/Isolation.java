@@ -253,7 +253,7 @@ final class Isolation extends SerialOrders {
     }
 
     private String sentence(Script order, int moment, References references) {
-        Transcript serial = references.runs().get(order);
+        Transcript serial = references.runOf(order);
         List<String> clauses = new ArrayList<>();
         for (Slot slot : slotsOf(order)) {
             Exchange expected = serial.compared().get(slotsOf(order).indexOf(slot));

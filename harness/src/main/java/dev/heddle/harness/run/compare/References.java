@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.compare;
 
+import java.util.Objects;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.run.script.Transcript;
@@ -11,4 +12,9 @@ import java.util.Map;
  * @param retimed those of {@link Expectation#retimedReferences}, which are not among the other runs
  * @param masks the masks under which outcomes are compared with them
  */
-record References(Map<Script, Transcript> runs, Map<Script, Transcript> retimed, Masks masks) {}
+record References(Map<Script, Transcript> runs, Map<Script, Transcript> retimed, Masks masks) {
+    /** Returns the transcript of a reference that is known to have run completely. */
+    Transcript runOf(Script reference) {
+        return Objects.requireNonNull(runs.get(reference));
+    }
+}

@@ -79,7 +79,7 @@ final class SurvivesRestart implements Expectation {
     }
 
     private Optional<Loss> loss(References references) {
-        Transcript reference = references.runs().get(withoutCrash);
+        Transcript reference = references.runOf(withoutCrash);
         OutcomeDiff afterRestart = ofWrites(readsAt(0, run.transcript()), readsAt(0, reference), references);
         if (!afterRestart.isEmpty()) {
             return Optional.of(lossOf(afterRestart, 0, references));
@@ -103,7 +103,7 @@ final class SurvivesRestart implements Expectation {
         if (!references.runs().containsKey(withoutRequests)) {
             return difference;
         }
-        Observation initial = readsAt(0, references.runs().get(withoutRequests));
+        Observation initial = readsAt(0, references.runOf(withoutRequests));
         Set<FieldPath> incidental = new TreeSet<>(difference.changedValues());
         incidental.removeAll(references.masks().difference(expected, initial).fields());
         incidental.removeIf(path -> path.field().equals(ReadFacts.STATUS));
@@ -119,7 +119,7 @@ final class SurvivesRestart implements Expectation {
 
     /** Returns true if the run without the crash has stored what the reads now lack. */
     private boolean wasStored(OutcomeDiff difference, int moment, References references) {
-        Transcript reference = references.runs().get(withoutCrash);
+        Transcript reference = references.runOf(withoutCrash);
         Observation stored = storedAt(moment, reference);
         // Events and files cannot be searched for a value, because the service computes its state from them.
         boolean hasEvents = stored.sources().stream().anyMatch(source -> source.kind() == FactSource.SourceKind.EVENT);

@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.health;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.Violation;
@@ -39,7 +40,7 @@ public final class RecurrenceWatch {
 
     /** The occurrences of one kind of exception on one node. */
     private final class Series {
-        private Logged last;
+        private @Nullable Logged last;
         private long gapNanos;
         private int count;
         private int withoutFault;
@@ -47,10 +48,10 @@ public final class RecurrenceWatch {
 
         void add(Logged logged) {
             long nanos = logged.moment().nanos();
-            if (count > 0 && nanos - last.moment().nanos() < BURST_NANOS) {
+            if (last != null && nanos - last.moment().nanos() < BURST_NANOS) {
                 return;
             }
-            gapNanos = count == 0 ? 0 : nanos - last.moment().nanos();
+            gapNanos = last == null ? 0 : nanos - last.moment().nanos();
             last = logged;
             count++;
             withoutFault += logged.moment().faultFree() ? 1 : 0;
@@ -60,7 +61,7 @@ public final class RecurrenceWatch {
         boolean isExpectedBy(long nanos) {
             // An exception that recurred before the first fault is left to the executions without faults.
             boolean isRoutine = withoutFault > 1 && !world.faultFree();
-            return count > 1 && !isRoutine
+            return last != null && count > 1 && !isRoutine
                     && nanos - last.moment().nanos() <= MAX_BACKOFF_FACTOR * gapNanos + SLACK_NANOS;
         }
     }
@@ -73,7 +74,7 @@ public final class RecurrenceWatch {
     }
 
     /** Returns the next step, or null if the watch is over. */
-    public Action next() {
+    public @Nullable Action next() {
         long nextNanos = world.time().nextNanos();
         boolean hasTime = nextNanos <= beginNanos + HORIZON.toNanos() && world.deliveries() < lastDelivery;
         return hasTime && expected(nextNanos).findAny().isPresent() ? world.time().next() : null;

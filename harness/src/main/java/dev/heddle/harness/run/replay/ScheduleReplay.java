@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.replay;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.BlockedReason;
 import dev.heddle.harness.inject.Match;
 import dev.heddle.harness.inject.fault.ScaleOut;
@@ -40,8 +41,8 @@ public final class ScheduleReplay implements Strategy {
     private int booted;
     private int next;
     /** The last action, if it is a fault within a delivery. Only the step itself shows whether that fault happens. */
-    private Action unconfirmed;
-    private Divergence divergence;
+    private @Nullable Action unconfirmed;
+    private @Nullable Divergence divergence;
 
     /** @param strictCount the number of leading events to replay strictly */
     public ScheduleReplay(List<Event> events, int strictCount) {
@@ -58,7 +59,7 @@ public final class ScheduleReplay implements Strategy {
     }
 
     @Override
-    public Action choose(World world) {
+    public @Nullable Action choose(World world) {
         confirm();
         Action action = world.simulated() ? boot(world) : null;
         while (action == null && next < events.size() && divergence == null) {
@@ -97,7 +98,7 @@ public final class ScheduleReplay implements Strategy {
     }
 
     /** Returns the next boot, or null if there is none or a node has to be reserved first. */
-    private Boot boot(World world) {
+    private @Nullable Boot boot(World world) {
         while (booted < world.size() && !reservesNext(world)) {
             Node node = world.nodes().get(booted++);
             if (node.incarnation() == 0 && !node.reserved()) {
@@ -113,7 +114,7 @@ public final class ScheduleReplay implements Strategy {
     }
 
     /** Returns the action for an event. If there is none, records the skip or the divergence and returns null. */
-    private Action find(Event event, World world) {
+    private @Nullable Action find(Event event, World world) {
         if (world.model().isLate(event)) {
             reject(event, world, () -> "its timestamp is in the past");
             return null;
@@ -197,7 +198,7 @@ public final class ScheduleReplay implements Strategy {
     }
 
     /** Returns the event that could not be followed, or null. */
-    public Divergence divergence() {
+    public @Nullable Divergence divergence() {
         return divergence;
     }
 

@@ -52,7 +52,7 @@ record ScriptVariants(Checker checker, Schedule schedule) {
         }
         FailedCall failed = (FailedCall) original;
         return request.calls().stream()
-                .filter(call -> call.isOfRequest() && call.moves().get(failed.fault()).contains(failed.move()))
+                .filter(call -> call.isOfRequest() && call.movesFor(failed.fault()).contains(failed.move()))
                 .limit(MAX_VARIANTS)
                 .<Perturbation>map(call -> new FailedCall(failed.send(), failed.fault(), failed.move(), call.id()))
                 .toList();

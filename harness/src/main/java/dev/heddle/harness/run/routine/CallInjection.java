@@ -1,5 +1,7 @@
 package dev.heddle.harness.run.routine;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.inject.fault.Recover;
@@ -65,14 +67,15 @@ public final class CallInjection {
         return world.time().arrivesNext(leg.step());
     }
 
-    private Call.Leg legOf(Call call) {
+    private Call.@Nullable Leg legOf(Call call) {
         return injection.moment() == CallFault.Moment.REQUEST || !isAnswered ? call.request() : call.reply();
     }
 
     /** Returns the fault for a call that {@linkplain #isDue is due}, or empty if it is not possible now. */
     public Optional<Action> inject(Call call, Period period) {
         aimedAt = Optional.of(call);
-        return inject(call.parties(), call.isReplyToClient() ? null : legOf(call).step(), period);
+        Pending leg = call.isReplyToClient() ? null : Objects.requireNonNull(legOf(call), "the call is not due").step();
+        return inject(call.parties(), leg, period);
     }
 
     /** Returns the fault for a call that the next step will make, or empty if it is not possible now. */
@@ -87,7 +90,7 @@ public final class CallInjection {
         }
     }
 
-    private Optional<Action> inject(Call.Parties parties, Pending leg, Period period) {
+    private Optional<Action> inject(Call.Parties parties, @Nullable Pending leg, Period period) {
         assert injected.isEmpty() : "a fault is injected twice";
         CallFault.Aim aim = new CallFault.Aim(world, parties, leg, period.length.toMillis());
         Action action = injection.action().apply(aim);
@@ -159,7 +162,7 @@ public final class CallInjection {
                 && !world.network().impairments().hasUnused();
     }
 
-    private static boolean wasDelayed(Call.Leg leg, Injected done) {
+    private static boolean wasDelayed(Call.@Nullable Leg leg, Injected done) {
         long halfwayNanos = done.period.startNanos + done.period.length.toNanos() / 2;
         return leg != null && SimulatedTime.dueNanos(leg.step()) > halfwayNanos;
     }

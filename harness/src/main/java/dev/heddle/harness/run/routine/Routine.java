@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.routine;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.event.Action;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -15,7 +16,7 @@ public interface Routine {
     Routine NOTHING = () -> null;
 
     /** Returns the next action, or null if the routine is done. It is not called again after that. */
-    Action next();
+    @Nullable Action next();
 
     /** Returns a routine that runs others in order. */
     static Routine of(Routine... parts) {
@@ -43,8 +44,8 @@ public interface Routine {
     }
 
     /** Returns a routine that takes one action. */
-    static Routine once(Supplier<Action> action) {
-        Deque<Supplier<Action>> left = new ArrayDeque<>(List.of(action));
+    static Routine once(Supplier<@Nullable Action> action) {
+        Deque<Supplier<@Nullable Action>> left = new ArrayDeque<>(List.of(action));
         return () -> left.isEmpty() ? null : left.remove().get();
     }
 
@@ -54,7 +55,7 @@ public interface Routine {
             private Routine current = NOTHING;
 
             @Override
-            public Action next() {
+            public @Nullable Action next() {
                 Action action = current.next();
                 while (action == null) {
                     Optional<Routine> following = source.get();

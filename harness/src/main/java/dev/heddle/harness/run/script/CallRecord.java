@@ -36,6 +36,11 @@ public record CallRecord(CallId id, CallSite site, String statement, boolean wri
         return new CallRecord(call.id(), call.site(), call.statement(), call.parties().write() != null, moves);
     }
 
+    /** Returns the injections that can cause a fault at this call, the preferred one first. */
+    public List<String> movesFor(CallFault fault) {
+        return moves.getOrDefault(fault, List.of());
+    }
+
     /** Returns true if the call may change something at its peer. */
     public boolean changesPeer() {
         return site.consequence() != CallPurpose.Consequence.NONE;

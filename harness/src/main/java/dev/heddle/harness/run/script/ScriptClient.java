@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.script;
 
+import java.util.Objects;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.ListedRequest;
 import dev.heddle.harness.inject.command.RequestCatalog;
@@ -179,8 +180,8 @@ public final class ScriptClient {
     private void noteLoginAge(Exchange exchange, Duration sinceReply) {
         ListedRequest request = request(exchange.send());
         if (exchange.succeeded() && !request.isRead()) {
-            request.links().logins().stream().filter(loginNanos::containsKey)
-                    .map(login -> Duration.ofNanos(clock.nowNanos() - loginNanos.get(login)).minus(sinceReply))
+            request.links().logins().stream().map(loginNanos::get).filter(Objects::nonNull)
+                    .map(nanos -> Duration.ofNanos(clock.nowNanos() - nanos).minus(sinceReply))
                     .min(Comparator.naturalOrder()).filter(age -> age.compareTo(provenLoginAge) > 0)
                     .ifPresent(age -> provenLoginAge = age);
         }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.script;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
@@ -20,7 +21,7 @@ public final class ScriptRunner {
 
     private record ScriptStrategy(Script script, Strategy steps) implements Strategy.Scripted {
         @Override
-        public Action choose(World world) {
+        public @Nullable Action choose(World world) {
             return steps.choose(world);
         }
     }

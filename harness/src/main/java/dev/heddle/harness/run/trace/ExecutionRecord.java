@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.trace;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.event.Handover;
 import java.util.Collection;
 import java.util.List;
@@ -37,7 +38,7 @@ public record ExecutionRecord(List<String> nodes, List<StepRecord> steps, List<M
         return last;
     }
 
-    private static boolean changes(NodeChange change, Collection<String> names) {
+    private static boolean changes(@Nullable NodeChange change, Collection<String> names) {
         return change != null && names.contains(change.node()) && !change.fields().isEmpty();
     }
 

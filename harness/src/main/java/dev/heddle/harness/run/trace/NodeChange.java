@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.trace;
 
+import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,14 +10,14 @@ import java.util.Map;
  *
  * @param before the state before the step, or null if the node had never run
  */
-public record NodeChange(String node, NodeState before, NodeState after) {
+public record NodeChange(String node, @Nullable NodeState before, NodeState after) {
     /**
      * A field with a new value.
      *
      * @param before the old value, or null for a new field
      * @param after the new value, or null for a removed field
      */
-    public record FieldChange(String field, String before, String after) {
+    public record FieldChange(String field, @Nullable String before, @Nullable String after) {
         /** Returns true if the field had a value before and has a different one now. */
         public boolean replaced() {
             return before != null && after != null;

@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.trace;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.schedule.event.Handover;
@@ -17,7 +18,7 @@ import java.util.List;
  * @param cuts the links that are cut after the step, such as {@code n1 -> n2}
  */
 public record StepRecord(
-        Event event, long nanos, boolean chosen, NodeChange node, Output output, List<String> cuts) {
+        Event event, long nanos, boolean chosen, @Nullable NodeChange node, Output output, List<String> cuts) {
     /**
      * The output of a step.
      *
@@ -27,7 +28,7 @@ public record StepRecord(
      * @param suspended true if the code has not returned, because it is waiting or preempted
      */
     public record Output(
-            List<Handover> sent, List<ClientReply> replies, List<LogLine> log, Uncaught uncaught, boolean suspended) {
+            List<Handover> sent, List<ClientReply> replies, List<LogLine> log, @Nullable Uncaught uncaught, boolean suspended) {
         public Output {
             sent = List.copyOf(sent);
             replies = List.copyOf(replies);
@@ -35,7 +36,7 @@ public record StepRecord(
         }
 
         /** Returns the task that will resume the step's code, or null if the code was not preempted. */
-        public Run resumption() {
+        public @Nullable Run resumption() {
             for (Handover created : sent) {
                 if (created instanceof Run run && run.resumesAt() != null) {
                     return run;
@@ -69,7 +70,7 @@ public record StepRecord(
     }
 
     /** Returns the name of the node that ran, or null. */
-    public String nodeName() {
+    public @Nullable String nodeName() {
         return node == null ? null : node.node();
     }
 

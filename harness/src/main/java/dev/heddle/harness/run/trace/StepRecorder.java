@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.trace;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Cluster;
@@ -67,7 +68,7 @@ final class StepRecorder {
         return world.simulated() ? world.nowNanos() - World.EPOCH_NANOS : Event.UNTIMED;
     }
 
-    private static Uncaught uncaught(Failure failure) {
+    private static @Nullable Uncaught uncaught(@Nullable Failure failure) {
         return failure == null ? null : new Uncaught(
                 failure.actor(), StableText.of(failure.cause()) + CauseChain.causes(failure.cause(), StableText::of));
     }

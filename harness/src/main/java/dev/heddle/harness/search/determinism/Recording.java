@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.determinism;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
@@ -21,7 +22,7 @@ public final class Recording {
     private final RunOptions options;
     private final Consumer<String> lines;
     private volatile long steps;
-    private Outcome failure;
+    private @Nullable Outcome failure;
 
     /** @param lines receives each line, without a line break */
     public Recording(Target target, List<Invariant> invariants, RunOptions options, Consumer<String> lines) {
@@ -37,7 +38,7 @@ public final class Recording {
     }
 
     /** Returns the first unsupported or diverged outcome, or null if the recording is complete. */
-    public Outcome failure() {
+    public @Nullable Outcome failure() {
         return failure;
     }
 

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.determinism;
 
+import org.jspecify.annotations.Nullable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -20,12 +21,12 @@ public final class TraceComparison {
      * @param first the line of the first recording, or null if the recording has ended
      * @param second the line of the second recording, or null if the recording has ended
      */
-    public record Difference(String execution, long line, List<String> context, String first, String second) {
+    public record Difference(String execution, long line, List<String> context, @Nullable String first, @Nullable String second) {
         /**
          * Returns a copy that shows the given error in place of the missing line if the second recording ended early.
          * The error may be null.
          */
-        public Difference endedBy(String error) {
+        public Difference endedBy(@Nullable String error) {
             return new Difference(execution, line, context, first, second == null ? error : second);
         }
     }

@@ -40,7 +40,8 @@ final class Reversal implements Scheduler {
     }
 
     private boolean waits(ChoicePoint point) {
-        return isAtTrap(point) && passed.getOrDefault(point.site(), 0) + 1 == traps.get(point.site()).number();
+        Survey.Visit visit = new Survey.Visit(point.thread(), passed.getOrDefault(point.site(), 0) + 1);
+        return visit.equals(traps.get(point.site()));
     }
 
     private boolean isAtTrap(ChoicePoint point) {

@@ -37,7 +37,7 @@ public final class Survey {
 
     /** Returns the number of visits so far by a point's thread to its site. */
     int visits(ChoicePoint point) {
-        return visits.get(point.site()).get(point.thread());
+        return visitsTo(point.site()).getOrDefault(point.thread(), 0);
     }
 
     void addRace(ChoicePoint first, int visit) {
@@ -54,7 +54,7 @@ public final class Survey {
 
     /** Returns the number of steps and of operations on shared variables. */
     public int length(Granularity granularity) {
-        return steps + sites(granularity, shared).flatMap(site -> visits.get(site).values().stream())
+        return steps + sites(granularity, shared).flatMap(site -> visitsTo(site).values().stream())
                 .mapToInt(count -> count).sum();
     }
 
@@ -70,15 +70,19 @@ public final class Survey {
 
     /** Returns the visits to a site with which a race begins. */
     List<Visit> races(Site site) {
-        return races.get(site);
+        return races.getOrDefault(site, List.of());
     }
 
     /** Returns the number of accesses to a variable by each thread. */
     Map<String, Integer> accesses(String variable, Granularity granularity) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         sites(granularity, Set.of(variable)).forEach(
-                site -> visits.get(site).forEach((thread, count) -> counts.merge(thread, count, Integer::sum)));
+                site -> visitsTo(site).forEach((thread, count) -> counts.merge(thread, count, Integer::sum)));
         return counts;
+    }
+
+    private Map<String, Integer> visitsTo(Site site) {
+        return visits.getOrDefault(site, Map.of());
     }
 
     private Stream<Site> sites(Granularity granularity, Set<String> variables) {

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.interleaving;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.thread.ChoicePoint;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ final class Surw implements Scheduler {
     private final Scheduler others;
 
     /** The thread that should make the next access, or null if all expected accesses have happened. */
-    private String intended;
+    private @Nullable String intended;
 
     /** @param accesses the expected number of accesses by each thread */
     Surw(String variable, Map<String, Integer> accesses, Rng rng) {
@@ -49,7 +50,7 @@ final class Surw implements Scheduler {
     }
 
     /** Draws a thread in proportion to its remaining accesses, by weighted reservoir sampling. */
-    private String drawThread() {
+    private @Nullable String drawThread() {
         String drawn = null;
         int total = 0;
         for (Map.Entry<String, Integer> thread : remaining.entrySet()) {

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.interleaving;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.world.thread.ChoicePoint;
 import dev.heddle.harness.world.thread.Site;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ final class Tsvd implements Scheduler {
     private final Scheduler others;
 
     /** The most recent delayed access that a racing access overtook, or null. */
-    private ChoicePoint released;
+    private @Nullable ChoicePoint released;
 
     /**
      * @param untilRace true to end a wait right after the first racing access (Sen, PLDI 2008)
@@ -33,8 +34,7 @@ final class Tsvd implements Scheduler {
 
     @Override
     public ChoicePoint choose(List<ChoicePoint> enabled) {
-        boolean resumesReleased = released != null && enabled.contains(released);
-        ChoicePoint chosen = resumesReleased ? released : chooseOutsideTraps(enabled);
+        ChoicePoint chosen = released != null && enabled.contains(released) ? released : chooseOutsideTraps(enabled);
         if (untilRace) {
             releaseOvertakenBy(chosen, enabled);
         }

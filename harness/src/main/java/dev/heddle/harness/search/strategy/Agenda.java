@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.strategy;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.Intervention;
@@ -67,7 +68,7 @@ final class Agenda {
     }
 
     /** Returns the planned action or the step that is due first, or null if there is neither. */
-    Action next() {
+    @Nullable Action next() {
         // As in a replay, the steps that are due at the time of an intervention happen first.
         long limitNanos = Math.min(world.time().nextNanos(), endNanos);
         while (world.nowNanos() < limitNanos) {

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.strategy;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.command.Command;
@@ -40,7 +41,7 @@ final class AtCalls implements PerturbationSource {
     private int messagesLeft;
 
     /** The call that was next when the last choice was made. */
-    private Pending previous;
+    private @Nullable Pending previous;
 
     /** True while a node that this source crashed is down. */
     private boolean down;
@@ -102,7 +103,7 @@ final class AtCalls implements PerturbationSource {
             return rng.chance(disturbed.contains(next) ? Profile.MOSTLY : rate * ofCommands * ofCommands);
         }
         boolean fromServer =
-                next instanceof Message message && message.from().isOnServer() && !message.from().node().isService();
+                next instanceof Message message && message.from().isOnServer() && !message.from().requireNode().isService();
         if (!fromServer) {
             return false;
         }
@@ -115,7 +116,7 @@ final class AtCalls implements PerturbationSource {
     }
 
     /** Draws one of the selected faults that can hit a call. Returns null if there is none. */
-    private ExternalAction fault(Pending call, World world) {
+    private @Nullable ExternalAction fault(Pending call, World world) {
         List<Move> moves = new ArrayList<>(selector.select(world).kinds().stream()
                 .flatMap(kind -> kind.moves().stream()).filter(move -> settings.allows(move.name())).toList());
         while (!moves.isEmpty() && world.options().serverFaults().share() < 1) {

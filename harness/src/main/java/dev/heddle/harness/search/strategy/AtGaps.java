@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.strategy;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.LogUniform;
 import dev.heddle.harness.support.random.Rng;
@@ -32,7 +33,7 @@ final class AtGaps implements PerturbationSource {
 
     /** The times around {@link #timer} at which the next perturbations happen. */
     private final Deque<Long> burst = new ArrayDeque<>();
-    private Timer timer;
+    private @Nullable Timer timer;
     private boolean wantsTimer;
 
     private long earliestNanos;
@@ -72,7 +73,7 @@ final class AtGaps implements PerturbationSource {
         if (!isIdle && dueNanos <= earliestNanos) {
             return;
         }
-        if (!burst.isEmpty() && wasCancelled(timer, world)) {
+        if (timer != null && !burst.isEmpty() && wasCancelled(timer, world)) {
             burst.clear();
             wantsTimer = rng.chance(Profile.MOSTLY);
         }
@@ -120,14 +121,16 @@ final class AtGaps implements PerturbationSource {
                 && SimulatedTime.dueNanos(armed) < endNanos).toList();
         if (!timers.isEmpty()) {
             wantsTimer = false;
-            timer = rng.pick(timers);
-            Stream.generate(this::nearTimer).limit(rng.nextBetween(1, Profile.MAX_BURST)).sorted().forEach(burst::add);
+            Timer target = rng.pick(timers);
+            timer = target;
+            int count = rng.nextBetween(1, Profile.MAX_BURST);
+            Stream.generate(() -> nanosNear(target)).limit(count).sorted().forEach(burst::add);
         }
     }
 
-    private long nearTimer() {
+    private long nanosNear(Timer target) {
         long offset = Profile.offsetNanos(Profile.INSTANT_NANOS, rng);
-        long from = SimulatedTime.dueNanos(timer) + offset;
+        long from = SimulatedTime.dueNanos(target) + offset;
         return SimulatedTime.roundest(from, from + Math.abs(offset) / 2);
     }
 }

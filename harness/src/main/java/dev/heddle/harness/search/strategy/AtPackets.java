@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.strategy;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.fault.NetworkFault;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
@@ -25,7 +26,7 @@ final class AtPackets implements PerturbationSource {
     private List<Impairment> lastAllowed;
     private List<Impairment> subset;
     private double rate;
-    private Packet previous;
+    private @Nullable Packet previous;
     private boolean planned;
 
     /** Creates a source that uses a random subset of the given impairments. */
@@ -69,7 +70,7 @@ final class AtPackets implements PerturbationSource {
     }
 
     /** Returns a fault for the packet that arrives next, or null. Each packet gets one chance. */
-    NetworkFault at(Packet packet, World world) {
+    @Nullable NetworkFault at(Packet packet, World world) {
         if (packet == previous) {
             return null;
         }
@@ -89,7 +90,7 @@ final class AtPackets implements PerturbationSource {
     }
 
     /** Returns an {@linkplain Impairment#isImmediate immediate} fault on some open connections, or null. */
-    private NetworkFault onOpenConnections(Network network) {
+    private @Nullable NetworkFault onOpenConnections(Network network) {
         List<NetworkFault> possible = impairments().stream().filter(Impairment::isImmediate)
                 .flatMap(impairment -> network.impairments().flows(impairment).stream()
                         .map(flow -> new NetworkFault(impairment, flow.client().name(), flow.server().name(), 0, 1)))
@@ -98,12 +99,12 @@ final class AtPackets implements PerturbationSource {
     }
 
     /** Returns the fault, if any. Keeps a fault on servers with a probability equal to the server fault fraction. */
-    private List<NetworkFault> inTurn(NetworkFault fault, World world) {
+    private List<NetworkFault> inTurn(@Nullable NetworkFault fault, World world) {
         if (fault == null) {
             return List.of();
         }
         double share = world.options().serverFaults().share();
-        boolean betweenServers = fault.nodes().stream().allMatch(name -> world.node(name).isBlackBox());
+        boolean betweenServers = fault.nodes().stream().allMatch(name -> world.requireNode(name).isBlackBox());
         if (betweenServers || fault.hitsServers(world) ? !rng.chance(share) : share == 1) {
             return List.of();
         }

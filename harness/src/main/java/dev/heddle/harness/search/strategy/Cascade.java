@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.strategy;
 
+import java.util.Objects;
 import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.command.CommandMove;
@@ -194,10 +195,11 @@ final class Cascade {
     }
 
     private boolean isRepairable(ExternalAction fault) {
-        if (!open.contains(fault) || !fault.repair().possible(world)) {
+        ExternalAction repair = fault.repair();
+        if (!open.contains(fault) || repair == null || !repair.possible(world)) {
             return false;
         }
-        boolean needsRestart = fault.repair() instanceof Recover;
+        boolean needsRestart = repair instanceof Recover;
         return !needsRestart || settings.restarts();
     }
 
@@ -209,7 +211,7 @@ final class Cascade {
     /** Ends a fault. If the repair also ends other faults, those are injected again, like a flapping link. */
     private List<ExternalAction> repair(ExternalAction fault) {
         open.remove(fault);
-        ExternalAction repair = fault.repair();
+        ExternalAction repair = Objects.requireNonNull(fault.repair());
         if (repair instanceof Recover) {
             open.removeIf(other -> repair.equals(other.repair()));
         }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.strategy;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
@@ -69,7 +70,7 @@ final class FaultTurns {
         return false;
     }
 
-    private Action inTurn(Move move, int count, World world) {
+    private @Nullable Action inTurn(Move move, int count, World world) {
         boolean servers = serversNext.computeIfAbsent(move, key -> rng.chance(share(world.options())));
         Action other = null;
         for (int draws = Profile.DRAWS_PER_ACTION * count; draws > 0; draws--) {
@@ -90,7 +91,7 @@ final class FaultTurns {
     /** Returns true for a fault on a client's own machine, which says nothing about the application. */
     private static boolean hitsClient(Action action, World world) {
         return action instanceof Event.External fault && fault.nodes().size() == 1
-                && world.node(fault.nodes().get(0)).isClient();
+                && world.requireNode(fault.nodes().get(0)).isClient();
     }
 
     private static boolean hitsServers(Action action, World world) {

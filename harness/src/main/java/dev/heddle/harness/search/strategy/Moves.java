@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.strategy;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.run.MoveNames;
 import dev.heddle.harness.schedule.event.Action;
@@ -54,7 +55,7 @@ final class Moves {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
+        public @Nullable Action at(World world, int i, Rng rng) {
             return world.time().next();
         }
     };

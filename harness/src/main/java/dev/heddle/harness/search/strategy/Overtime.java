@@ -1,5 +1,7 @@
 package dev.heddle.harness.search.strategy;
 
+import dev.heddle.harness.support.Initializer;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.fault.PartitionFault;
 import dev.heddle.harness.inject.fault.Recover;
@@ -33,6 +35,7 @@ final class Overtime implements Strategy {
     private final CommandMove commands;
     private final Rng rng;
     private final Set<SlowTimer> aimedAt = new HashSet<>();
+    private boolean hasBegun;
     private Agenda agenda;
     private int turns;
     private long beginNanos;
@@ -56,8 +59,8 @@ final class Overtime implements Strategy {
 
     /** Returns the next step, or null if the overtime is over. */
     @Override
-    public Action choose(World world) {
-        if (agenda == null) {
+    public @Nullable Action choose(World world) {
+        if (!hasBegun) {
             begin(world);
         }
         if (isUsedUp(world)) {
@@ -71,7 +74,9 @@ final class Overtime implements Strategy {
         return isStep && world.time().nextNanos() > agenda.endNanos() ? null : next;
     }
 
+    @Initializer
     private void begin(World world) {
+        hasBegun = true;
         turns = rng.nextBetween(Profile.MIN_OVERTIME_TURNS, Profile.MAX_OVERTIME_TURNS);
         beginNanos = world.nowNanos();
         beginSteps = world.phases().stepsInRound();

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.strategy;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.phase.Boot;
@@ -28,17 +29,18 @@ public final class RandomStrategy implements Strategy {
     private final Function<World, FaultSelector.Selection> selector;
     private FaultSelector.Selection selection = FaultSelector.Selection.ALL;
     /** The moves that are possible with the current selection of faults. */
-    private Mix.Weighted[] moves;
-    /** The weight of each move if it is possible now, otherwise 0. Null before the first choice. */
-    private double[] chances;
+    private Mix.Weighted[] moves = {};
+    /** The weight of each move if it is possible now, otherwise 0. */
+    private double[] chances = {};
     /** The number of currently possible actions for each move. */
-    private int[] counts;
+    private int[] counts = {};
+    private boolean hasChosen;
     /** The remaining actions that happen at the same instant. */
     private final Deque<Action> atOnce = new ArrayDeque<>();
     private int booted;
 
     /** The scheduler that orders messages, or null for a random walk. */
-    private Scheduler order;
+    private @Nullable Scheduler order;
     private final List<ChoicePoint> deliverable = new ArrayList<>();
 
     /** The use of the moves that only let time pass. */
@@ -69,7 +71,7 @@ public final class RandomStrategy implements Strategy {
     }
 
     @Override
-    public Action choose(World world) {
+    public @Nullable Action choose(World world) {
         updateMoves(world);
         if (!atOnce.isEmpty()) {
             return atOnce.remove();
@@ -102,7 +104,7 @@ public final class RandomStrategy implements Strategy {
         return actions;
     }
 
-    private Action drawAction(World world, Waiting waiting) {
+    private @Nullable Action drawAction(World world, Waiting waiting) {
         weigh(world);
         for (int drawn = drawMove(); drawn >= 0; drawn = drawMove()) {
             Move move = moves[drawn].move();
@@ -122,11 +124,12 @@ public final class RandomStrategy implements Strategy {
     }
 
     private void updateMoves(World world) {
-        boolean first = chances == null;
+        boolean first = !hasChosen;
         FaultSelector.Selection current = selector.apply(world);
         if (!first && current.equals(selection)) {
             return;
         }
+        hasChosen = true;
         selection = current;
         moves = mix.moves(selection).stream().filter(each -> Moves.exists(each.move(), world))
                 .toArray(Mix.Weighted[]::new);

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.strategy;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.fault.Shutdown.Upgrade;
@@ -74,10 +75,11 @@ final class Rollout implements PerturbationSource {
 
     private static boolean allServe(List<Node> nodes) {
         return nodes.stream().filter(node -> node.up() && node.deployed() != AppVersion.ONLY).allMatch(
-                node -> node.version() == node.deployed() && ((NodeProcess) node.handle()).isServing());
+                node -> node.version() == node.deployed() && 
+                        node.handle() instanceof NodeProcess process && process.isServing());
     }
 
-    private Action step(World world) {
+    private @Nullable Action step(World world) {
         int left = move.count(world);
         Action action = move.at(world, rng.nextInt(left), rng);
         world.history().choseFault(move.name());

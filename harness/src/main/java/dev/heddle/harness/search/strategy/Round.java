@@ -1,5 +1,8 @@
 package dev.heddle.harness.search.strategy;
 
+import java.util.Objects;
+import dev.heddle.harness.support.Initializer;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.command.Workload;
@@ -85,7 +88,7 @@ public final class Round implements Strategy {
     private Stage stage = Stage.BEFORE_FIRST_CHOICE;
     private RoundInterleaving interleaving;
     private Agenda agenda;
-    private Overtime overtime;
+    private @Nullable Overtime overtime;
     /** The part of the user's limit on commands that is kept for the overtime. */
     private int reservedCommands;
     private long quietUntilNanos;
@@ -132,7 +135,7 @@ public final class Round implements Strategy {
         return !(action instanceof ExternalAction external && external.faultFree());
     }
 
-    private Action next(World world) {
+    private @Nullable Action next(World world) {
         if (stage == Stage.BEFORE_FIRST_CHOICE) {
             beginInterleaving(world);
             stage = Stage.STARTING;
@@ -155,7 +158,7 @@ public final class Round implements Strategy {
     }
 
     /** Returns the next step, command or fault, or null if the perturbations are over. */
-    private Action perturb(World world) {
+    private @Nullable Action perturb(World world) {
         if (world.phases().deliveriesInRound() >= maxDeliveries || world.nowNanos() >= agenda.endNanos()) {
             return null;
         }
@@ -163,7 +166,7 @@ public final class Round implements Strategy {
     }
 
     /** Returns the next action of the overtime, or null if the round has none, or if it is over. */
-    private Action overtime(World world) {
+    private @Nullable Action overtime(World world) {
         if (stage == Stage.PERTURBING && needsOvertime(world)) {
             moves.commands().allow(moves.commands().left() + reservedCommands);
             overtime = new Overtime(settings, bounds, moves.commands(), optionalRng.fork());
@@ -172,7 +175,7 @@ public final class Round implements Strategy {
         if (stage != Stage.OVERTIME) {
             return null;
         }
-        Action action = overtime.choose(world);
+        Action action = Objects.requireNonNull(overtime).choose(world);
         if (action == null) {
             stage = Stage.AFTER_OVERTIME;
         }
@@ -184,6 +187,7 @@ public final class Round implements Strategy {
                 && !Overtime.targets(world, bounds).isEmpty();
     }
 
+    @Initializer
     private void beginInterleaving(World world) {
         interleaving = new RoundInterleaving(world, profile, rng.fork());
         world.preemptions().search(interleaving);
@@ -196,14 +200,17 @@ public final class Round implements Strategy {
     }
 
     /** Returns the next boot, or a fault that precedes the boots. */
-    private Action boot(World world) {
+    private @Nullable Action boot(World world) {
         Action action = moves.choose(world);
+        if (action == null) {
+            return null;
+        }
         // In simulated time, a replay boots the nodes by itself, and follows the schedule for everything else.
         return world.simulated() && !(action instanceof Boot) ? new Intervention(0, action) : action;
     }
 
     /** Returns the next step in a fair order, or null if the system will not become ready. */
-    public static Action warmUp(World world) {
+    public static @Nullable Action warmUp(World world) {
         if (world.deliveries() >= UNTIL_READY.deliveries()
                 || world.nowNanos() - World.EPOCH_NANOS >= UNTIL_READY.nanos()) {
             return null;
@@ -212,6 +219,7 @@ public final class Round implements Strategy {
         return oldest != null ? oldest : world.model().dueFirst();
     }
 
+    @Initializer
     private void beginPerturbing(World world) {
         Limits limits = bounds.limits();
         long now = world.nowNanos();
@@ -283,7 +291,7 @@ public final class Round implements Strategy {
         return impairments.filter(impairment -> settings.allows(impairment.id())).toList();
     }
 
-    private Action nextDue(World world) {
+    private @Nullable Action nextDue(World world) {
         if (world.time().nextNanos() > quietUntilNanos) {
             quietUntilNanos = 0;
             for (PerturbationSource source : sources) {
@@ -296,7 +304,7 @@ public final class Round implements Strategy {
     }
 
     /** Returns the start of the recovery phase, a step that is due before it, or null to end the execution. */
-    private Action end(World world) {
+    private @Nullable Action end(World world) {
         if (!world.simulated()) {
             return recovery.orElse(null);
         }

@@ -1,5 +1,7 @@
 package dev.heddle.harness.search.strategy;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.search.interleaving.Scheduler;
@@ -46,18 +48,18 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
     private int preemptionsLeft;
 
     private int nearMisses;
-    private Scheduler scheduler;
+    private @Nullable Scheduler scheduler;
 
     /** The operation at which the running code has just been preempted, and the point that runs instead; or null. */
-    private ChoicePoint preempted;
-    private ChoicePoint successor;
+    private @Nullable ChoicePoint preempted;
+    private @Nullable ChoicePoint successor;
 
     /** The source of commands for preempted code to wait for, and the agenda to add them to; or null. */
-    private CommandMove commands;
-    private Agenda agenda;
+    private @Nullable CommandMove commands;
+    private @Nullable Agenda agenda;
 
     /** The latest resumption that waits for a command, and so must not run early; or null. */
-    private Pending awaitingCommand;
+    private @Nullable Pending awaitingCommand;
 
     public RoundInterleaving(World world, Profile profile, Rng rng) {
         this.world = world;
@@ -115,7 +117,8 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
         preempted = own;
         successor = chosen;
         if (chosen == null) {
-            agenda.add(world.nowNanos(), () -> commands.next(world, rng));
+            CommandMove source = Objects.requireNonNull(commands);
+            Objects.requireNonNull(agenda).add(world.nowNanos(), () -> source.next(world, rng));
         }
         return true;
     }
@@ -154,7 +157,7 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
     }
 
     /** Returns the point that runs next, or null to wait for a new command. */
-    private ChoicePoint choose(ChoicePoint own, boolean mayRace) {
+    private @Nullable ChoicePoint choose(ChoicePoint own, boolean mayRace) {
         if (awaitingCommand != null && awaitingCommand.isQueued()) {
             // Other code already waits for a command, which should overtake it undisturbed.
             return own;
@@ -166,7 +169,7 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
         if (!world.model().hasWorkSoon()) {
             return own;
         }
-        return scheduler.choose(Stream.concat(Stream.of(own), enabledPoints()).toList());
+        return Objects.requireNonNull(scheduler).choose(Stream.concat(Stream.of(own), enabledPoints()).toList());
     }
 
     private void chargeEndedWaits() {
@@ -185,7 +188,7 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
     }
 
     @Override
-    public Pending resumesEarly(List<Pending> waiting) {
+    public @Nullable Pending resumesEarly(List<Pending> waiting) {
         if (preempted != null) {
             Pending newest = waiting.get(waiting.size() - 1);
             newest.resumes(preempted);

@@ -82,8 +82,9 @@ public final class Surveys {
 
     static ChoicePoint choicePoint(Preemptions.Reached operation, Port port) {
         Pending handled = port.handled();
-        boolean own = handled != null && handled.receiver() == operation.owner();
-        return new ChoicePoint(own ? handled.sequence() : operation.owner().name(), operation.site(),
-                operation.target());
+        String thread = handled != null && handled.receiver() == operation.owner()
+                ? handled.sequence()
+                : operation.owner().name();
+        return new ChoicePoint(thread, operation.site(), operation.target());
     }
 }

@@ -1,5 +1,7 @@
 package dev.heddle.harness.search.strategy;
 
+import dev.heddle.harness.support.Initializer;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.fault.NetworkFault;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Depth;
@@ -53,8 +55,8 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
     private int maxDeviations;
 
     /** The operation at which the running code has just been preempted, and the point that runs instead; or null. */
-    private ChoicePoint preempted;
-    private ChoicePoint successor;
+    private @Nullable ChoicePoint preempted;
+    private @Nullable ChoicePoint successor;
 
     private ThreadSearch(World world, Profile profile, long seed, Surveys surveys) {
         this.world = world;
@@ -88,6 +90,7 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
     }
 
     /** Draws new parameters if another test has begun. */
+    @Initializer
     private void followTests() {
         if (test == surveys.runningTest()) {
             return;
@@ -216,7 +219,7 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
     }
 
     @Override
-    public Event impair(Packet packet) {
+    public @Nullable Event impair(Packet packet) {
         followTests();
         NetworkFault fault = packets.at(packet, world);
         if (fault == null) {

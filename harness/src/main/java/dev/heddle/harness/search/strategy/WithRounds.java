@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.strategy;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.Sever;
 import dev.heddle.harness.inject.phase.BeginRecovery;
@@ -67,7 +68,7 @@ final class WithRounds implements Strategy {
     }
 
     @Override
-    public Action choose(World world) {
+    public @Nullable Action choose(World world) {
         if (world.phases().isBetweenRounds()) {
             return betweenRounds(world.time(), world.deliveries());
         }
@@ -79,7 +80,7 @@ final class WithRounds implements Strategy {
         return action;
     }
 
-    private Action betweenRounds(SimulatedTime time, long deliveries) {
+    private @Nullable Action betweenRounds(SimulatedTime time, long deliveries) {
         if (intermission.isEmpty()) {
             intermission = Optional.of(planIntermission(time.nowNanos(), deliveries));
         }
@@ -110,7 +111,7 @@ final class WithRounds implements Strategy {
         }
 
         @Override
-        public Draw next(int countInRound, Rng rng) {
+        public @Nullable Draw next(int countInRound, Rng rng) {
             Draw command = workload.next(issued, rng);
             if (command != null) {
                 issued++;

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.trial;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.search.ledger.TrialStatus;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -10,7 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class SurveyedPlanner implements Planner {
     private final Planner survey;
-    private final AtomicReference<Optional<Planner>> planned = new AtomicReference<>(Optional.empty());
+    private final AtomicReference<@Nullable Planner> planned = new AtomicReference<>();
 
     /** The executions of a survey. */
     public interface SurveyRun {
@@ -38,7 +39,7 @@ public final class SurveyedPlanner implements Planner {
     private Attempt<SurveyRun> runSurvey(TrialContext context, SurveyRun run) {
         Optional<Planner> result = run.run(context);
         // The workers of a joined search may survey at the same time. Their results are equal.
-        planned.updateAndGet(earlier -> earlier.or(() -> result));
+        result.ifPresent(planner -> planned.compareAndSet(null, planner));
         return Attempt.of(run, result.isPresent() ? TrialStatus.PASSED : TrialStatus.UNDECIDED);
     }
 
@@ -49,17 +50,22 @@ public final class SurveyedPlanner implements Planner {
 
     @Override
     public Optional<Batch<?>> batch(long number) {
-        return planned.get().orElseThrow().batch(number);
+        return planned().orElseThrow().batch(number);
     }
 
     @Override
     public Optional<Prerequisite> prerequisite(long number) {
-        Optional<Planner> known = planned.get();
+        Optional<Planner> known = planned();
         return known.isEmpty() ? Optional.of(new Prerequisite.FirstBatchOf(survey)) : known.get().prerequisite(number);
     }
 
     @Override
     public Priority priority(long number) {
-        return planned.get().orElse(Planner.NONE).priority(number);
+        return planned().orElse(Planner.NONE).priority(number);
+    }
+
+    /** Returns the planner of the trials, or empty until the survey has run. */
+    private Optional<Planner> planned() {
+        return Optional.ofNullable(planned.get());
     }
 }

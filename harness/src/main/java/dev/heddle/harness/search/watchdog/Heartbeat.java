@@ -1,12 +1,13 @@
 package dev.heddle.harness.search.watchdog;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.Coordinator;
 import java.util.function.LongSupplier;
 
 /** The step counter that a watchdog reads. Reports {@link Watchdog#OPENING} until a coordinator is set. */
 public final class Heartbeat implements LongSupplier {
     private volatile boolean opening = true;
-    private volatile Coordinator coordinator;
+    private volatile @Nullable Coordinator coordinator;
 
     /** Reports that a target is being opened, until the next coordinator is set. */
     public void opens() {
@@ -14,7 +15,7 @@ public final class Heartbeat implements LongSupplier {
     }
 
     /** Sets the coordinator whose steps are counted; may be null. */
-    public void of(Coordinator running) {
+    public void of(@Nullable Coordinator running) {
         coordinator = running;
         opening = false;
     }

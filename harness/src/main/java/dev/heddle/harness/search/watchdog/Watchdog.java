@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.watchdog;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.text.Durations;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
@@ -50,6 +51,7 @@ public final class Watchdog {
     private final Function<Thread, ThreadSample> sampler;
     /** The latest sample of each thread that has run the work. */
     private final Map<Thread, ThreadSample> samples = new WeakHashMap<>();
+    /** The thread that was running the work at the last sample. */
     private Thread thread;
     private long position;
     private long spentNanos;
@@ -119,6 +121,7 @@ public final class Watchdog {
         this.first = first;
         this.progress = progress;
         this.sampler = sampler;
+        thread = first;
     }
 
     /** Returns the CPU time that one step may take: 10 s, or the value of the system property {@link #PROPERTY}. */
@@ -141,7 +144,7 @@ public final class Watchdog {
     }
 
     /** Returns a report if the work has reached its limit, or null. Must be called several times a second. */
-    public UncontrolledBehavior check() {
+    public @Nullable UncontrolledBehavior check() {
         long current = progress.position().getAsLong();
         if (current == ELSEWHERE) {
             // Take a fresh sample, so that this time is not charged to later work on the same real thread.

@@ -1,5 +1,7 @@
 package dev.heddle.harness.support.secret;
 
+import dev.heddle.harness.support.Contract;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.secret.SecretScanner.Range;
 import java.util.HexFormat;
@@ -42,13 +44,17 @@ public final class Secrets {
     }
 
     /** Returns a string with its secrets masked, or null if the string is null. */
-    public static String mask(String text) {
-        String masked = text != null && text.contains(HASHED) ? WITH_HASH.matcher(text).replaceAll(MASKED) : text;
-        for (int i = 0; masked != null && i < KNOWN.size(); i++) {
+    @Contract("!null -> !null")
+    public static @Nullable String mask(@Nullable String text) {
+        if (text == null) {
+            return null;
+        }
+        String masked = text.contains(HASHED) ? WITH_HASH.matcher(text).replaceAll(MASKED) : text;
+        for (int i = 0; i < KNOWN.size(); i++) {
             masked = masked.replace(KNOWN.get(i), MASKED);
         }
         // A secret with quotes or brackets can hide another one, which appears once the first is masked.
-        for (String before = null; masked != null && !masked.equals(before);) {
+        for (String before = null; !masked.equals(before);) {
             before = masked;
             masked = replace(before, secret -> MASKED);
         }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.world.error;
 
+import java.util.Objects;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.UnreadableException;
 import dev.heddle.harness.support.secret.Secrets;
@@ -84,5 +85,10 @@ public final class HookError extends VirtualMachineError {
             }
         }
         return frames.length == 0 ? "" : " (at " + frames[0] + ")";
+    }
+
+    @Override
+    public String getMessage() {
+        return Objects.requireNonNull(super.getMessage());
     }
 }

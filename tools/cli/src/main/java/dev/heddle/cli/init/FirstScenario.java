@@ -96,7 +96,7 @@ public final class FirstScenario {
         try {
             return search.find();
         } catch (OversizedSourceException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         }
     }
 

@@ -96,7 +96,7 @@ public record ScenarioFile(Path path) {
                     join(MavenArtifacts.resolve(List.of(compiler + module.scalaVersion()))),
                     scala3 ? "dotty.tools.dotc.Main" : "scala.tools.nsc.Main", api.toString());
         } catch (LoadingException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         }
     }
 

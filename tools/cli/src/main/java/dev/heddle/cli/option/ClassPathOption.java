@@ -52,7 +52,7 @@ public final class ClassPathOption {
             } catch (InvalidPathException e) {
                 throw new UsageException("--classpath: '" + part + "' is not a valid path", e);
             } catch (LoadingException e) {
-                throw new UsageException(e.getMessage(), e);
+                throw new UsageException(e);
             }
         }
         return paths;

@@ -118,7 +118,7 @@ public final class Catalog {
             return ScenarioSource.factory(OPENED.computeIfAbsent(directory, unopened -> TargetClassPath.open(
                     BundledJars.unpack(directory, BundledJars.AKKA), Catalog.class.getClassLoader())), scenario);
         } catch (LoadingException e) {
-            throw new UsageException(e.getMessage(), e);
+            throw new UsageException(e);
         }
     }
 }

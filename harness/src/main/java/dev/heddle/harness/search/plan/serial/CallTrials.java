@@ -69,7 +69,7 @@ record CallTrials(Matrix.Row row, List<Script> scripts) {
         Comparator<CallFault> order = Comparator.comparingInt(CallFault::rank)
                 .thenComparing(fault -> isVisible != (fault == CallFault.LOST_AFTER));
         return Stream.of(CallFault.values()).filter(fault -> !fault.needsFurtherRequests()).sorted(order)
-                .flatMap(fault -> call.moves().get(fault).stream().filter(enabledMoves).limit(1)
+                .flatMap(fault -> call.movesFor(fault).stream().filter(enabledMoves).limit(1)
                         .map(move -> new FailedCall(send, fault, move, call.id())))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.plan.serial;
 
+import java.util.Objects;
 import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation.InOrder;
@@ -65,7 +66,7 @@ record DerivedTrials(ComparisonPlanner plan) {
             }
         }
         // If the request itself only sets the values that are there, an edit must take its place in the other pairs.
-        if (!edits.isEmpty() && plan.survey.effects().get(index).isEmpty()) {
+        if (!edits.isEmpty() && Objects.requireNonNull(plan.survey.effects().get(index)).isEmpty()) {
             trials.addAll(overlapWithPartners(setup, edits.get(0)));
         }
         return trials;

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.plan.serial;
 
+import java.util.Objects;
 import dev.heddle.harness.inject.command.ListedRequest;
 import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.inject.script.ListedSend;
@@ -97,8 +98,8 @@ public final class ListSurveyor {
         if (!conclude(plain) || !observe(plain.script())) {
             return Optional.empty();
         }
-        ObservedPass first = passes.get(PassKind.FIRST);
-        ObservedPass second = passes.get(PassKind.SECOND);
+        ObservedPass first = finished(PassKind.FIRST);
+        ObservedPass second = finished(PassKind.SECOND);
         Optional<String> disagreement = Comparison.disagreement(first.exchanges, second.exchanges);
         if (disagreement.isPresent()) {
             context.cannotCompare(new Claim.SerialRuns(), disagreement.get());
@@ -106,7 +107,7 @@ public final class ListSurveyor {
         }
         Masks masks = Masks.BUILT_IN;
         for (int write : first.settled.keySet()) {
-            masks = masks.learnFrom(first.settled.get(write).outcome(), second.settled.get(write).outcome());
+            masks = masks.learnFrom(first.after(write), second.after(write));
         }
         SerialRun paced = atPace(plain, paceFor(masks));
         ListSurvey.Reads reads = new ListSurvey.Reads(writingReads, first.readsFromMemory(masks));
@@ -177,6 +178,10 @@ public final class ListSurveyor {
                 Routine.run(() -> passes.put(kind, pass)));
     }
 
+    private ObservedPass finished(PassKind kind) {
+        return Objects.requireNonNull(passes.get(kind), "the pass has not finished");
+    }
+
     private boolean isPureRead(ListedSend send) {
         return context.request(send).isRead() && !writingReads.contains(send.name());
     }
@@ -191,10 +196,10 @@ public final class ListSurveyor {
     }
 
     private int paceFor(Masks masks) {
-        if (passes.get(PassKind.SECOND).lags(masks)) {
+        if (finished(PassKind.SECOND).lags(masks)) {
             return SLOW_PACE_SECONDS;
         }
-        return passes.get(PassKind.FIRST).lags(masks) ? SerialRun.LAGGING_PACE_SECONDS : Script.Waits.SHORTEST.pace();
+        return finished(PassKind.FIRST).lags(masks) ? SerialRun.LAGGING_PACE_SECONDS : Script.Waits.SHORTEST.pace();
     }
 
     /** Returns a plain run at a slower pace, unless that makes requests fail, as it does if a reservation expires. */
@@ -211,10 +216,10 @@ public final class ListSurveyor {
     }
 
     private DataReset trustedReset(Masks masks) {
-        ObservedPass first = passes.get(PassKind.FIRST);
+        ObservedPass first = finished(PassKind.FIRST);
         Set<String> fromMemory = first.readsFromMemory(masks);
         BiPredicate<PassKind, Set<String>> repeats =
-                (kind, ignored) -> passes.containsKey(kind) && first.isRepeatedBy(passes.get(kind), masks, ignored);
+                (kind, ignored) -> passes.containsKey(kind) && first.isRepeatedBy(finished(kind), masks, ignored);
         boolean restores = repeats.test(PassKind.AFTER_RESTORING, fromMemory);
         if (restores && fromMemory.isEmpty()) {
             return DataReset.ROWS;
@@ -226,7 +231,7 @@ public final class ListSurveyor {
     }
 
     private Map<Integer, Set<FactSource>> effects(Masks masks) {
-        ObservedPass first = passes.get(PassKind.FIRST);
+        ObservedPass first = finished(PassKind.FIRST);
         Map<Integer, Set<FactSource>> effects = new TreeMap<>();
         first.settled
                 .forEach((index, after) -> effects.put(index, masks.difference(after.outcome(), first.before(index))
@@ -235,7 +240,7 @@ public final class ListSurveyor {
     }
 
     private List<String> unchecked(SerialRun plain, Masks masks) {
-        ObservedPass first = passes.get(PassKind.FIRST);
+        ObservedPass first = finished(PassKind.FIRST);
         List<String> sentences = new ArrayList<>();
         writingReads.forEach(read -> sentences.add("the reply to " + read + ", which writes"));
         if (context.list().requests().stream().allMatch(request -> request.semantics().isHttp() && !request.isRead())) {
@@ -248,7 +253,7 @@ public final class ListSurveyor {
             boolean shouldChange = write.succeeded() && request.semantics().isHttp() && !isLogin(request)
                     && !request.isRead();
             if (changed.isEmpty() && shouldChange) {
-                boolean isMasked = !first.settled.get(index).outcome().counts().equals(first.before(index).counts());
+                boolean isMasked = !first.after(index).counts().equals(first.before(index).counts());
                 sentences.add("the effect of " + request.name()
                         + (isMasked ? ", which is masked" : ", which no row, read or call shows"));
             }

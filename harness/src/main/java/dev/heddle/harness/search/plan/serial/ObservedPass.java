@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.plan.serial;
 
+import java.util.Objects;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.invariant.outcome.Observation;
@@ -86,16 +87,26 @@ final class ObservedPass {
     Routine repeatAfterRestoring(List<ListedSend> sends, Consumer<ObservedPass> result) {
         ObservedPass again = new ObservedPass(player, start);
         List<Integer> writes = checkpoints.keySet().stream().sorted(Comparator.reverseOrder()).toList();
-        return Routine.of(Routine.forEach(writes, index -> !checkpoints.get(index).getAsBoolean() ? Routine.NOTHING
-                : Routine.of(client.send(sends.get(index), SETTLING, exchange -> again.exchanges.add(0, exchange)),
-                        client.observe(start, 0, sample -> again.settled.put(index, sample)))),
-                Routine.run(() -> result.accept(again)));
+        Routine repetitions = Routine.forEach(writes, index -> {
+            boolean isRestored = Objects.requireNonNull(checkpoints.get(index)).getAsBoolean();
+            if (!isRestored) {
+                return Routine.NOTHING;
+            }
+            return Routine.of(client.send(sends.get(index), SETTLING, exchange -> again.exchanges.add(0, exchange)),
+                    client.observe(start, 0, sample -> again.settled.put(index, sample)));
+        });
+        return Routine.of(repetitions, Routine.run(() -> result.accept(again)));
     }
 
     /** Returns the outcome before the write with the given index. */
     Observation before(int index) {
         SortedMap<Integer, Sample> earlier = settled.headMap(index);
-        return (earlier.isEmpty() ? initial.get(0) : earlier.get(earlier.lastKey())).outcome();
+        return earlier.isEmpty() ? initial.get(0).outcome() : after(earlier.lastKey());
+    }
+
+    /** Returns the settled outcome after the write with the given index. */
+    Observation after(int index) {
+        return Objects.requireNonNull(settled.get(index)).outcome();
     }
 
     /** Returns true if another pass has had the same outcome after each write, apart from the named reads. */
@@ -109,17 +120,19 @@ final class ObservedPass {
         // Equal outcomes prove nothing if the requests merely found their effects in place.
         boolean beginsAlike = other.initial.stream()
                 .allMatch(sample -> masks.difference(initial.get(0).outcome(), sample.outcome()).isEmpty());
-        return beginsAlike && settled.keySet().stream().allMatch(
-                index -> masks.difference(settled.get(index).outcome(), other.settled.get(index).outcome()).sources()
-                        .stream()
-                        .allMatch(source -> ignored.contains(source.name())));
+        return beginsAlike && settled.keySet().stream()
+                .flatMap(index -> masks.difference(after(index), other.after(index)).sources().stream())
+                .allMatch(source -> ignored.contains(source.name()));
     }
 
     /** Returns true if an outcome has still changed after its early observation. */
     boolean lags(Masks masks) {
         return settled.keySet().stream()
-                .anyMatch(
-                        index -> !masks.difference(early.get(index).outcome(), settled.get(index).outcome()).isEmpty());
+                .anyMatch(index -> !masks.difference(earlySample(index).outcome(), after(index)).isEmpty());
+    }
+
+    private Sample earlySample(int index) {
+        return Objects.requireNonNull(early.get(index));
     }
 
     /**
@@ -132,7 +145,7 @@ final class ObservedPass {
                 .forEach(source -> changing.add(source.name())));
         Set<String> names = new TreeSet<>();
         for (int index : settled.keySet()) {
-            Map<String, Long> first = queriesIn(early.get(index));
+            Map<String, Long> first = queriesIn(earlySample(index));
             queriesIn(settled.get(index)).forEach((name, queries) -> {
                 if (queries == 0 && changing.contains(name) || !queries.equals(first.getOrDefault(name, queries))) {
                     names.add(name);

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.plan.serial;
 
+import java.util.Objects;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Script;
@@ -94,7 +95,7 @@ final class SharedExecution {
         while (!checkpoints.containsKey(script.setup().subList(0, saved))) {
             saved--;
         }
-        failedToRestore = !checkpoints.get(script.setup().subList(0, saved)).getAsBoolean();
+        failedToRestore = !Objects.requireNonNull(checkpoints.get(script.setup().subList(0, saved))).getAsBoolean();
         if (failedToRestore) {
             return Routine.NOTHING;
         }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.plan.sweep;
 
+import java.util.Objects;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.inject.fault.CallFault.Injection;
 import dev.heddle.harness.inject.fault.CallFault.Moment;
@@ -65,7 +66,7 @@ record FaultTrial(RequestSequence sequence, int requests, List<PlannedFault> fau
 
         /** Returns true if the fault kills another service, and not just one of the caller's replicas. */
         boolean crashesDependency() {
-            return fault == CallFault.PEER_CRASH && !CallId.areReplicas(parties.caller(), parties.peer());
+            return fault == CallFault.PEER_CRASH && !CallId.areReplicas(parties.caller(), Objects.requireNonNull(parties.peer()));
         }
 
         private String words() {

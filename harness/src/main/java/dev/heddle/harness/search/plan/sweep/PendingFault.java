@@ -82,7 +82,7 @@ final class PendingFault {
 
     /** Sets the length of the outage, which must outlast the caller's session, and returns the fault's period. */
     private CallInjection.Period planOutage(Call.Parties parties, long nanos) {
-        long sessionNanos = world.port().calls().sessionNanos(world.node(parties.caller()));
+        long sessionNanos = world.port().calls().sessionNanos(world.requireNode(parties.caller()));
         outageNanos = Math.max(
                 context.nanos(Span.OUTAGE), plan.fault().isSlow() ? 0 : sessionNanos + context.nanos(Span.CALM));
         // The duration of a pause is part of the fault, and scenarios need to tolerate at most a minute.

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.plan.sweep;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.random.Rng;
@@ -14,7 +15,7 @@ import java.util.Map;
 record RequestSequence(int number, Map<Integer, String> kinds, int burst) {
 
     /** Returns the request at a 0-based position, or null if the workload has no more. */
-    Workload.Draw draw(SweepContext context, int position, int sent) {
+    Workload.@Nullable Draw draw(SweepContext context, int position, int sent) {
         Workload workload = context.settings().workload();
         Rng rng = rng(context.seed(), position, 0);
         if (workload.isOnlyList()) {

@@ -1,5 +1,7 @@
 package dev.heddle.harness.search.plan.sweep;
 
+import dev.heddle.harness.support.Initializer;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.phase.BeginRecovery;
 import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.inject.phase.NextRound;
@@ -135,6 +137,7 @@ final class TrialExecution implements Strategy {
     }
 
     /** Runs the execution. All executions of a sweep have the same seed, and so begin alike. */
+    @Initializer
     Outcome run(FaultTrial first) {
         requests = new TrialRequests(context, first.sequence());
         runs.add(new TrialRun(first));
@@ -191,7 +194,7 @@ final class TrialExecution implements Strategy {
     }
 
     @Override
-    public Action choose(World world) {
+    public @Nullable Action choose(World world) {
         if (step == TrialStep.NEW) {
             prepareFaults(0);
         }
@@ -213,7 +216,7 @@ final class TrialExecution implements Strategy {
     }
 
     /** Continues the round with another phase, or ends it. */
-    private Action afterPhase(World world) {
+    private @Nullable Action afterPhase(World world) {
         TrialPhase over = phase;
         if (step == TrialStep.FAULTS) {
             last().status = over.status();
@@ -320,6 +323,7 @@ final class TrialExecution implements Strategy {
     }
 
     /** Prepares the last trial's faults, without the given number of its first requests. */
+    @Initializer
     private void prepareFaults(int skipped) {
         FaultTrial trial = last().trial;
         step = TrialStep.FAULTS;
@@ -328,7 +332,7 @@ final class TrialExecution implements Strategy {
         last().faults = Optional.of(phase);
     }
 
-    private Action requestOf(FaultTrial trial, int number) {
+    private @Nullable Action requestOf(FaultTrial trial, int number) {
         if (number == 0 && trial.isConcurrent()) {
             World world = context.world();
             world.preemptions().search(new RoundInterleaving(world, Profile.PREEMPTING, new Rng(context.seed())));
@@ -368,7 +372,7 @@ final class TrialExecution implements Strategy {
     }
 
     /** Returns the start of the recovery phase, or null if the execution ends without one. */
-    private Action recoveryPhase(World world) {
+    private @Nullable Action recoveryPhase(World world) {
         long nanos = phase.seen.endNanos - World.EPOCH_NANOS;
         int recoveryMillis = context.coordinator().target().recoveryMillis();
         if (!context.allowsRounds()) {
@@ -403,7 +407,7 @@ final class TrialExecution implements Strategy {
     }
 
     /** Returns the start of the next round, a step that is due before it, or null to end the execution. */
-    private Action nextRound(SimulatedTime time) {
+    private @Nullable Action nextRound(SimulatedTime time) {
         long nowNanos = time.nowNanos();
         long latestNanos = Math.min(time.nextNanos(), nowNanos + SimulatedTime.STALL_NANOS);
         Action begin = time.between(nowNanos, latestNanos, new NextRound());

@@ -1,5 +1,7 @@
 package dev.heddle.harness.search.plan.sweep;
 
+import dev.heddle.harness.support.Initializer;
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.run.routine.SlowPeerStages;
 import dev.heddle.harness.schedule.event.Action;
@@ -34,7 +36,7 @@ final class TrialPhase {
     }
 
     /** @param requests returns the request with the given 0-based number, or null if it cannot be sent */
-    record Script(FaultTrial trial, IntFunction<Action> requests, PhaseEnd earliestEnd) {}
+    record Script(FaultTrial trial, IntFunction<@Nullable Action> requests, PhaseEnd earliestEnd) {}
 
     final Observations seen;
     int injected;
@@ -42,11 +44,12 @@ final class TrialPhase {
     private final SweepContext context;
     private final World world;
     private final FaultTrial trial;
-    private final IntFunction<Action> requests;
+    private final IntFunction<@Nullable Action> requests;
     private final List<PendingFault> faults;
     private final PhaseEnd earliestEnd;
     private final boolean fresh;
 
+    private boolean hasBegun;
     private Deadline end;
     private Deadline nextRequest;
     private int plannedRequests;
@@ -84,8 +87,10 @@ final class TrialPhase {
     }
 
     /** Sets the time span of this phase. The system must be ready. */
+    @Initializer
     void begin(long nanos, Deadline latestEnd) {
         assert !hasBegun() : "a phase begins twice";
+        hasBegun = true;
         if (fresh || !faults.isEmpty()) {
             end = latestEnd;
         } else {
@@ -110,11 +115,11 @@ final class TrialPhase {
     }
 
     boolean hasBegun() {
-        return end != null;
+        return hasBegun;
     }
 
     /** Returns the next action, or null if the phase is over at {@link Observations#endNanos}. */
-    Action choose() {
+    @Nullable Action choose() {
         seen.update(world);
         faults.forEach(pending -> pending.stages().ifPresent(SlowPeerStages::update));
         steps++;
@@ -147,7 +152,7 @@ final class TrialPhase {
     }
 
     /** Ends the phase, and returns the null that says so. */
-    private Action endAt(long nanos, PhaseEnd reason) {
+    private @Nullable Action endAt(long nanos, PhaseEnd reason) {
         long nowNanos = Math.max(earliestNanos, world.nowNanos());
         seen.endNanos = soon(Math.max(nowNanos, nanos), world.time().nextNanos());
         ended = reason;
@@ -185,7 +190,7 @@ final class TrialPhase {
     }
 
     /** Returns a request, repair or fault that is due between the given times, or null. */
-    private Action perturbation(long fromNanos, long limitNanos) {
+    private @Nullable Action perturbation(long fromNanos, long limitNanos) {
         while (seen.requests < plannedRequests && requestNanos() < limitNanos) {
             long nanos = soon(Math.max(fromNanos, requestNanos()), limitNanos);
             Action request = requests.apply(seen.requests);
@@ -226,7 +231,7 @@ final class TrialPhase {
         }
     }
 
-    private Action fault(long fromNanos, long limitNanos) {
+    private @Nullable Action fault(long fromNanos, long limitNanos) {
         FaultTrial.PlannedFault plan = trial.faults().get(injected);
         long startNanos = fromNanos;
         if (plan.injection().moment() == CallFault.Moment.STEP) {

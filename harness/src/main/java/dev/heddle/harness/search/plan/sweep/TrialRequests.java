@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.plan.sweep;
 
+import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.schedule.event.Action;
@@ -40,7 +41,7 @@ final class TrialRequests {
     }
 
     /** Returns a request like the survey's request with the given 0-based number, or null if none can be sent. */
-    Action next(int number) {
+    @Nullable Action next(int number) {
         World world = context.world();
         Workload.Draw surveyed = sequence.draw(context, number, sent);
         if (surveyed == null) {
@@ -72,7 +73,7 @@ final class TrialRequests {
     }
 
     /** Returns a request with the model's text but for its ids, or else one of its kind, or else any; or null. */
-    private Workload.Draw drawLike(Workload.Draw model) {
+    private Workload.@Nullable Draw drawLike(Workload.Draw model) {
         String text = CallPurpose.withoutIds(model.text());
         Optional<Workload.Draw> sameText = drawUntil(draw -> CallPurpose.withoutIds(draw.text()).equals(text));
         if (sameText.isPresent()) {
@@ -90,7 +91,7 @@ final class TrialRequests {
         return IntStream.range(0, MAX_DRAWS).mapToObj(this::draw).filter(Objects::nonNull).filter(wanted).findFirst();
     }
 
-    private Workload.Draw draw(int attempt) {
+    private Workload.@Nullable Draw draw(int attempt) {
         return workload.next(sent, sequence.rng(context.seed(), sent, attempt));
     }
 }
