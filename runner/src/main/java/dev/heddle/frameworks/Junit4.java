@@ -1,6 +1,5 @@
 package dev.heddle.frameworks;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.text.ScalaParts;
 import dev.heddle.system.suite.TestFramework;
 import dev.heddle.system.suite.TestProgress;
@@ -8,6 +7,7 @@ import dev.heddle.system.suite.TestResult.Status;
 import dev.heddle.system.suite.TestSelection;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 import org.junit.runner.Description;

@@ -1,7 +1,5 @@
 package dev.heddle.frameworks;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.support.text.ScalaParts;
 import dev.heddle.system.suite.TestFramework;
@@ -11,8 +9,10 @@ import dev.heddle.system.suite.TestSelection;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import sbt.testing.AnnotatedFingerprint;
 import sbt.testing.Event;
 import sbt.testing.Fingerprint;
@@ -40,7 +40,7 @@ final class SbtFramework implements TestFramework {
 
     private Framework create() {
         try {
-            return (Framework) Class.forName(name, true, loader).getConstructor().newInstance();
+            return Class.forName(name, true, loader).asSubclass(Framework.class).getConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot create " + name, e);
         }
@@ -83,7 +83,8 @@ final class SbtFramework implements TestFramework {
     public void list(Class<?> type, TestProgress progress) {
         try {
             Object suite = type.getConstructor().newInstance();
-            Map<?, ?> tags = (Map<?, ?>) Objects.requireNonNull(ScalaParts.toJava(type.getMethod("tags").invoke(suite)));
+            Map<?, ?> tags =
+                    (Map<?, ?>) Objects.requireNonNull(ScalaParts.toJava(type.getMethod("tags").invoke(suite)));
             strings(type.getMethod("testNames").invoke(suite))
                     .forEach(test -> progress.listed(test, strings(tags.get(test))));
         } catch (ReflectiveOperationException unknown) {

@@ -112,7 +112,7 @@ final class TestNg implements TestFramework {
                 Stream.of(ITestNGMethod.class.getMethods()).anyMatch(method -> method.getName().equals("isDataDriven"));
 
         private final TestProgress progress;
-        private final Map<ITestResult, String> names = new IdentityHashMap<>();
+        private final IdentityHashMap<ITestResult, String> names = new IdentityHashMap<>();
 
         /** The number of repetitions so far, by row name. */
         private final Map<String, Integer> repetitions = new HashMap<>();

@@ -1,7 +1,5 @@
 package dev.heddle.runner;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.trace.ExecutionRecord;
@@ -11,7 +9,9 @@ import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.Narrator;
 import java.lang.ref.SoftReference;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** A cache of recorded replays, so that a schedule's explanation, hashes, trace and report page share one replay. */
 public final class Recordings {

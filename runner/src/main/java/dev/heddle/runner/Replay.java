@@ -1,7 +1,5 @@
 package dev.heddle.runner;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.SentRequests;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
@@ -26,8 +24,10 @@ import dev.heddle.minimizer.engine.TraceFormatter;
 import dev.heddle.report.explanation.Explanation;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A replay of one schedule, on a separate thread.
@@ -70,7 +70,8 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
 
         /** Explains the violation, if there is one. */
         public Explanation explanation(ResolvedTarget target) {
-            return outcome instanceof Outcome.Violated end ? target.explanation(Objects.requireNonNull(executed), end.violation(), Map.of())
+            return outcome instanceof Outcome.Violated end
+                    ? target.explanation(Objects.requireNonNull(executed), end.violation(), Map.of())
                     : Explanation.NONE;
         }
 

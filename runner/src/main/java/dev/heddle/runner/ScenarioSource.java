@@ -1,6 +1,5 @@
 package dev.heddle.runner;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.TargetFactory;
 import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /** The source of a user's scenario. All workers share its classes. */
 public final class ScenarioSource implements TargetSource {

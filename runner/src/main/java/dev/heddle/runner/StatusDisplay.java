@@ -45,9 +45,11 @@ public class StatusDisplay implements AutoCloseable {
 
     /** Turns the display off permanently. */
     @Override
-    public synchronized void close() {
-        closed = true;
-        clear();
+    public void close() {
+        synchronized (this) {
+            closed = true;
+            clear();
+        }
     }
 
     /** Returns the lines to show, each truncated to at most {@code width} characters. */

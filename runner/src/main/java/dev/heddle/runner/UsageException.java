@@ -1,8 +1,8 @@
 package dev.heddle.runner;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import dev.heddle.harness.support.secret.Secrets;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Invalid input. The message is one line: what is wrong, the value, and the fix. */
 public final class UsageException extends RuntimeException {

@@ -1,7 +1,7 @@
 package dev.heddle.runner;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.runner.verdict.Status;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of replaying a saved schedule from scratch.

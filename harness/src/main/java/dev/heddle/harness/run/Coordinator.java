@@ -1,7 +1,5 @@
 package dev.heddle.harness.run;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.LoadRequests;
 import dev.heddle.harness.inject.command.WorkloadSample;
 import dev.heddle.harness.inject.fault.HitCalls;
@@ -25,10 +23,12 @@ import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The loop that chooses a step, applies it and checks the invariants. It runs the executions of one target, one after

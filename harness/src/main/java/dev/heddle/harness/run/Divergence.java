@@ -1,7 +1,7 @@
 package dev.heddle.harness.run;
 
-import org.jspecify.annotations.Nullable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The first event of a schedule that a strict replay could not follow.

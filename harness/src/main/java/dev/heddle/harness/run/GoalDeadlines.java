@@ -1,6 +1,5 @@
 package dev.heddle.harness.run;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.invariant.Goal;
 import dev.heddle.harness.invariant.Violation;
@@ -8,6 +7,7 @@ import dev.heddle.harness.schedule.Form;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The deadlines of the goals in one recovery phase. A goal meets its deadline if it holds at some moment before the
@@ -62,7 +62,8 @@ final class GoalDeadlines {
     }
 
     /** Returns the next query that is due before the given time, or null. */
-    @Nullable Command query(long nanos) {
+    @Nullable
+    Command query(long nanos) {
         for (QueryRounds ofGoal : rounds) {
             Command query = ofGoal.before(nanos);
             if (query != null) {
@@ -73,7 +74,8 @@ final class GoalDeadlines {
     }
 
     /** Returns the violation of the first goal whose deadline is before the given time, or null if there is none. */
-    @Nullable Violation missedBefore(long nanos) {
+    @Nullable
+    Violation missedBefore(long nanos) {
         while (!open.isEmpty() && nextNanos() < nanos) {
             Goal goal = open.remove(0);
             Violation missed = goal.violation();

@@ -1,19 +1,19 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.support.Initializer;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Monitors;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.load.LoadWatch;
 import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.phase.Phase;
 import dev.heddle.harness.world.phase.PhaseView;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for each {@link Phase} of an execution: when the startup is over, which strategy chooses the next step, and
@@ -67,7 +67,8 @@ final class PhaseDriver {
     }
 
     /** Returns the next action, or null if the round is over. */
-    @Nullable Action choose() {
+    @Nullable
+    Action choose() {
         if (!phases.isReady() && isStartupOver()) {
             world.operator().becomeReady();
         }

@@ -1,12 +1,12 @@
 package dev.heddle.harness.run;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.invariant.Query;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sender of a goal's queries, which are sent in the second half of the goal's allotted time. Earlier replies could
@@ -29,7 +29,8 @@ final class QueryRounds {
     }
 
     /** Returns the next command that is due before the given time, or null. */
-    @Nullable Command before(long nanos) {
+    @Nullable
+    Command before(long nanos) {
         for (; unsent.isEmpty() && round < ROUNDS && dueNanos() < nanos; round++) {
             for (Query query : open.get()) {
                 List<String> nodes = round == 0 ? query.nodes().subList(0, 1) : query.nodes();

@@ -1,7 +1,5 @@
 package dev.heddle.harness.run;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.Crash;
@@ -17,10 +15,12 @@ import dev.heddle.harness.world.delivery.Timer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fixed rule that chooses the steps of one recovery phase.
@@ -92,7 +92,8 @@ final class RecoveryPhaseStrategy implements Strategy {
     }
 
     /** Returns the violation of the invariant whose deadline ended the recovery phase early, or null. */
-    @Nullable Violation missed() {
+    @Nullable
+    Violation missed() {
         return missed;
     }
 

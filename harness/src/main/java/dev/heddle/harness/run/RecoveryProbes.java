@@ -1,9 +1,9 @@
 package dev.heddle.harness.run;
 
-import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.inject.command.Addressees;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.Optional;

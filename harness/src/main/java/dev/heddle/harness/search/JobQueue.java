@@ -1,6 +1,5 @@
 package dev.heddle.harness.search;
 
-import java.util.Objects;
 import dev.heddle.harness.search.trial.Batch;
 import dev.heddle.harness.search.trial.Planner;
 import dev.heddle.harness.search.trial.Prerequisite;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;

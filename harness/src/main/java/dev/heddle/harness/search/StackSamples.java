@@ -61,7 +61,8 @@ final class StackSamples {
             }
         }
         return counts.keySet().stream()
-                .max(Comparator.comparingInt((StackTraceElement frame) -> Math.min(majority, counts.getOrDefault(frame, 0)))
+                .max(Comparator
+                        .comparingInt((StackTraceElement frame) -> Math.min(majority, counts.getOrDefault(frame, 0)))
                         .thenComparingInt(depths::get));
     }
 }

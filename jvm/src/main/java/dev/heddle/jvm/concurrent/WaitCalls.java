@@ -78,6 +78,7 @@ public final class WaitCalls {
     }
 
     @Intercept.Call("java.lang.Object.wait")
+    @SuppressWarnings("WaitNotInLoop") // The loop is the application's business.
     public static void objectWait(Object object, long millis, int nanos) throws InterruptedException {
         Object lock = heldLock(object);
         SimulatedThread thread = SimulatedThread.current();
@@ -174,6 +175,7 @@ public final class WaitCalls {
     @Intercept.Body("java.util.concurrent.SynchronousQueue$TransferQueue.clean?")
     public static void keepCancelledWaiter() {}
 
+    @SuppressWarnings("ThreadPriorityCheck") // Outside a simulation, the application's call keeps its effect.
     private static void giveWay(int nanos) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread == null) {

@@ -2,6 +2,7 @@ package dev.heddle.jvm.pool;
 
 import dev.heddle.jvm.process.SimulatedMachine;
 import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.WorkerPool;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
@@ -25,7 +26,7 @@ public final class CommonPool extends ForkJoinPool {
         process.statics().giveBack("ForkJoinPool");
         this.process = process;
         boolean compensates = true;
-        plain = new Pool(process, new Pool.Kind(NAME, PARALLELISM, compensates));
+        plain = new Pool(process, new WorkerPool.Kind(NAME, PARALLELISM, compensates));
     }
 
     /** Returns the pool of a process, and creates it on first use. */

@@ -1,6 +1,5 @@
 package dev.heddle.runner.audit;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.search.determinism.TraceComparison;
 import dev.heddle.harness.search.determinism.TraceComparison.Difference;
@@ -20,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares recordings: one in this JVM, one with fresh systems, and some in other JVMs.
@@ -50,7 +50,8 @@ public record Audit(AuditPlan plan, FreshJvm jvm, List<String> childArguments) {
      * @param compared descriptions of the other recordings
      * @param difference the first difference from the last recording compared, or null
      */
-    public record Verdict(int exit, @Nullable String message, long steps, List<String> compared, @Nullable Difference difference) {}
+    public record Verdict(int exit, @Nullable String message, long steps, List<String> compared,
+            @Nullable Difference difference) {}
 
     /**
      * Records and compares. Deletes all temporary files.

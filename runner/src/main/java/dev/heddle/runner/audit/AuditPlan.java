@@ -1,7 +1,5 @@
 package dev.heddle.runner.audit;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Schedule;
@@ -22,8 +20,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The executions that a determinism check repeats.
@@ -66,7 +66,8 @@ public record AuditPlan(ResolvedTarget target, @Nullable Schedule schedule, Sear
                 throw new UsageException(e);
             }
         } catch (IOException | UncheckedIOException e) {
-            IOException cause = e instanceof IOException io ? io : Objects.requireNonNull(((UncheckedIOException) e).getCause());
+            IOException cause =
+                    e instanceof IOException io ? io : Objects.requireNonNull(((UncheckedIOException) e).getCause());
             throw new UsageException("cannot write the recording '" + path + "' (" + FileErrors.to(path, cause)
                     + "); specify another file with --record FILE", e);
         }

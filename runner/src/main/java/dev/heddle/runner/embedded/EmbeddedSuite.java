@@ -1,7 +1,5 @@
 package dev.heddle.runner.embedded;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.support.text.InertText;
 import dev.heddle.report.text.TextLayout;
@@ -31,12 +29,14 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs existing tests within the JVM of a build tool or an IDE, so that breakpoints work.
@@ -136,7 +136,8 @@ public final class EmbeddedSuite {
             RunTask.EmbeddedTests task = new RunTask.EmbeddedTests(selected,
                     RunTask.Unrunnable.withoutClass(withoutClass), first.desiredAssertionStatus(),
                     Optional.of(build.module()));
-            return run(task, first, build, (className, verdicts) -> Objects.requireNonNull(futures.get(className)).complete(verdicts));
+            return run(task, first, build,
+                    (className, verdicts) -> Objects.requireNonNull(futures.get(className)).complete(verdicts));
         };
         CompletableFuture<RunResult> result =
                 CompletableFuture.supplyAsync(run, work -> new Thread(work, "heddle-suite").start());
@@ -144,7 +145,8 @@ public final class EmbeddedSuite {
     }
 
     /** @param error the error that has ended the run, or null */
-    private static void completeRemaining(Collection<CompletableFuture<List<TestVerdict>>> classes, @Nullable Throwable error) {
+    private static void completeRemaining(Collection<CompletableFuture<List<TestVerdict>>> classes,
+            @Nullable Throwable error) {
         for (CompletableFuture<List<TestVerdict>> verdicts : classes) {
             if (error == null) {
                 verdicts.complete(List.of());

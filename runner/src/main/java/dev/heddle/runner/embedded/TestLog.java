@@ -1,11 +1,11 @@
 package dev.heddle.runner.embedded;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.text.InertText;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.StatusLog;
 import dev.heddle.runner.process.Interrupts;
+import org.jspecify.annotations.Nullable;
 
 /** Prints a test's notes to standard error and, if the test runs for a long time, its progress. */
 public final class TestLog extends StatusLog implements RunListener {

@@ -1,6 +1,5 @@
 package dev.heddle.runner.explain;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.Schedule;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The explanations, traces and report pages of a scenario's schedules. Work on them is abandoned if the run is overdue.
@@ -71,7 +71,8 @@ public record Explainer(RunContext context, Recordings recordings, RunFiles file
      * @param schedules the schedules to show, beginning with the one that is explained
      * @param summary the name of the summary page to link to, or null
      */
-    public @Nullable Path savePage(String name, List<Shown> schedules, Explanation explanation, @Nullable String summary) {
+    public @Nullable Path savePage(String name, List<Shown> schedules, Explanation explanation,
+            @Nullable String summary) {
         context.listener().begins("writing " + name);
         Shown first = schedules.get(0);
         return save(name, () -> {

@@ -1,6 +1,5 @@
 package dev.heddle.runner.minimize;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
@@ -37,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Minimizes schedules, and saves, explains and verifies the results. The best schedule so far is on disk too. */
 public record Minimization(RunContext context, Recordings recordings, RunFiles files, Terms terms) {
@@ -172,7 +172,8 @@ public record Minimization(RunContext context, Recordings recordings, RunFiles f
         }
 
         /** Saves the best schedule so far. Returns its file, or null if there is none. */
-        @Nullable Path saveBest() {
+        @Nullable
+        Path saveBest() {
             if (best != null && best != saved) {
                 saved = best;
                 savedNanos = WallClock.nanos();

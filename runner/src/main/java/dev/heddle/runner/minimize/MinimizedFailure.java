@@ -1,7 +1,5 @@
 package dev.heddle.runner.minimize;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Minimized;
@@ -13,7 +11,9 @@ import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.result.SavedSchedule;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of minimizing a schedule.
@@ -24,7 +24,8 @@ import java.util.Optional;
  * @param refusal the reason it could not be minimized, or null
  */
 public record MinimizedFailure(
-        @Nullable Minimized minimized, @Nullable Path schedule, Explanation explanation, List<Other> others, Verification verification,
+        @Nullable Minimized minimized, @Nullable Path schedule, Explanation explanation, List<Other> others,
+        Verification verification,
         @Nullable Refusal refusal) {
     /** An execution with a different violation. Its file is null if it could not be saved. */
     public record Other(Execution execution, @Nullable Path file) {}
@@ -72,6 +73,7 @@ public record MinimizedFailure(
 
     /** Returns a {@linkplain #replayable replayable} schedule for display on a report page. */
     public Explainer.Shown shown() {
-        return new Explainer.Shown("minimized", Objects.requireNonNull(minimized).execution().schedule(), schedule);
+        return new Explainer.Shown("minimized", Objects.requireNonNull(minimized).execution().schedule(),
+                Objects.requireNonNull(schedule));
     }
 }

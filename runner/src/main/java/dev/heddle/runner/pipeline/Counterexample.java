@@ -1,7 +1,7 @@
 package dev.heddle.runner.pipeline;
 
-import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A failing execution of a scenario or a test, on its way through the {@link Pipeline}. Its schedule is on disk before
@@ -9,7 +9,8 @@ import java.nio.file.Path;
  */
 public interface Counterexample {
     /** Returns the schedule file, or null if the schedule could only be printed. */
-    @Nullable Path schedule();
+    @Nullable
+    Path schedule();
 
     /** Examines the failure. Returns false if the stages do not apply to it. */
     boolean screen();

@@ -1,6 +1,5 @@
 package dev.heddle.runner.pipeline;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.runner.ResolvedTarget;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A scenario run: its search, and then the {@link Pipeline} for its failures.

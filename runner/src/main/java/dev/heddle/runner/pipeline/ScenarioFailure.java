@@ -1,6 +1,5 @@
 package dev.heddle.runner.pipeline;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
@@ -27,7 +26,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A failing execution of a scenario, with the results of the stages that it has completed. Its own schedule is verified
@@ -126,7 +127,7 @@ final class ScenarioFailure implements Counterexample {
 
     /** Returns the schedules of the page. Showing the original beside the minimized one takes a replay. */
     private List<Explainer.Shown> shown() {
-        Explainer.Shown found = new Explainer.Shown("found", failing.schedule(), schedule);
+        Explainer.Shown found = new Explainer.Shown("found", failing.schedule(), Objects.requireNonNull(schedule));
         if (replayableMinimized().isEmpty()) {
             return List.of(found);
         }

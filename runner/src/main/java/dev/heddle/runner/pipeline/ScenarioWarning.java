@@ -1,6 +1,5 @@
 package dev.heddle.runner.pipeline;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
@@ -19,8 +18,10 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A known defect, or a finding that may be intended. The search has confirmed a finding from a fresh start, and has
@@ -78,18 +79,23 @@ final class ScenarioWarning implements Counterexample {
         return schedule() != null;
     }
 
+    /** Returns the schedule file of a warning that has passed the screening. */
+    private Path file() {
+        return Objects.requireNonNull(schedule());
+    }
+
     @Override
     public void minimize() {}
 
     @Override
     public void explain() {
-        run.context().listener().begins("explaining " + schedule().getFileName());
+        run.context().listener().begins("explaining " + file().getFileName());
         explanation = explainer.explainSilently(saved.failing().schedule(), violation, Map.of(), () -> {});
     }
 
     @Override
     public void save() {
-        List<Explainer.Shown> shown = List.of(new Explainer.Shown("found", saved.failing().schedule(), schedule()));
+        List<Explainer.Shown> shown = List.of(new Explainer.Shown("found", saved.failing().schedule(), file()));
         page = explainer.savePage(RunFiles.name("warning", number, ".html"), shown, explanation, RunSummary.SUMMARY);
     }
 

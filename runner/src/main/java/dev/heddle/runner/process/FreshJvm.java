@@ -1,6 +1,5 @@
 package dev.heddle.runner.process;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.secret.SecretOptions;
 import dev.heddle.jvm.agent.AgentJar;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Runs this program in child JVMs with the same binary, flags and classpath. */
 public class FreshJvm {

@@ -1,11 +1,11 @@
 package dev.heddle.runner.process;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles process termination (Ctrl-C, SIGTERM) while a command is running.

@@ -1,6 +1,5 @@
 package dev.heddle.runner.result;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.search.FailingExecution;
@@ -16,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A failing execution of a scenario, with its minimized schedule and its explanation.

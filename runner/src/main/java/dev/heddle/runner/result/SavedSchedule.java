@@ -1,10 +1,10 @@
 package dev.heddle.runner.result;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.runner.Verification;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A schedule that a run has saved.

@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -91,7 +92,7 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
         SuiteRun run = suiteRun(options, policy);
         List<TestVerdict> verdicts = new ArrayList<>(run.run(classes, settings().jobs(), observer));
         verdicts.addAll(report(task.unrunnable(), policy));
-        updateAccepted(options, verdicts, request.out().getParent());
+        updateAccepted(options, verdicts, Objects.requireNonNull(request.out().toAbsolutePath().getParent()));
 
         directory.ifPresent(shared -> shared.end(names, verdicts));
         SuiteSummary suite = new SuiteSummary(task.module().orElse(0), verdicts, run.caveats(), Optional.empty());

@@ -1,6 +1,5 @@
 package dev.heddle.runner.run;
 
-import java.util.Objects;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Divergence;
 import dev.heddle.harness.run.Outcome;
@@ -25,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,5 @@
 package dev.heddle.runner.run;
 
-import java.util.Objects;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.runner.ResolvedTarget;
@@ -27,6 +26,7 @@ import dev.heddle.runner.verdict.Status;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** A run of one scenario: its regression schedules, and then its search. */
@@ -138,7 +138,8 @@ final class ScenarioRun {
             SearchSummary search = new FuzzRun(host.context(), target, files, plan).run(observer::found);
             if (plan.accepted().growing()) {
                 // All tests of a build must lock the same directory.
-                Path locked = task.directory() == RunTask.Directory.NEW ? request.out() : Objects.requireNonNull(request.out().getParent());
+                Path locked = task.directory() == RunTask.Directory.NEW ? request.out()
+                        : Objects.requireNonNull(request.out().getParent());
                 observer.saved(plan.accepted().update(search.verdicts(), locked));
             }
             return search;

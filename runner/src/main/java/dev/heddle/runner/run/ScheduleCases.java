@@ -1,6 +1,5 @@
 package dev.heddle.runner.run;
 
-import java.util.Objects;
 import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
@@ -25,6 +24,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -1,7 +1,5 @@
 package dev.heddle.runner.save;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.search.FailureSignature;
 import dev.heddle.harness.support.file.FileErrors;
@@ -17,12 +15,14 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Known failures that do not fail the build. The file contains a line with the name of each test

@@ -1,6 +1,5 @@
 package dev.heddle.runner.save;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.ScheduleOrigin;
@@ -8,6 +7,7 @@ import dev.heddle.harness.search.FailingExecution;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps a search's failures on disk while it runs. */
 public final class CounterexampleFiles {

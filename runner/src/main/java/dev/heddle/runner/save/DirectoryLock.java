@@ -19,8 +19,9 @@ public final class DirectoryLock {
     private DirectoryLock() {}
 
     /** Makes a change while no other thread or process holds the directory's lock, and returns the change's message. */
+    @SuppressWarnings("LockOnNonEnclosingClassLiteral") // sbt loads Heddle once per project.
     public static String during(Path path, Change change) {
-        // A JVM can lock a file only once. Synchronize on a JDK class, because sbt loads Heddle once per project.
+        // A JVM can lock a file only once. All copies of Heddle share this JDK class.
         synchronized (FileLock.class) {
             try (FileChannel lock = FileChannel.open(Files.createDirectories(path).resolve(".lock"),
                     StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

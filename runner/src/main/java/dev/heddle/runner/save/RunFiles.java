@@ -1,6 +1,5 @@
 package dev.heddle.runner.save;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.OutputFiles;
@@ -21,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of one run. If its directory is no longer writable, the system's temporary directory is used; if that

@@ -74,7 +74,7 @@ public record ScenarioName(String type, String method) {
 
     /** Returns true if a schedule's target is this scenario. A class with one scenario is named without a method. */
     public boolean isNamedBy(String target) {
-        return target.equals(id()) || target.equals(type) || method.isEmpty() && target.startsWith(type + "#");
+        return target.equals(id()) || target.equals(type) || (method.isEmpty() && target.startsWith(type + "#"));
     }
 
     /**

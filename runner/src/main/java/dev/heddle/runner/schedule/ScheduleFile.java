@@ -1,6 +1,5 @@
 package dev.heddle.runner.schedule;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.run.replay.Replayer;
 import dev.heddle.harness.schedule.Header;
@@ -19,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A schedule file with the line number of each event.

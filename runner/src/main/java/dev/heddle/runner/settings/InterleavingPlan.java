@@ -1,11 +1,11 @@
 package dev.heddle.runner.settings;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.Declarations;
 import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.runner.obligation.Waivers;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The schedules under which tests run. A class's n-th schedule depends only on the seed.

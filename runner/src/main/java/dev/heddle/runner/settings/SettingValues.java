@@ -1,6 +1,5 @@
 package dev.heddle.runner.settings;
 
-import java.util.Objects;
 import dev.heddle.harness.run.Declarations;
 import dev.heddle.runner.Nearest;
 import dev.heddle.runner.Shard;
@@ -15,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;

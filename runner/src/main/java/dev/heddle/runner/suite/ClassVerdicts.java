@@ -1,8 +1,8 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
+import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.error.UncontrolledBehavior;

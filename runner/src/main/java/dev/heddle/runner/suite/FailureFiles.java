@@ -1,6 +1,5 @@
 package dev.heddle.runner.suite;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.ScheduleFormat;
@@ -12,13 +11,15 @@ import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.RunSummary;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Saves the schedule and report page for a test failure. */
 record FailureFiles(SuiteOptions options, RunListener listener) {
     private static final int MAX_NAME = 120;
 
     /** Saves a schedule. Returns its file, or null if the schedule could only be printed. */
-    @Nullable Path saveSchedule(String test, Trial failing) {
+    @Nullable
+    Path saveSchedule(String test, Trial failing) {
         Schedule schedule = schedule(test, failing);
         return files(schedule).saveSchedule(name(test) + ".schedule",
                 ScheduleFormat.write(schedule, ScheduleOrigin.FOUND,
@@ -26,7 +27,8 @@ record FailureFiles(SuiteOptions options, RunListener listener) {
     }
 
     /** Saves the report page for a failure. Returns its file, or null. */
-    @Nullable Path savePage(String test, Trial failing, RecordedExecution execution, String replay) {
+    @Nullable
+    Path savePage(String test, Trial failing, RecordedExecution execution, String replay) {
         ReportPage page = new ReportPage(List.of(execution), replay, "../" + RunSummary.SUMMARY);
         return files(schedule(test, failing)).save(name(test) + ".html", page.html());
     }

@@ -1,6 +1,5 @@
 package dev.heddle.runner.suite;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.Header;
@@ -20,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data needed to replay one execution of a set of tests.
@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * @param deviations the differences from the {@linkplain Deviations default schedule}
  */
 record Interleaving(
-        TestSelection selection, @Nullable StartDate beginsAt, Set<Replacement> real, long seed, List<Event> deviations) {
+        TestSelection selection, @Nullable StartDate beginsAt, Set<Replacement> real, long seed,
+        List<Event> deviations) {
     /** The name prefix for test targets. */
     static final String TARGET = "test:";
 

@@ -1,6 +1,5 @@
 package dev.heddle.runner.suite;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
@@ -18,6 +17,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Revises verdicts by running their tests without Heddle. */
 final class NormalResults {

@@ -1,6 +1,5 @@
 package dev.heddle.runner.suite;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.harness.support.secret.Secrets;
@@ -35,6 +34,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs tests once without Heddle, in a child JVM that uses this class as its main class. */
 final class NormalRun {
@@ -268,6 +268,7 @@ final class NormalRun {
     }
 
     /** Waits until the tests finish or one of them reaches the limit. Saves each new result. */
+    @SuppressWarnings("StaticAssignmentOfThrowable") // The child JVM has one run, which this failure ends.
     private static void await(Thread tests, TestProgress progress, Duration limit, Path results)
             throws InterruptedException {
         int finished = 0;

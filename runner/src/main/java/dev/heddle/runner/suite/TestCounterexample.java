@@ -1,7 +1,5 @@
 package dev.heddle.runner.suite;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.search.strategy.NumberedExecution;
@@ -22,9 +20,11 @@ import dev.heddle.system.suite.TestSelection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A failing execution of an existing test, with the results of the pipeline stages completed so far. */
 final class TestCounterexample implements Counterexample {
@@ -130,7 +130,8 @@ final class TestCounterexample implements Counterexample {
                     plan.isTimed() ? Math.max(InterleavingPlan.EXECUTIONS, tally.executions) : plan.executions();
             Examples alone = search(alone(),
                     Math.max(TestTally.FEWEST_SCHEDULES, executions), Examples.NONE);
-            if (alone.isComplete() && tally.executions == 1 && !alone.requireFailing().interleaving().deviations().isEmpty()) {
+            if (alone.isComplete() && tally.executions == 1
+                    && !alone.requireFailing().interleaving().deviations().isEmpty()) {
                 // Only the default schedule was requested, so explaining a failure under another schedule would be
                 // misleading.
                 return false;
@@ -262,7 +263,7 @@ final class TestCounterexample implements Counterexample {
 
     /** Returns true if the test is known to pass under some schedule. */
     boolean passesSomehow() {
-        return examples.passing != null || minimized && replays.hasPassed();
+        return examples.passing != null || (minimized && replays.hasPassed());
     }
 
     Optional<Trial> shortest() {

@@ -1,6 +1,5 @@
 package dev.heddle.runner.suite;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.run.Coordinator;
@@ -54,6 +53,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs test executions sequentially. It aborts an execution that exceeds a limit or is stopped, and then

@@ -1,8 +1,5 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.world.error.UncontrolledBehavior;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.StepListener;
@@ -12,6 +9,7 @@ import dev.heddle.harness.schedule.event.Postpone;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.schedule.event.StepId;
 import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
@@ -24,6 +22,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The replays of one test, for use by the minimizer and the narrator. */
 final class TestReplays implements Experiment, Replays {

@@ -1,13 +1,13 @@
 package dev.heddle.runner.suite;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The results of one test so far. */
 final class TestTally {
@@ -18,9 +18,11 @@ final class TestTally {
     int executions;
     int failures;
     /** The number of the first execution in which the test failed, or null. */
-    @Nullable Long firstFailed;
+    @Nullable
+    Long firstFailed;
     /** The reason why the test is unsupported, or null. */
-    @Nullable UncontrolledBehavior rejection;
+    @Nullable
+    UncontrolledBehavior rejection;
 
     /** True if the framework deliberately skipped the test. */
     boolean skipped;
@@ -28,7 +30,8 @@ final class TestTally {
     Optional<String> whyOneSchedule = Optional.empty();
 
     /** A failing trial, preferably one in which no other test failed first; or null. */
-    @Nullable Trial failing;
+    @Nullable
+    Trial failing;
 
     /** True if {@link #failing} is the replay of a regression schedule. */
     boolean kept;
@@ -37,13 +40,15 @@ final class TestTally {
     final Set<String> otherVersions = new TreeSet<>();
 
     /** A passing trial, or null. */
-    @Nullable Trial passing;
+    @Nullable
+    Trial passing;
 
     /** The signatures of all failures. */
     final Set<String> signatures = new TreeSet<>();
 
     /** The signature of {@link #failing}. */
-    @Nullable String signature;
+    @Nullable
+    String signature;
 
     private final Function<Trial, String> signatureOf;
     private final Predicate<String> listed;

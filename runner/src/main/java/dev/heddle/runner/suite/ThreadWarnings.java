@@ -1,7 +1,5 @@
 package dev.heddle.runner.suite;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestSelection;
 import dev.heddle.system.suite.ThreadProblem;
@@ -11,7 +9,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A collector of thread problems across a class's schedules, which decides which of them to report as warnings.

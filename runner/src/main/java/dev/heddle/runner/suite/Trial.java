@@ -1,7 +1,5 @@
 package dev.heddle.runner.suite;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.system.suite.TestCheck;
@@ -10,9 +8,11 @@ import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestResult;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One execution of a set of tests, with its results.
@@ -65,7 +65,8 @@ record Trial(
     }
 
     /** Returns the reason why a test is unsupported, or null. */
-    @Nullable UncontrolledBehavior rejection(String test) {
+    @Nullable
+    UncontrolledBehavior rejection(String test) {
         return failed(test) || isInconclusive(test) ? null : uncontrolled(test);
     }
 
@@ -76,7 +77,8 @@ record Trial(
     }
 
     /** Returns the limit that a failed test exceeded, or null. */
-    @Nullable UncontrolledBehavior excess(String test) {
+    @Nullable
+    UncontrolledBehavior excess(String test) {
         return failed(test) ? uncontrolled(test) : null;
     }
 
@@ -92,7 +94,8 @@ record Trial(
     }
 
     /** Returns the {@link #rejection} or the {@link #excess} of a test, or null. */
-    @Nullable UncontrolledBehavior uncontrolled(String test) {
+    @Nullable
+    UncontrolledBehavior uncontrolled(String test) {
         TestResult result = progress.result(test);
         return result == null ? null : result.uncontrolled();
     }

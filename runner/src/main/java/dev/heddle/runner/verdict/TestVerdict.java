@@ -1,6 +1,5 @@
 package dev.heddle.runner.verdict;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.text.InertText;
 import dev.heddle.report.text.TextLayout;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one test, or of a scenario, across all its executions.

@@ -1,6 +1,5 @@
 package dev.heddle.runner.verify;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.trace.ExecutionRecord;
 import dev.heddle.harness.run.trace.StepRecord;
 import dev.heddle.harness.run.trace.TraceWriter;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file next to a simulated-time schedule, with a hash of each second of the execution. The schedule lists only
@@ -50,7 +50,8 @@ public final class SecondHashes {
      *
      * @return the first difference as a sentence, or null if there is none or the schedule was edited
      */
-    public static @Nullable String difference(Path file, Schedule schedule, ExecutionRecord replayed) throws IOException {
+    public static @Nullable String difference(Path file, Schedule schedule, ExecutionRecord replayed)
+            throws IOException {
         List<String> recorded = Files.readAllLines(beside(file));
         List<String> now = new ArrayList<>(of(schedule, replayed).lines().toList());
         boolean isSameSchedule = !recorded.isEmpty() && recorded.get(0).equals(now.get(0));

@@ -5,7 +5,6 @@ import dev.heddle.cli.help.ListedUnder;
 import dev.heddle.cli.option.ClassPathOption;
 import dev.heddle.cli.report.JsonParts;
 import dev.heddle.cli.report.ReplayReport;
-import dev.heddle.runner.Replay;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.request.RunRequest;

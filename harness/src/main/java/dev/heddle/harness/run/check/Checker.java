@@ -1,6 +1,5 @@
 package dev.heddle.harness.run.check;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Load;
 import dev.heddle.harness.inject.command.Workload;
@@ -51,6 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The judge of one coordinator's {@link SelfCheck}s. It reads an execution that has ended without a violation, and runs
@@ -67,7 +67,7 @@ public final class Checker {
     private final Map<Long, Map<Script, Transcript>> references = new HashMap<>();
 
     /** The comparison of the last transcript, once it is known. */
-    private final Map<Transcript, Comparison> decided = new IdentityHashMap<>();
+    private final IdentityHashMap<Transcript, Comparison> decided = new IdentityHashMap<>();
 
     public Checker(Coordinator coordinator) {
         this.coordinator = coordinator;

@@ -1,6 +1,5 @@
 package dev.heddle.harness.run.compare;
 
-import java.util.Objects;
 import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation.InOrder;
@@ -21,6 +20,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -153,7 +153,7 @@ final class Isolation extends SerialOrders {
     public boolean isMetBy(References references) {
         return unanswered(references).isEmpty()
                 && healedAt(references).stream().anyMatch(moment -> moment <= serialLag(references)
-                        || moment <= serialLag(references) + BACKLOG_MOMENTS && isBacklog(moment - 1, references));
+                        || (moment <= serialLag(references) + BACKLOG_MOMENTS && isBacklog(moment - 1, references)));
     }
 
     /** Returns a request that has got no reply, although it gets one in each serial run. */

@@ -1,10 +1,10 @@
 package dev.heddle.harness.run.compare;
 
-import java.util.Objects;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The references that have run completely.

@@ -34,13 +34,11 @@ final class SurvivesRestart implements Expectation {
     private static final Pattern COMMON_VALUE = Pattern.compile("null|true|false|\"?.?\"?|-?\\d{1,3}(\\.0+)?");
 
     private final ComparedRun run;
-    private final Restart restart;
     private final Script withoutCrash;
     private final Script withoutRequests;
 
     SurvivesRestart(ComparedRun run, Restart restart) {
         this.run = run;
-        this.restart = restart;
         withoutCrash = run.script().with(new Restart(restart.send(), Restart.Stop.NONE, restart.later()));
         withoutRequests = run.script().withSetup(List.of()).with(Perturbation.NONE)
                 .with(run.script().waits().withHealing(0));
@@ -123,7 +121,7 @@ final class SurvivesRestart implements Expectation {
         Observation stored = storedAt(moment, reference);
         // Events and files cannot be searched for a value, because the service computes its state from them.
         boolean hasEvents = stored.sources().stream().anyMatch(source -> source.kind() == FactSource.SourceKind.EVENT);
-        if (hasEvents && !isFromPlainMemory(difference, moment, reference) || writesFiles(reference)) {
+        if ((hasEvents && !isFromPlainMemory(difference, moment, reference)) || writesFiles(reference)) {
             return true;
         }
         if (!references.masks().difference(storedAt(moment, run.transcript()), stored).missing().isEmpty()) {

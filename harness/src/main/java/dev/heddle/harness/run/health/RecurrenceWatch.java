@@ -1,6 +1,5 @@
 package dev.heddle.harness.run.health;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.Violation;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The steps at the end of an execution that show whether an exception keeps recurring. They run only while one that

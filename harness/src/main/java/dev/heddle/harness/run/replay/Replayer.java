@@ -17,6 +17,7 @@ import dev.heddle.harness.world.call.CallLog;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** A runner that replays schedules of one target. */
 public final class Replayer implements AutoCloseable {
@@ -135,7 +136,7 @@ public final class Replayer implements AutoCloseable {
         return result;
     }
 
-    private static Result diverged(Schedule schedule, int number, String reason) {
+    private static Result diverged(Schedule schedule, int number, @Nullable String reason) {
         Divergence divergence = new Divergence(number, schedule.events().get(number - 1).line(), reason, List.of());
         return new Result(new Outcome.Diverged(divergence), List.of());
     }

@@ -1,6 +1,5 @@
 package dev.heddle.harness.run.replay;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.BlockedReason;
 import dev.heddle.harness.inject.Match;
 import dev.heddle.harness.inject.fault.ScaleOut;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A strategy that follows the events of a schedule. A strict replay stops at the first event that is not possible; a

@@ -1,7 +1,5 @@
 package dev.heddle.harness.run.routine;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.inject.fault.Recover;
@@ -13,7 +11,9 @@ import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.SimulatedTime;
 import dev.heddle.harness.world.disk.DiskError;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One fault at one call, in one execution. It tells when the call has reached the fault's moment, builds the fault and

@@ -1,6 +1,5 @@
 package dev.heddle.harness.run.routine;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.event.Action;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A part of an execution that chooses its own steps until it is done. Routines compose like statements. */
 @FunctionalInterface
@@ -16,7 +16,8 @@ public interface Routine {
     Routine NOTHING = () -> null;
 
     /** Returns the next action, or null if the routine is done. It is not called again after that. */
-    @Nullable Action next();
+    @Nullable
+    Action next();
 
     /** Returns a routine that runs others in order. */
     static Routine of(Routine... parts) {

@@ -5,6 +5,7 @@ import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The strategy of one execution that follows a routine. It has limits of its own, and no rounds. */
 public final class RoutineStrategy implements Strategy.WithOwnLimits {
@@ -17,7 +18,7 @@ public final class RoutineStrategy implements Strategy.WithOwnLimits {
     }
 
     @Override
-    public Action choose(World world) {
+    public @Nullable Action choose(World world) {
         if (routine.isEmpty()) {
             routine = Optional.of(program.apply(world));
         }

@@ -93,7 +93,7 @@ public final class SlowPeerStages {
         boolean closedConnection = probe.parties().peer() != null && probe.reply() == null && !probe.isOpen();
         boolean repliedWithoutIt = probe.cause().hasReply() && !repliedAtOnce;
         return closedConnection || repliedWithoutIt || wasRepeated
-                || errorsShowTimeout && hasErrorFrom(clientEventsRead);
+                || (errorsShowTimeout && hasErrorFrom(clientEventsRead));
     }
 
     private boolean hasErrorFrom(int clientEvent) {

@@ -1,6 +1,5 @@
 package dev.heddle.harness.run.script;
 
-import java.util.Objects;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.ListedRequest;
 import dev.heddle.harness.inject.command.RequestCatalog;
@@ -29,9 +28,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The client of a script. It sends one request at a time, or two, and reads the outcome. */
 public final class ScriptClient {
@@ -314,7 +315,7 @@ public final class ScriptClient {
     }
 
     /** Lets each followed request record the point that the next step passes. */
-    void beforeStep(Action next) {
+    void beforeStep(@Nullable Action next) {
         if (next instanceof Pending step) {
             followed.forEach(request -> request.beforeStep(step));
         }

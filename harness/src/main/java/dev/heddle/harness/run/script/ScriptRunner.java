@@ -1,6 +1,5 @@
 package dev.heddle.harness.run.script;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
@@ -13,6 +12,7 @@ import dev.heddle.harness.world.SearchPosition;
 import dev.heddle.harness.world.World;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The runner of scripts on one coordinator. Its outcomes leave out the findings, which need further executions. */
 public final class ScriptRunner {

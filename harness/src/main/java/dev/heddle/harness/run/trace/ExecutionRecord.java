@@ -1,10 +1,10 @@
 package dev.heddle.harness.run.trace;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.event.Handover;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The record of one execution, as rendered by traces, explanations, reports, exports and the debugger.

@@ -1,9 +1,9 @@
 package dev.heddle.harness.run.trace;
 
-import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The effect of a step on the node that ran.

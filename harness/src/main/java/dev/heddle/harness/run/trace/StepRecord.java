@@ -1,6 +1,5 @@
 package dev.heddle.harness.run.trace;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.schedule.event.Handover;
@@ -8,6 +7,7 @@ import dev.heddle.harness.schedule.event.Run;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.world.log.LogLine;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One step of an execution and everything that it did.
@@ -28,7 +28,8 @@ public record StepRecord(
      * @param suspended true if the code has not returned, because it is waiting or preempted
      */
     public record Output(
-            List<Handover> sent, List<ClientReply> replies, List<LogLine> log, @Nullable Uncaught uncaught, boolean suspended) {
+            List<Handover> sent, List<ClientReply> replies, List<LogLine> log, @Nullable Uncaught uncaught,
+            boolean suspended) {
         public Output {
             sent = List.copyOf(sent);
             replies = List.copyOf(replies);

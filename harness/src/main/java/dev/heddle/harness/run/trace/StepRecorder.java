@@ -1,6 +1,5 @@
 package dev.heddle.harness.run.trace;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Cluster;
@@ -26,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A recorder that turns the steps of one execution into records. Renders values immediately, before they can change.

@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.determinism;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
@@ -13,7 +12,9 @@ import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.search.strategy.NumberedExecution;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A recorder that writes a target's executions as lines of text, for the determinism check to compare. */
 public final class Recording {
@@ -21,7 +22,7 @@ public final class Recording {
     private final List<Invariant> invariants;
     private final RunOptions options;
     private final Consumer<String> lines;
-    private volatile long steps;
+    private final AtomicLong steps = new AtomicLong();
     private @Nullable Outcome failure;
 
     /** @param lines receives each line, without a line break */
@@ -34,7 +35,7 @@ public final class Recording {
 
     /** Returns the number of recorded steps. Any thread may call this. */
     public long steps() {
-        return steps;
+        return steps.get();
     }
 
     /** Returns the first unsupported or diverged outcome, or null if the recording is complete. */
@@ -66,7 +67,7 @@ public final class Recording {
         lines.accept("execution " + number);
         TraceWriter trace = new TraceWriter(lines);
         return (action, world) -> {
-            steps = steps + 1;
+            steps.incrementAndGet();
             trace.stepped(action, world);
         };
     }

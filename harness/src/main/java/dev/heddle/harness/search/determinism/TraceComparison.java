@@ -1,12 +1,12 @@
 package dev.heddle.harness.search.determinism;
 
-import org.jspecify.annotations.Nullable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A line-by-line comparison of two recordings. */
 public final class TraceComparison {
@@ -21,7 +21,8 @@ public final class TraceComparison {
      * @param first the line of the first recording, or null if the recording has ended
      * @param second the line of the second recording, or null if the recording has ended
      */
-    public record Difference(String execution, long line, List<String> context, @Nullable String first, @Nullable String second) {
+    public record Difference(String execution, long line, List<String> context, @Nullable String first,
+            @Nullable String second) {
         /**
          * Returns a copy that shows the given error in place of the missing line if the second recording ended early.
          * The error may be null.

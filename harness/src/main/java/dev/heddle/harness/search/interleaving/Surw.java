@@ -1,12 +1,12 @@
 package dev.heddle.harness.search.interleaving;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.thread.ChoicePoint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The selectively uniform random walk (Zhao et al., ASPLOS 2025). It selects the accesses to one variable, and draws

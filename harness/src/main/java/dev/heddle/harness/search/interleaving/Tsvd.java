@@ -1,11 +1,11 @@
 package dev.heddle.harness.search.interleaving;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.world.thread.ChoicePoint;
 import dev.heddle.harness.world.thread.Site;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delays at near misses, as in TSVD (Li et al., SOSP 2019). Some sites are traps: every thread that reaches one waits

@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.strategy;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.Intervention;
@@ -15,6 +14,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The commands and faults that are planned for one round. Times are nanoseconds on the simulated clock. */
 final class Agenda {
@@ -68,7 +68,8 @@ final class Agenda {
     }
 
     /** Returns the planned action or the step that is due first, or null if there is neither. */
-    @Nullable Action next() {
+    @Nullable
+    Action next() {
         // As in a replay, the steps that are due at the time of an intervention happen first.
         long limitNanos = Math.min(world.time().nextNanos(), endNanos);
         while (world.nowNanos() < limitNanos) {

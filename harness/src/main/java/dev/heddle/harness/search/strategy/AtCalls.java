@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.strategy;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.command.Command;
@@ -16,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The source of faults between the calls that the application makes to services and servers while it handles commands.
@@ -103,7 +103,8 @@ final class AtCalls implements PerturbationSource {
             return rng.chance(disturbed.contains(next) ? Profile.MOSTLY : rate * ofCommands * ofCommands);
         }
         boolean fromServer =
-                next instanceof Message message && message.from().isOnServer() && !message.from().requireNode().isService();
+                next instanceof Message message && message.from().isOnServer()
+                        && !message.from().requireNode().isService();
         if (!fromServer) {
             return false;
         }

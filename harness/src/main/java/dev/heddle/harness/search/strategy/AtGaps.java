@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.strategy;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.LogUniform;
 import dev.heddle.harness.support.random.Rng;
@@ -14,6 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The source of independent commands and faults, which follow each other at random gaps.

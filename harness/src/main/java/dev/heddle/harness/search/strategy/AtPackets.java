@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.strategy;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.fault.NetworkFault;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The source of {@linkplain Impairment impairments}: just before packets arrive, and at random times on open
@@ -70,7 +70,8 @@ final class AtPackets implements PerturbationSource {
     }
 
     /** Returns a fault for the packet that arrives next, or null. Each packet gets one chance. */
-    @Nullable NetworkFault at(Packet packet, World world) {
+    @Nullable
+    NetworkFault at(Packet packet, World world) {
         if (packet == previous) {
             return null;
         }
@@ -105,7 +106,8 @@ final class AtPackets implements PerturbationSource {
         }
         double share = world.options().serverFaults().share();
         boolean betweenServers = fault.nodes().stream().allMatch(name -> world.requireNode(name).isBlackBox());
-        if (betweenServers || fault.hitsServers(world) ? !rng.chance(share) : share == 1) {
+        boolean hitsServers = betweenServers || fault.hitsServers(world);
+        if (hitsServers ? !rng.chance(share) : share == 1) {
             return List.of();
         }
         world.history().choseFault(fault.impairment().id());

@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.strategy;
 
-import java.util.Objects;
 import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.command.CommandMove;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

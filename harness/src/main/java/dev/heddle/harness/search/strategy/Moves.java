@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.strategy;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.run.MoveNames;
 import dev.heddle.harness.schedule.event.Action;
@@ -9,6 +8,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Arrival;
 import dev.heddle.harness.world.delivery.Timer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The non-fault moves: deliveries, timers and tasks. */
 final class Moves {

@@ -1,12 +1,11 @@
 package dev.heddle.harness.search.strategy;
 
-import dev.heddle.harness.support.Initializer;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.fault.PartitionFault;
 import dev.heddle.harness.inject.fault.Recover;
 import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.schedule.event.Action;
+import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.SlowTimer;
@@ -15,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The extension of a round that lets the system's slow timers run after the round's faults.

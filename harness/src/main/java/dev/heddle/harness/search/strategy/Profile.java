@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The parameters of random executions. The components are drawn for each execution or round, which leaves out some heuristics
- * and varies the others over orders of magnitude (swarm testing; Groce et al., ISSTA 2012). A rate of 0 disables its
- * heuristic. The evidence for each heuristic is in docs/internals/search.md.
+ * The parameters of random executions. The components are drawn for each execution or round, which leaves out some
+ * heuristics and varies the others over orders of magnitude (swarm testing; Groce et al., ISSTA 2012). A rate of 0
+ * disables its heuristic. The evidence for each heuristic is in docs/internals/search.md.
  *
  * @param number the 0-based number of the execution plus that of the round
  * @param size the maximum number of commands, and of preemptions and delays; it doubles with each execution
@@ -163,7 +163,8 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
 
     /** Draws a signed distance from an event. Most are negative, because a command takes time to arrive. */
     static long offsetNanos(LogUniform distances, Rng rng) {
-        return (long) distances.next(rng) * (rng.chance(MOSTLY) ? -1 : 1);
+        long distance = (long) distances.next(rng);
+        return distance * (rng.chance(MOSTLY) ? -1 : 1);
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.strategy;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.phase.Boot;
@@ -19,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A strategy that starts every node, then makes a weighted choice of a {@link Move} and picks one of its actions. */
 public final class RandomStrategy implements Strategy {

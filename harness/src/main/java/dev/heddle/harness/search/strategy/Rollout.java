@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.strategy;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.fault.Shutdown.Upgrade;
@@ -12,6 +11,7 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.host.NodeProcess;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The source of upgrades, which replace the nodes one at a time in random order. Like an orchestrator, it proceeds only
@@ -75,7 +75,7 @@ final class Rollout implements PerturbationSource {
 
     private static boolean allServe(List<Node> nodes) {
         return nodes.stream().filter(node -> node.up() && node.deployed() != AppVersion.ONLY).allMatch(
-                node -> node.version() == node.deployed() && 
+                node -> node.version() == node.deployed() &&
                         node.handle() instanceof NodeProcess process && process.isServing());
     }
 

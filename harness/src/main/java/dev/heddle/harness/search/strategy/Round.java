@@ -1,8 +1,5 @@
 package dev.heddle.harness.search.strategy;
 
-import java.util.Objects;
-import dev.heddle.harness.support.Initializer;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.ExternalAction;
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.command.Workload;
@@ -15,6 +12,7 @@ import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.Depth;
 import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.search.interleaving.Survey;
+import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Packet;
@@ -25,9 +23,11 @@ import dev.heddle.harness.world.thread.Granularity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The search's strategy for one round of a scenario. It starts the nodes, waits until they are ready, perturbs them,
@@ -120,7 +120,7 @@ public final class Round implements Strategy {
     }
 
     @Override
-    public Action choose(World world) {
+    public @Nullable Action choose(World world) {
         if (world.simulated() && world.time().next() instanceof Packet packet) {
             selector.notice(packet);
         }

@@ -1,7 +1,5 @@
 package dev.heddle.harness.search.strategy;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.search.interleaving.Scheduler;
@@ -17,9 +15,11 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The thread interleaving in one round of a scenario. As in a test, a {@link Scheduler} chooses at each shared access

@@ -1,7 +1,5 @@
 package dev.heddle.harness.search.strategy;
 
-import dev.heddle.harness.support.Initializer;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.fault.NetworkFault;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Depth;
@@ -9,6 +7,7 @@ import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.search.interleaving.Scheduler;
 import dev.heddle.harness.search.interleaving.Survey;
 import dev.heddle.harness.search.interleaving.Turn;
+import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The search's perturbations in one execution of existing tests. It lets a {@link Scheduler} order each test's steps
@@ -90,11 +90,14 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
     }
 
     /** Draws new parameters if another test has begun. */
-    @Initializer
     private void followTests() {
-        if (test == surveys.runningTest()) {
-            return;
+        if (test != surveys.runningTest()) {
+            beginTest();
         }
+    }
+
+    @Initializer
+    private void beginTest() {
         test = surveys.runningTest();
         Survey survey = surveys.current();
         rng = Rng.ofExecution(seed, test);

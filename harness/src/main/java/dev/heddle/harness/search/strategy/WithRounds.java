@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.strategy;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.Sever;
 import dev.heddle.harness.inject.phase.BeginRecovery;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A strategy that runs several rounds of commands and faults in one execution in simulated time, to amortize an

@@ -1,9 +1,9 @@
 package dev.heddle.harness.search.trial;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.search.ledger.TrialStatus;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A planner whose trials follow from a survey: some executions without faults. Each process runs the survey once, as

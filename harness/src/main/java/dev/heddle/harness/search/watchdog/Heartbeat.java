@@ -1,8 +1,8 @@
 package dev.heddle.harness.search.watchdog;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.run.Coordinator;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The step counter that a watchdog reads. Reports {@link Watchdog#OPENING} until a coordinator is set. */
 public final class Heartbeat implements LongSupplier {

@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.watchdog;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.text.Durations;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
@@ -11,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects work that makes no progress, such as a handler that does not return or a test that does not end.

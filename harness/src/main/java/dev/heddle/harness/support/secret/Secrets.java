@@ -1,7 +1,6 @@
 package dev.heddle.harness.support.secret;
 
 import dev.heddle.harness.support.Contract;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.secret.SecretScanner.Range;
 import java.util.HexFormat;
@@ -9,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Secret masking, which replaces values whose keys suggest a secret with the mask {@code MASKED}.

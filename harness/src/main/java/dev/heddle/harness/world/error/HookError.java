@@ -1,9 +1,9 @@
 package dev.heddle.harness.world.error;
 
-import java.util.Objects;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.UnreadableException;
 import dev.heddle.harness.support.secret.Secrets;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

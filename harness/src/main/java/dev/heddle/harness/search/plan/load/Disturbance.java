@@ -87,7 +87,7 @@ sealed interface Disturbance {
         /** Returns true for a call to the peer whose first leg has not arrived. */
         private boolean isUnderWay(Call call, World world) {
             Call.Leg first = call.request() != null ? call.request() : call.reply();
-        return call.service().filter(peer::equals).isPresent() && first != null && world.isPending(first.step());
+            return call.service().filter(peer::equals).isPresent() && first != null && world.isPending(first.step());
         }
 
         private static CallInjection injectionAt(Call call, World world) {

@@ -94,7 +94,7 @@ record CallTrials(Matrix.Row row, List<Script> scripts) {
     private List<Script> first() {
         boolean changes = row.site().consequence() != CallPurpose.Consequence.NONE;
         return scripts.stream()
-                .filter(script -> script == scripts.get(0) || changes && faultOf(script).fault().isError())
+                .filter(script -> script == scripts.get(0) || (changes && faultOf(script).fault().isError()))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.plan.serial;
 
-import java.util.Objects;
 import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation.InOrder;
@@ -13,6 +12,7 @@ import dev.heddle.harness.support.text.RequestKinds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

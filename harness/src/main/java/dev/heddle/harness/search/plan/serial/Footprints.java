@@ -32,7 +32,7 @@ final class Footprints {
     private record Footprint(Set<String> written, Set<String> used, Set<String> actors) {
         boolean affects(Footprint other) {
             return !Collections.disjoint(written, other.used) || !Collections.disjoint(written, other.written)
-                    || !written.isEmpty() && !Collections.disjoint(actors, other.actors);
+                    || (!written.isEmpty() && !Collections.disjoint(actors, other.actors));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.plan.serial;
 
-import java.util.Objects;
 import dev.heddle.harness.inject.command.ListedRequest;
 import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.inject.script.ListedSend;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -136,7 +136,7 @@ public final class ListSurveyor {
 
     private RequestResults.Best resultOf(Exchange exchange, String kind) {
         boolean isRedirect = exchange.status() >= HttpURLConnection.HTTP_MULT_CHOICE;
-        if (exchange.succeeded() && !isRedirect
+        if ((exchange.succeeded() && !isRedirect)
                 || context.trials().settings().workload().catalog().declares(kind, exchange.status())) {
             return new RequestResults.Best(RequestResults.RequestOutcome.SUCCEEDED, "");
         }

@@ -59,7 +59,7 @@ sealed interface ListTrial {
      * A failure that a comparison seems to show, although the reset between trials may have caused it.
      *
      * @param shortest the smallest script that seems to show it
-     * @param isAboutOutcome false if the outcome was as expected, so that only errors and exceptions remain to be judged
+     * @param isAboutOutcome false if the outcome was as expected, so that only errors and exceptions are left to judge
      */
     record Suspicion(Finding finding, Script shortest, boolean isAboutOutcome) {}
 

@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.plan.serial;
 
-import java.util.Objects;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.invariant.outcome.Observation;
@@ -17,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -106,7 +106,7 @@ final class ObservedPass {
 
     /** Returns the settled outcome after the write with the given index. */
     Observation after(int index) {
-        return Objects.requireNonNull(settled.get(index)).outcome();
+        return settledSample(index).outcome();
     }
 
     /** Returns true if another pass has had the same outcome after each write, apart from the named reads. */
@@ -131,6 +131,10 @@ final class ObservedPass {
                 .anyMatch(index -> !masks.difference(earlySample(index).outcome(), after(index)).isEmpty());
     }
 
+    private Sample settledSample(int index) {
+        return Objects.requireNonNull(settled.get(index));
+    }
+
     private Sample earlySample(int index) {
         return Objects.requireNonNull(early.get(index));
     }
@@ -146,8 +150,8 @@ final class ObservedPass {
         Set<String> names = new TreeSet<>();
         for (int index : settled.keySet()) {
             Map<String, Long> first = queriesIn(earlySample(index));
-            queriesIn(settled.get(index)).forEach((name, queries) -> {
-                if (queries == 0 && changing.contains(name) || !queries.equals(first.getOrDefault(name, queries))) {
+            queriesIn(settledSample(index)).forEach((name, queries) -> {
+                if ((queries == 0 && changing.contains(name)) || !queries.equals(first.getOrDefault(name, queries))) {
                     names.add(name);
                 }
             });

@@ -71,7 +71,8 @@ record PairTrials(ComparisonPlanner plan, List<ListedSend> setup, Overlap pair) 
         if (pair.first().command().equals(pair.second().command())) {
             return List.of(pair);
         }
-        return List.of(pair, new Overlap(pair.second(), Optional.empty(), pair.first(), false));
+        Overlap reversed = new Overlap(/* first= */ pair.second(), Optional.empty(), /* second= */ pair.first(), false);
+        return List.of(pair, reversed);
     }
 
     private List<ListTrial> select(List<Overlap> overlaps, boolean isFirst, Selection selection) {

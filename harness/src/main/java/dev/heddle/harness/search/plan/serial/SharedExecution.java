@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.plan.serial;
 
-import java.util.Objects;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Script;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

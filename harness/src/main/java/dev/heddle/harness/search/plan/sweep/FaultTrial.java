@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.plan.sweep;
 
-import java.util.Objects;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.inject.fault.CallFault.Injection;
 import dev.heddle.harness.inject.fault.CallFault.Moment;
@@ -16,6 +15,7 @@ import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.call.CallSite;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,7 +66,8 @@ record FaultTrial(RequestSequence sequence, int requests, List<PlannedFault> fau
 
         /** Returns true if the fault kills another service, and not just one of the caller's replicas. */
         boolean crashesDependency() {
-            return fault == CallFault.PEER_CRASH && !CallId.areReplicas(parties.caller(), Objects.requireNonNull(parties.peer()));
+            return fault == CallFault.PEER_CRASH
+                    && !CallId.areReplicas(parties.caller(), Objects.requireNonNull(parties.peer()));
         }
 
         private String words() {

@@ -1,10 +1,10 @@
 package dev.heddle.harness.search.plan.sweep;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.random.Rng;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One of the random sequences of requests that surveys send, and that their trials repeat.

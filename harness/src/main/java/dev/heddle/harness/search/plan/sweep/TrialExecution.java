@@ -1,7 +1,5 @@
 package dev.heddle.harness.search.plan.sweep;
 
-import dev.heddle.harness.support.Initializer;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.phase.BeginRecovery;
 import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.inject.phase.NextRound;
@@ -21,6 +19,7 @@ import dev.heddle.harness.search.plan.sweep.TrialPhase.Script;
 import dev.heddle.harness.search.strategy.Profile;
 import dev.heddle.harness.search.strategy.Round;
 import dev.heddle.harness.search.strategy.RoundInterleaving;
+import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.support.random.NodeRandom;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.SearchPosition;
@@ -33,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An execution that starts the system once, and runs as many trials as it can. Each trial injects its faults, and then

@@ -1,7 +1,5 @@
 package dev.heddle.harness.search.plan.sweep;
 
-import dev.heddle.harness.support.Initializer;
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.run.routine.SlowPeerStages;
 import dev.heddle.harness.schedule.event.Action;
@@ -10,6 +8,7 @@ import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.search.ledger.TrialStatus;
 import dev.heddle.harness.search.plan.sweep.SweepContext.Deadline;
 import dev.heddle.harness.search.plan.sweep.SweepContext.Span;
+import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.call.Call;
 import dev.heddle.harness.world.delivery.SimulatedTime;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The strategy that sends a trial's requests, injects its faults, and waits until the system is quiet again. After a
@@ -119,7 +119,8 @@ final class TrialPhase {
     }
 
     /** Returns the next action, or null if the phase is over at {@link Observations#endNanos}. */
-    @Nullable Action choose() {
+    @Nullable
+    Action choose() {
         seen.update(world);
         faults.forEach(pending -> pending.stages().ifPresent(SlowPeerStages::update));
         steps++;

@@ -1,6 +1,5 @@
 package dev.heddle.harness.search.plan.sweep;
 
-import org.jspecify.annotations.Nullable;
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.schedule.event.Action;
@@ -12,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of one execution. A trial repeats the kind of a surveyed request, but with new random values, because
@@ -41,7 +41,8 @@ final class TrialRequests {
     }
 
     /** Returns a request like the survey's request with the given 0-based number, or null if none can be sent. */
-    @Nullable Action next(int number) {
+    @Nullable
+    Action next(int number) {
         World world = context.world();
         Workload.Draw surveyed = sequence.draw(context, number, sent);
         if (surveyed == null) {
