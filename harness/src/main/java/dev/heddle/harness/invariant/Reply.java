@@ -1,5 +1,7 @@
 package dev.heddle.harness.invariant;
 
+import java.net.HttpURLConnection;
+
 /**
  * The contents of a reply to a client.
  *
@@ -25,5 +27,10 @@ public record Reply(String text, Object value, boolean error, int status) {
 
     public Reply asRefusal() {
         return new Reply(text, value, error, REFUSAL);
+    }
+
+    /** Returns true if the reply turns its request away, or has any HTTP status of 400 or above. */
+    public boolean isRefusal() {
+        return status == REFUSAL || status >= HttpURLConnection.HTTP_BAD_REQUEST;
     }
 }

@@ -118,7 +118,7 @@ final class JobQueue {
 
     /** Returns true if a random execution is waiting. Further numbers would only bring more that have to wait. */
     private boolean areLaterNumbersHeldUp() {
-        return firstOfEachPlanner().stream().anyMatch(batch -> priorityOf(batch) == Priority.COUNTED);
+        return firstOfEachPlanner().stream().anyMatch(batch -> priorityOf(batch) == Priority.RANDOM_EXECUTION);
     }
 
     /** Returns true if a batch needs nothing that is waiting or running in this queue. */

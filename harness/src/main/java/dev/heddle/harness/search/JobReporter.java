@@ -220,7 +220,7 @@ final class JobReporter implements Reporter {
     }
 
     private void count(Tally execution) {
-        if (job.priority() == Priority.COUNTED) {
+        if (job.priority() == Priority.RANDOM_EXECUTION) {
             supervisor.count(job, execution);
         } else {
             SearchStatistics statistics = execution.statistics();

@@ -41,10 +41,11 @@ public final class Search {
     private final AtomicLong upcoming = new AtomicLong();
     private final EarliestFailures failures;
     private final SearchClock clock;
-    /** The results of all batches but the awaited ones. */
-    private final AtomicReference<Tally> commonTally = new AtomicReference<>(Tally.NONE);
-    /** The results of each {@linkplain Priority#AWAITED awaited} batch. */
-    private final Map<BatchId, Tally> awaitedTallies = new ConcurrentSkipListMap<>();
+    private final AtomicReference<Tally> runningTally = new AtomicReference<>(Tally.NONE);
+    /** The results that count even if an earlier batch ends the search. */
+    private final AtomicReference<Tally> keptTally = new AtomicReference<>(Tally.NONE);
+    /** The other results, by their batches. */
+    private final Map<BatchId, Tally> batchTallies = new ConcurrentSkipListMap<>();
     /** The results of the batches with the number 0, which do not depend on the number of workers. */
     private final AtomicReference<Tally> firstTally = new AtomicReference<>(Tally.NONE);
 
@@ -153,7 +154,7 @@ public final class Search {
         } finally {
             workers.forEach(Worker::reportUnconfirmed);
         }
-        return new SearchResult(failures(), tally());
+        return new SearchResult(failures(), finalTally());
     }
 
     /** Returns a queue for a search in several processes, which hands out its numbers to individual workers. */
@@ -274,8 +275,12 @@ public final class Search {
 
     /** Returns the running totals of all workers. */
     public Tally tally() {
-        return awaitedTallies.keySet().stream().filter(failures::counts).map(awaitedTallies::get)
-                .reduce(commonTally.get(), Tally::plus).lasting(realNanos.getAsLong() - startNanos);
+        return runningTally.get().lasting(realNanos.getAsLong() - startNanos);
+    }
+
+    private Tally finalTally() {
+        return batchTallies.keySet().stream().filter(failures::counts).map(batchTallies::get)
+                .reduce(keptTally.get(), Tally::plus).lasting(realNanos.getAsLong() - startNanos);
     }
 
     public SearchProgress progress() {
@@ -294,7 +299,7 @@ public final class Search {
             if (!isTimeUp() && queue.needs(job.neededBy().number())) {
                 return true;
             }
-            return job.priority() == Priority.COUNTED && tally().executions() == 0;
+            return job.priority() == Priority.RANDOM_EXECUTION && tally().executions() == 0;
         }
 
         @Override
@@ -328,11 +333,23 @@ public final class Search {
         if (job.id().number() == 0) {
             firstTally.accumulateAndGet(results, Tally::plus);
         }
-        if (job.priority() == Priority.AWAITED) {
-            awaitedTallies.merge(job.id(), results, Tally::plus);
+        runningTally.accumulateAndGet(results, Tally::plus);
+        if (fallsWithEarlierFailure(job)) {
+            batchTallies.merge(job.id(), results, Tally::plus);
         } else {
-            commonTally.accumulateAndGet(results, Tally::plus);
+            keptTally.accumulateAndGet(results, Tally::plus);
         }
+    }
+
+    /**
+     * Returns true if a job's results are dropped, like its findings, if an earlier batch ends the search. The matrix
+     * then does not depend on the workers, and no comparison counts as made whose findings are not shown.
+     */
+    private boolean fallsWithEarlierFailure(Job job) {
+        if (job.priority() == Priority.RANDOM_EXECUTION) {
+            return false;
+        }
+        return job.priority() == Priority.AWAITED || !options.time().isLimited();
     }
 
     /** Records a failure, unless it is accepted or superseded. Returns true if it ends the search. */

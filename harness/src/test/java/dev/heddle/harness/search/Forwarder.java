@@ -8,6 +8,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Limits;
+import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Header;
@@ -51,6 +52,8 @@ final class Forwarder implements Target, TargetSystem {
     boolean catchesUp;
     /** True if only the recovery phase can see that the needed call is missing. */
     boolean failsLate;
+    /** True if it has no recovery time, and only the check after the last quiet period sees the missing call. */
+    boolean failsLast;
     /** The number of calls that a migration tool makes at the start. If there are any, the service also polls. */
     int migrations;
     /** The time after which the needed call is repeated if it was lost; 0 if it never is. */
@@ -62,6 +65,7 @@ final class Forwarder implements Target, TargetSystem {
     private World world;
     private int commands;
     private int missing;
+    private int checksSinceCommand;
     private CallingTool tool = CallingTool.NONE;
 
     /** Returns the options of a search whose only fault is the loss of a message. */
@@ -99,7 +103,9 @@ final class Forwarder implements Target, TargetSystem {
         @Override
         public Violation atEnd(Cluster cluster, boolean afterRecovery) {
             recoveries += afterRecovery ? 1 : 0;
-            return afterRecovery && missing > 0 ? Violation.of(id(), List.of(), needed + " is missing") : null;
+            checksSinceCommand++;
+            boolean isDue = failsLast ? checksSinceCommand > 1 : afterRecovery;
+            return isDue && missing > 0 ? Violation.of(id(), List.of(), needed + " is missing") : null;
         }
     }
 
@@ -115,7 +121,14 @@ final class Forwarder implements Target, TargetSystem {
 
     @Override
     public int recoveryMillis() {
-        return 60_000;
+        return failsLast ? 0 : 60_000;
+    }
+
+    @Override
+    public Preferences preferences() {
+        Preferences usual = Preferences.DEFAULT;
+        return new Preferences(usual.timing(), usual.commands(), usual.weights(), usual.maxClockSkew(),
+                usual.recoveryShare(), usual.limits(), failsLast ? Duration.ofSeconds(1) : Duration.ZERO);
     }
 
     @Override
@@ -140,6 +153,7 @@ final class Forwarder implements Target, TargetSystem {
 
     private void forward(Node node) {
         commands++;
+        checksSinceCommand = 0;
         if (catchesUp) {
             missing = 0;
         }

@@ -32,7 +32,7 @@ class JobQueueTest {
     private final Planner random = new FakePlanner(Long.MAX_VALUE,
             number -> number < randomWaitsBelow ? Optional.empty()
                     : Optional.of(new Prerequisite.OwnBatchesBelow(randomWaitsBelow)),
-            number -> Priority.COUNTED);
+            number -> Priority.RANDOM_EXECUTION);
     private final Planner last = new FakePlanner(1,
             number -> number == 0 ? Optional.of(new Prerequisite.AllEarlierBatches()) : Optional.empty(),
             number -> Priority.OPTIONAL);

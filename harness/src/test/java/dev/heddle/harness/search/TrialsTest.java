@@ -7,6 +7,7 @@ import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.check.Checker;
+import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.search.ledger.Matrix;
 import dev.heddle.harness.search.ledger.Matrix.Stage;
 import dev.heddle.harness.search.ledger.TrialStatus;
@@ -72,6 +73,29 @@ class TrialsTest {
         target.catchesUp = true;
         runFirstBatch(100, "drop");
         assertEquals(List.of("'lost before' at n* -> n*: Debit for Pay"), failures);
+    }
+
+    @Test
+    void aFailureAfterAllTrialsWereJudgedIsStillReported() {
+        target.needed = "Reserve";
+        target.failsLate = true;
+        target.failsLast = true;
+        runFirstBatch(1, "drop");
+        assertEquals(List.of("'lost before' at n* -> n*: Reserve for Pay"), failures);
+    }
+
+    @Test
+    void theMatrixOfAFailedSearchDoesNotDependOnTheWorkers() {
+        List<Ledger> ledgers = new ArrayList<>();
+        for (int jobs : List.of(1, 4)) {
+            SearchOptions options = target.options(SweepLimits.ofTrials(1, 100), 200, TimeBudget.UNLIMITED, jobs);
+            ledgers.add(new Search(() -> {
+                Forwarder own = new Forwarder();
+                own.needed = "Reserve";
+                return own;
+            }, options).run(SearchSetup.NO_TICK).tally().ledger());
+        }
+        assertEquals(ledgers.get(0), ledgers.get(1));
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * The obligation that a call which a request causes has failed in at least one way.
  *
- * @param cells the call's row of the matrix
+ * @param cells the trials at the call, of the planner that requires it
  * @param estimate the end of a sentence about the time that all calls need, or an empty string
  */
 record CallSwept(String subject, List<Matrix.Cell> cells, String estimate) implements Obligation {
@@ -48,7 +48,7 @@ record CallSwept(String subject, List<Matrix.Cell> cells, String estimate) imple
 
     /** Returns an obligation for each call at which a trial is required, unless no enabled fault can hit it. */
     static List<CallSwept> allOf(Observed observed) {
-        Map<Matrix.Row, List<Matrix.Cell>> byCall = observed.ledger().matrix().cells().stream()
+        Map<Matrix.Row, List<Matrix.Cell>> byCall = observed.ledger().cells().stream()
                 .collect(Collectors.groupingBy(Matrix.Cell::row, LinkedHashMap::new, Collectors.toList()));
         List<List<Matrix.Cell>> calls = byCall.values().stream()
                 .filter(cells -> cells.stream().anyMatch(cell -> cell.entry().isRequired()))

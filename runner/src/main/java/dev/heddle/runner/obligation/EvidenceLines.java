@@ -38,6 +38,8 @@ public record EvidenceLines(SearchEvidence evidence) {
                 .add("masked besides ids and times, because they differ between serial runs: " + fields));
         list(observed.unsurveyedRequests()).ifPresent(kinds -> lines
                 .add("not swept: any calls of " + kinds + ", which succeeded only in random executions"));
+        list(observed.onlyComparedRequests()).ifPresent(kinds -> lines.add("not swept: second faults, lasting slowness"
+                + " and files for " + kinds + ", which the sweep did not get to succeed at one request a second"));
         boolean trialsWaived =
                 all.stream().anyMatch(one -> one.type().needsTrials() && one.state() == Assessment.State.WAIVED);
         String implied = trialsWaived ? " (setting executions or trials also waives the planned trials)" : "";

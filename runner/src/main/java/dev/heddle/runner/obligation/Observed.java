@@ -76,12 +76,26 @@ record Observed(Tally tally) {
 
     /** Returns the kinds of request that have succeeded, but not in a survey. Empty if there were no surveys. */
     Stream<String> unsurveyedRequests() {
-        List<String> surveyed = ledger().claims(Claim.Served.class).map(Claim::subject).toList();
+        List<String> surveyed =
+                Stream.concat(subjects(Claim.Served.class), subjects(Claim.ServedInOrder.class)).toList();
         if (surveyed.isEmpty() && ledger().claims(Claim.CallFails.class).findAny().isEmpty()) {
             return Stream.empty();
         }
         return requests().byKind().keySet().stream().filter(requests()::hasSucceeded)
                 .filter(kind -> surveyed.stream().noneMatch(other -> RequestKinds.covers(kind, other)));
+    }
+
+    /** Returns the kinds of listed request that have succeeded in their serial runs, but not in the sweep's survey. */
+    Stream<String> onlyComparedRequests() {
+        if (!ledger().isDecided(new Claim.CallsListed())) {
+            return Stream.empty();
+        }
+        return subjects(Claim.ServedInOrder.class).filter(kind -> subjects(Claim.Served.class)
+                .noneMatch(other -> RequestKinds.covers(kind, other) || RequestKinds.covers(other, kind)));
+    }
+
+    private Stream<String> subjects(Class<? extends Claim> type) {
+        return ledger().claims(type).map(Claim::subject);
     }
 
     boolean isAtLeastHalf(long some) {

@@ -2,6 +2,8 @@ package dev.heddle.runner.obligation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Matrix;
 import dev.heddle.harness.search.ledger.Matrix.Stage;
 import dev.heddle.harness.search.ledger.TrialStatus;
 import java.util.List;
@@ -24,6 +26,15 @@ class CallSweptTest {
         search.call(Stage.REQUEST, "get", TrialStatus.NOT_TRIED, TrialStatus.UNDECIDED, decided);
 
         search.assertMet(swept());
+    }
+
+    @Test
+    void theTrialOfAnotherPlannerDoesNotStandInForAComparison() {
+        search.call(Stage.REQUEST, "get", TrialStatus.NOT_TRIED);
+        Claim.CallFails required = search.observed().ledger().cells().get(0).claim();
+        Matrix.Row sameCall = new Matrix.Row(Stage.REQUEST, 7, required.row().site(), "");
+        search.pass(new Claim.CallFails(sameCall, required.fault(), ""));
+        assertEquals(Assessment.State.MISSING, swept().assess(search.observed()).state());
     }
 
     @Test

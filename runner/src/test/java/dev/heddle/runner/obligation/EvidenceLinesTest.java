@@ -110,6 +110,16 @@ class EvidenceLinesTest {
     }
 
     @Test
+    void aListedRequestThatOnlyTheSerialRunsHaveServedIsNamed() {
+        search.pass(new Claim.CallsListed());
+        search.pass(new Claim.Served("POST /orders"));
+        search.pass(new Claim.ServedInOrder("POST /orders"));
+        search.pass(new Claim.ServedInOrder("POST /refunds"));
+        assertEquals(List.of("not swept: second faults, lasting slowness and files for POST /refunds, which the sweep"
+                + " did not get to succeed at one request a second"), ofPass());
+    }
+
+    @Test
     void aWaivedObligationIsNoEvidence() {
         startProcesses("n1");
         search.processes.add("n2");

@@ -76,7 +76,7 @@ class SearchEvidenceTest {
     private Ledger ledger() {
         return Ledger.sum(List.of(Ledger.of(entries), Ledger.of(cell(Matrix.Stage.REQUEST), LedgerEntry.requiredIn(0)),
                 Ledger.of(cell(Matrix.Stage.REQUEST), trial),
-                Ledger.of(cell(Matrix.Stage.STARTUP), LedgerEntry.PLANNED)));
+                Ledger.of(cell(Matrix.Stage.STARTUP), LedgerEntry.NOT_TRIED)));
     }
 
     private void require(Claim claim, long batch) {

@@ -39,6 +39,11 @@ public final class WaysToRequest {
         return process().requests("requests/charge.http");
     }
 
+    /** The generated requests make no call, so that only the listed one can earn the checks. */
+    public static Scenario mixed() {
+        return process().requests("requests/charge.http").clientsSend(random -> "GET /health");
+    }
+
     public static Scenario asCode() {
         return process().client("shopper", session -> session.http().send("POST", "/orders", null));
     }
@@ -80,7 +85,7 @@ public final class WaysToRequest {
         HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
         server.setExecutor(Executors.newCachedThreadPool());
         server.createContext("/", exchange -> {
-            boolean isPaid = charge() || charge();
+            boolean isPaid = exchange.getRequestMethod().equals("GET") || charge() || charge();
             exchange.sendResponseHeaders(
                     isPaid ? HttpURLConnection.HTTP_NO_CONTENT : HttpURLConnection.HTTP_BAD_GATEWAY, -1);
             exchange.close();

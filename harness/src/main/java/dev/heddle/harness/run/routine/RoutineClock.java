@@ -1,5 +1,7 @@
 package dev.heddle.harness.run.routine;
 
+import dev.heddle.harness.inject.ExternalAction;
+import dev.heddle.harness.inject.phase.BeginRecovery;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.world.World;
@@ -39,6 +41,27 @@ public final class RoutineClock {
     /** Returns a routine that takes an action at the routine's time. */
     public Routine perform(Supplier<Action> action) {
         return Routine.once(() -> at(action.get()));
+    }
+
+    /**
+     * Returns a routine that injects a fault if it is possible by then, and lets some time pass after it.
+     *
+     * @param move the name by which users set the fault's weight
+     */
+    public Routine inject(String move, ExternalAction fault, Duration pause) {
+        return Routine.later(() -> {
+            if (!fault.possible(world)) {
+                return Routine.NOTHING;
+            }
+            world.history().choseFault(move);
+            return Routine.of(perform(() -> fault), pause(pause));
+        });
+    }
+
+    /** Returns a routine that begins the recovery phase, unless the system has not started or has been too busy. */
+    public Routine beginRecovery(int millis) {
+        return Routine.later(() -> world.phases().isReady() && !gaveUp
+                ? perform(() -> new BeginRecovery(Math.max(1, millis))) : Routine.NOTHING);
     }
 
     /** Like {@link #perform}, for an action that may turn out to be impossible or needless. */

@@ -4,7 +4,6 @@ import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.inject.fault.Crash;
 import dev.heddle.harness.inject.fault.Recover;
-import dev.heddle.harness.inject.phase.BeginRecovery;
 import dev.heddle.harness.inject.script.HoldPoint;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation;
@@ -96,9 +95,7 @@ public final class ScriptPlayer {
 
     /** Returns a routine that begins the recovery phase, in which the scenario's own properties are decided. */
     public Routine beginRecovery(int millis) {
-        return Routine.later(() -> world.phases().isReady() && !clock.hasGivenUp()
-                ? clock.perform(() -> new BeginRecovery(Math.max(1, millis)))
-                : Routine.NOTHING);
+        return clock.beginRecovery(millis);
     }
 
     /** Returns a routine that plays a whole script in a system that has just started. */

@@ -18,7 +18,6 @@ import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Packet;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.thread.Granularity;
-import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -177,7 +176,6 @@ final class SentRequest {
         if (got.error()) {
             return Exchange.Fate.FAILED;
         }
-        boolean refused = got.status() == Reply.REFUSAL || got.status() >= HttpURLConnection.HTTP_BAD_REQUEST;
-        return refused ? Exchange.Fate.REFUSED : Exchange.Fate.ACKNOWLEDGED;
+        return got.isRefusal() ? Exchange.Fate.REFUSED : Exchange.Fate.ACKNOWLEDGED;
     }
 }

@@ -21,8 +21,11 @@ public sealed interface Claim extends Comparable<Claim> {
     /** The survey has listed the calls that the sweep can make fail, which may be none. */
     record CallsListed() implements Claim {}
 
-    /** A kind of request has succeeded in a survey, so that its calls are known. */
+    /** A kind of request has succeeded in a survey of the sweep, which therefore knows its calls. */
     record Served(String subject) implements Claim {}
+
+    /** A kind of listed request has succeeded in a serial run, so that the comparisons know its calls. */
+    record ServedInOrder(String subject) implements Claim {}
 
     /**
      * A call fails in one way. This is a cell of the {@link Matrix}.

@@ -1,6 +1,7 @@
 package dev.heddle.harness.search.ledger;
 
 import dev.heddle.harness.support.secret.Secrets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -74,7 +75,7 @@ public record Ledger(SortedMap<Claim, LedgerEntry> entries, Set<String> maskedFi
 
     /** Returns the entry of a claim. One that is not even planned counts as not tried. */
     public LedgerEntry entry(Claim claim) {
-        return entries.getOrDefault(claim, LedgerEntry.PLANNED);
+        return entries.getOrDefault(claim, LedgerEntry.NOT_TRIED);
     }
 
     public boolean isDecided(Claim claim) {
@@ -92,7 +93,19 @@ public record Ledger(SortedMap<Claim, LedgerEntry> entries, Set<String> maskedFi
                 .filter(type::isInstance).map(type::cast);
     }
 
+    /** Returns the cells of all planners, in order. Each planner has rows of its own, as it has its own checks. */
+    public List<Matrix.Cell> cells() {
+        List<Matrix.Cell> cells = new ArrayList<>();
+        entries.forEach((claim, entry) -> {
+            if (claim instanceof Claim.CallFails cell) {
+                cells.add(new Matrix.Cell(cell, entry));
+            }
+        });
+        return cells;
+    }
+
+    /** Returns the cells for display, with one row for each call. */
     public Matrix matrix() {
-        return Matrix.of(entries);
+        return Matrix.of(cells());
     }
 }

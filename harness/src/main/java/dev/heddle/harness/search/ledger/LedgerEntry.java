@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * @param obstacle the reason why the claim cannot hold, whatever other trials show
  */
 public record LedgerEntry(TrialStatus status, String details, Optional<Long> requiredIn, Optional<String> obstacle) {
-    /** The entry of a trial that is planned, but optional. */
-    public static final LedgerEntry PLANNED = of(TrialStatus.NOT_TRIED, "");
+    /** The entry of a claim that no trial has tested, and that no search waits for. */
+    public static final LedgerEntry NOT_TRIED = of(TrialStatus.NOT_TRIED, "");
 
     private static final Comparator<LedgerEntry> BY_RESULT =
             Comparator.comparing(LedgerEntry::status).thenComparing(LedgerEntry::details);

@@ -3,13 +3,13 @@ package dev.heddle.harness.search.ledger;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.call.CallSite;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The part of a {@link Ledger} with a cell for each call and each way in which it can fail. */
 public record Matrix(List<Cell> cells) {
@@ -86,25 +86,25 @@ public record Matrix(List<Cell> cells) {
         }
     }
 
-    /** Returns the cells among some entries. If several planners know a call, they share its first row. */
-    static Matrix of(SortedMap<Claim, LedgerEntry> entries) {
+    /** Returns the matrix of some cells. If several planners know a call, they share its first row. */
+    static Matrix of(List<Cell> ofPlanners) {
         record DistinctCall(Stage stage, CallSite site) {}
 
         Map<DistinctCall, Row> rows = new HashMap<>();
         SortedMap<Claim.CallFails, LedgerEntry> cells = new TreeMap<>();
-        entries.forEach((claim, entry) -> {
-            if (claim instanceof Claim.CallFails cell) {
-                Row row =
-                        rows.computeIfAbsent(new DistinctCall(cell.row().stage, cell.row().site), first -> cell.row());
-                cells.merge(new Claim.CallFails(row, cell.fault(), cell.variant()), entry, LedgerEntry::plus);
-            }
-        });
+        for (Cell cell : ofPlanners) {
+            Row row = rows.computeIfAbsent(new DistinctCall(cell.row().stage, cell.row().site), first -> cell.row());
+            cells.merge(new Claim.CallFails(row, cell.fault(), cell.claim.variant()), cell.entry, LedgerEntry::plus);
+        }
         return new Matrix(cells.entrySet().stream().map(cell -> new Cell(cell.getKey(), cell.getValue())).toList());
     }
 
-    /** Returns the part with one fault per trial, or the part with two. */
-    public Matrix part(boolean secondFaults) {
-        return new Matrix(cells.stream().filter(cell -> cell.row().stage.isRecovery() == secondFaults).toList());
+    public Matrix singleFaults() {
+        return new Matrix(cells.stream().filter(cell -> !cell.row().stage.isRecovery()).toList());
+    }
+
+    public Matrix secondFaults() {
+        return new Matrix(cells.stream().filter(cell -> cell.row().stage.isRecovery()).toList());
     }
 
     public List<Row> rows() {
@@ -121,21 +121,28 @@ public record Matrix(List<Cell> cells) {
 
     /** Returns a line such as {@code 23 calls, failing in up to 6 ways: all 96 trials passed}. */
     public String summary() {
-        Matrix first = part(false);
-        Matrix second = part(true);
-        int ways = first.faults().size();
-        return Quantity.of(first.rows().size(), "call") + ", failing in "
-                + (first.cells.size() < first.rows().size() * ways ? "up to " : "") + Quantity.of(ways, "way") + ": "
-                + first.counts() + (second.cells.isEmpty() ? "" : "; second faults at "
-                        + Quantity.of(second.rows().size(), "recovery call") + ": " + second.counts());
+        Matrix single = singleFaults();
+        int ways = single.faults().size();
+        String upTo = single.cells.size() < single.rows().size() * ways ? "up to " : "";
+        String ofSingle = Quantity.of(single.rows().size(), "call") + ", failing in " + upTo + Quantity.of(ways, "way")
+                + ": " + single.counts();
+        Matrix second = secondFaults();
+        if (second.cells.isEmpty()) {
+            return ofSingle;
+        }
+        return ofSingle + "; second faults at " + Quantity.of(second.rows().size(), "recovery call") + ": "
+                + second.counts();
     }
 
     private String counts() {
-        List<TrialStatus> present = cells.stream().map(Cell::status).distinct().sorted(Comparator.reverseOrder())
-                .toList();
-        return (present.equals(List.of(TrialStatus.PASSED)) && cells.size() > 1 ? "all " : "") + present.stream()
-                .map(status -> (status == present.get(0) ? Quantity.of(count(status), "trial")
-                        : Quantity.of(count(status))) + " " + status.words())
-                .collect(Collectors.joining(", "));
+        if (cells.size() > 1 && count(TrialStatus.PASSED) == cells.size()) {
+            return "all " + Quantity.of(cells.size(), "trial") + " " + TrialStatus.PASSED.words();
+        }
+        List<String> parts = new ArrayList<>();
+        cells.stream().map(Cell::status).distinct().sorted(Comparator.reverseOrder()).forEach(status -> {
+            String number = parts.isEmpty() ? Quantity.of(count(status), "trial") : Quantity.of(count(status));
+            parts.add(number + " " + status.words());
+        });
+        return String.join(", ", parts);
     }
 }

@@ -4,7 +4,7 @@ import dev.heddle.harness.run.Outcome;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The states of a trial. If several trials test one claim, the later state wins. */
+/** The states of a trial. If several trials test one claim, the constant declared last takes precedence. */
 public enum TrialStatus {
     NOT_TRIED("notTried", "not tried yet"),
     /** The trial has had its fault, but the recovery phase that it shares with others is still to come. */

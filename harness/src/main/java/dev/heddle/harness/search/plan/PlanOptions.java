@@ -12,8 +12,8 @@ public record PlanOptions(FuzzSettings settings, RunOptions run, long seed, Cond
     /**
      * The circumstances that decide what one batch may learn from others.
      *
-     * @param knowsItsNumbers true if the process has a fixed share of the executions, as it has unless it has joined
+     * @param hasFixedShard false in a search that several machines have joined
      * @param dependsOnTime true if the results depend on the machine's speed anyway
      */
-    public record Conditions(boolean knowsItsNumbers, boolean dependsOnTime) {}
+    public record Conditions(boolean hasFixedShard, boolean dependsOnTime) {}
 }

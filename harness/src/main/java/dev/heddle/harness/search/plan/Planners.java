@@ -30,24 +30,24 @@ public final class Planners {
         FuzzSettings settings = options.settings();
         RunOptions run = options.run();
         // The comparisons of listed requests find the most, so nothing else that is long runs before them.
-        Priority first = ListSurveyor.appliesTo(settings) ? Priority.OPTIONAL : Priority.REQUIRED;
+        Priority sweepPriority = ListSurveyor.appliesTo(settings) ? Priority.OPTIONAL : Priority.REQUIRED;
         List<SurveyedPlanner> surveyed = new ArrayList<>();
         if (ListSurveyor.appliesTo(settings)) {
             boolean sharesFindings = options.conditions().dependsOnTime();
             surveyed.add(new SurveyedPlanner(context -> ListSurveyor.run(context, sharesFindings), Priority.REQUIRED));
         }
         if (CallSurvey.appliesTo(target, settings, run)) {
-            surveyed.add(new SurveyedPlanner(CallSurvey::run, first));
+            surveyed.add(new SurveyedPlanner(CallSurvey::run, sweepPriority));
         }
         if (LoadExecution.appliesTo(settings)) {
             surveyed.add(new SurveyedPlanner(LoadExecution::survey, Priority.REQUIRED));
         }
         // Executions without a time limit are too short to wait for, and a joined search does not know them all.
         boolean learnsDefects =
-                target.mayHaveKnownDefects() && run.limits().timed() && options.conditions().knowsItsNumbers();
+                target.mayHaveKnownDefects() && run.limits().timed() && options.conditions().hasFixedShard();
 
         List<Planner> all = new ArrayList<>(surveyed.stream().map(SurveyedPlanner::survey).toList());
-        all.add(BurstPlanner.of(target, settings, run, first));
+        all.add(BurstPlanner.of(target, settings, run, sweepPriority));
         all.addAll(surveyed);
         all.add(new RandomPlanner(settings, options.seed(), learnsDefects));
         all.add(new GapPlanner(options.seed(), missing));

@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * One run of a trial.
  *
- * @param repetition the trial that can confirm the status from a fresh start; empty if this run was such a one
+ * @param repetition the trial that can confirm the status from a fresh start; empty if a fresh start would show
+ *     nothing new
  * @param results these take effect only if the attempt counts
  */
 public record Attempt<T>(T trial, TrialStatus status, Optional<T> repetition, Results<T> results) {
@@ -25,8 +26,8 @@ public record Attempt<T>(T trial, TrialStatus status, Optional<T> repetition, Re
         return new Attempt<>(trial, status, Optional.empty(), new Results<>(Ledger.EMPTY, List.of(), List.of()));
     }
 
-    public Attempt<T> repeatableAs(T careful) {
-        return new Attempt<>(trial, status, Optional.of(careful), results);
+    public Attempt<T> repeatableAs(T fromFreshStart) {
+        return new Attempt<>(trial, status, Optional.of(fromFreshStart), results);
     }
 
     /** Returns this attempt with further entries for the ledger. */

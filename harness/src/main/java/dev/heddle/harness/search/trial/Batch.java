@@ -15,14 +15,19 @@ public record Batch<T>(SearchPhase phase, List<T> trials, Function<TrialContext,
         trials = List.copyOf(trials);
     }
 
-    /**
-     * Returns a batch with one trial that shares no start.
-     *
-     * @param run runs a trial, which is the given one or one that follows from it, and reports its failures
-     */
+    /** Returns a batch with one trial; see {@link #ofEach}. */
     public static <T> Batch<T> of(SearchPhase phase, T trial, BiFunction<TrialContext, T, Attempt<T>> run) {
-        return new Batch<>(phase, List.of(trial), context -> (first, queue) -> {
-            queue.handIn(run.apply(context, first));
+        return ofEach(phase, List.of(trial), run);
+    }
+
+    /**
+     * Returns a batch whose trials share no start.
+     *
+     * @param run runs one of the given trials, or one that follows from them, and reports its failures
+     */
+    public static <T> Batch<T> ofEach(SearchPhase phase, List<T> trials, BiFunction<TrialContext, T, Attempt<T>> run) {
+        return new Batch<>(phase, trials, context -> (first, queue) -> {
+            queue.complete(run.apply(context, first));
             return Suspects.none();
         });
     }

@@ -52,7 +52,7 @@ public final class BatchRunner<T> {
     private void play(T first, WaitingTrials<T> candidates) {
         Suspects<T> suspects = player.play(first, new Followers(candidates));
         if (suspects.failure().isPresent()) {
-            trace(suspects.failure().get(), suspects.attempts());
+            isolateCause(suspects.failure().get(), suspects.attempts());
         } else if (!suspects.attempts().isEmpty()) {
             repeatOrAccept(suspects.attempts());
         }
@@ -76,7 +76,7 @@ public final class BatchRunner<T> {
         }
 
         @Override
-        public void handIn(Attempt<T> attempt) {
+        public void complete(Attempt<T> attempt) {
             if (attempt.status() == TrialStatus.PASSED || attempt.repetition().isEmpty()) {
                 accept(attempt);
             } else {
@@ -91,7 +91,7 @@ public final class BatchRunner<T> {
         discoveries.addAll(attempt.results().discoveries());
     }
 
-    /** Handles suspects without a failure to report. A shorter history may be decided, or may have a schedule. */
+    /** Queues the suspects for a fresh start, or accepts the last attempt if it has already had one. */
     private void repeatOrAccept(List<Attempt<T>> suspects) {
         if (last(suspects).repetition().isPresent()) {
             waiting.addRepetition(last(suspects).repetition().get());
@@ -102,7 +102,7 @@ public final class BatchRunner<T> {
     }
 
     /** Reports the simplest execution with a failure, which is the held one if no single trial repeats it. */
-    private void trace(HeldFailure failure, List<Attempt<T>> suspects) {
+    private void isolateCause(HeldFailure failure, List<Attempt<T>> suspects) {
         if (failure.outcome() instanceof Outcome.Violated && last(suspects).repetition().isPresent()) {
             if (repeatUntilFailure(suspects, failure.outcome())) {
                 failure.dismiss();

@@ -48,7 +48,10 @@ public record TrialContext(Checker checker, FuzzSettings settings, long seed, Re
         }
     }
 
-    /** Reports the failure or the findings of the last execution, which was the described trial. Keeps its evidence. */
+    /**
+     * Reports the failure or the findings of the last execution, which was the described trial, and keeps its evidence.
+     * The status is that of the outcome alone: the caller must know whether the trial has done what it should.
+     */
     public TrialStatus conclude(Outcome outcome, String trial) {
         if (outcome instanceof Outcome.Passed) {
             reporter.reportFindings(trial);

@@ -7,8 +7,8 @@ public interface TrialPlayer<T> {
     /**
      * Runs a trial from a fresh start, followed by as many from the queue as fit into that execution.
      *
-     * @return the attempts that were not {@linkplain TrialQueue#handIn handed in}, because the execution has failed or
-     *     reached a limit before all their properties were checked
+     * @return the attempts that were not {@linkplain TrialQueue#complete completed}, because the execution has failed
+     *     or reached a limit before all their properties were checked
      */
     Suspects<T> play(T first, TrialQueue<T> queue);
 

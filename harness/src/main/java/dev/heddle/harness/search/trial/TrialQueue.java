@@ -12,5 +12,5 @@ public interface TrialQueue<T> {
     void remove(T trial);
 
     /** Receives an attempt after which all properties have held, or whose failure has been reported. */
-    void handIn(Attempt<T> attempt);
+    void complete(Attempt<T> attempt);
 }

@@ -63,7 +63,7 @@ class BatchRunnerTest {
             if (fails) {
                 return new Suspects<>(attempts, Optional.of(reporter.hold(VIOLATED, letters)));
             }
-            attempts.forEach(queue::handIn);
+            attempts.forEach(queue::complete);
             return Suspects.none();
         }
 

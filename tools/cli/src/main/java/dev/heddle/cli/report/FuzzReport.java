@@ -118,8 +118,8 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
     private static Json sweep(Matrix matrix) {
         return new Json()
                 .put("summary", matrix.summary())
-                .put("singleFaults", counts(matrix.part(false)))
-                .put("secondFaults", counts(matrix.part(true)));
+                .put("singleFaults", counts(matrix.singleFaults()))
+                .put("secondFaults", counts(matrix.secondFaults()));
     }
 
     private static Json counts(Matrix part) {

@@ -34,6 +34,7 @@ class WaysToRequestTest {
             generated | one fault, second fault, stays slow, crash before, under load, bursts
             asCode    | one fault, second fault, stays slow, crash before, under load, bursts
             inFile    | one fault, second fault, stays slow, crash before, under load, pairs, restart
+            mixed     | one fault, second fault, stays slow, crash before, under load, pairs, restart, bursts
             sent      | one fault, second fault, stays slow, crash before, under load
             asked     | one fault, second fault, stays slow, crash before, under load
             asTexts   | one fault, second fault, stays slow, crash before, under load

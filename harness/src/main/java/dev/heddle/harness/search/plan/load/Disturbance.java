@@ -30,12 +30,8 @@ sealed interface Disturbance {
      * @param move the name by which users set the fault's weight
      */
     record TimedFault(String move, ExternalAction fault, Duration pause) {
-        Routine play(World world, RoutineClock clock) {
-            if (!fault.possible(world)) {
-                return Routine.NOTHING;
-            }
-            world.history().choseFault(move);
-            return Routine.of(clock.perform(() -> fault), clock.pause(pause));
+        Routine play(RoutineClock clock) {
+            return clock.inject(move, fault, pause);
         }
     }
 
@@ -43,7 +39,7 @@ sealed interface Disturbance {
     record Sequence(String words, List<TimedFault> faults) implements Disturbance {
         @Override
         public Routine play(World world, RoutineClock clock) {
-            return Routine.forEach(faults, fault -> fault.play(world, clock));
+            return Routine.forEach(faults, fault -> fault.play(clock));
         }
     }
 
@@ -128,7 +124,7 @@ sealed interface Disturbance {
         private Routine withoutProbe(World world, RoutineClock clock) {
             world.port().calls().stopListening();
             SlowPeer fault = new SlowPeer(peer, TrialDurations.OUTAGE, TrialDurations.OUTAGE);
-            return new TimedFault(SlowPeer.NAME, fault, TrialDurations.OUTAGE).play(world, clock);
+            return clock.inject(SlowPeer.NAME, fault, TrialDurations.OUTAGE);
         }
     }
 }

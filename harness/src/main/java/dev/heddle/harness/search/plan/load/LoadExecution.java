@@ -2,7 +2,6 @@ package dev.heddle.harness.search.plan.load;
 
 import dev.heddle.harness.inject.command.Load;
 import dev.heddle.harness.inject.command.StatedLoad;
-import dev.heddle.harness.inject.phase.BeginRecovery;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.load.LoadVerdict;
@@ -146,12 +145,11 @@ public final class LoadExecution {
         long beginSeconds = TimeUnit.NANOSECONDS.toSeconds(clock.nowNanos()) + TrialDurations.AFTER_STARTUP.toSeconds();
         Duration warmUp = load.ramp().plus(LoadWatch.BASELINE).plus(load.goal().timeout());
         Routine faults = Routine.later(() -> disturbance.play(world, clock));
-        int recoveryMillis = (int) Math.max(
-                context.coordinator().target().recoveryMillis(), Math.max(1, load.goal().deadline().toMillis()));
+        int recoveryMillis =
+                (int) Math.max(context.coordinator().target().recoveryMillis(), load.goal().deadline().toMillis());
         return Routine.of(clock.pauseUntil(TimeUnit.SECONDS.toNanos(beginSeconds)),
                 unlessGivenUp(clock, clock.perform(() -> new Load(new LoadShape(load.rate(), load.ramp(), UNLIMITED)))),
-                clock.pause(warmUp), unlessGivenUp(clock, faults),
-                unlessGivenUp(clock, clock.perform(() -> new BeginRecovery(recoveryMillis))));
+                clock.pause(warmUp), unlessGivenUp(clock, faults), clock.beginRecovery(recoveryMillis));
     }
 
     private static Routine unlessGivenUp(RoutineClock clock, Routine routine) {

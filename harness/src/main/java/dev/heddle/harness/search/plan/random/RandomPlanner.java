@@ -45,7 +45,7 @@ public final class RandomPlanner implements Planner {
 
     @Override
     public Priority priority(long number) {
-        return Priority.COUNTED;
+        return Priority.RANDOM_EXECUTION;
     }
 
     private Attempt<PlannedExecution> run(

@@ -79,7 +79,7 @@ record CallTrials(Matrix.Row row, List<Script> scripts) {
     }
 
     Ledger untried() {
-        return Ledger.sum(scripts.stream().map(script -> Ledger.of(claimOf(script), LedgerEntry.PLANNED)).toList());
+        return Ledger.sum(scripts.stream().map(script -> Ledger.of(claimOf(script), LedgerEntry.NOT_TRIED)).toList());
     }
 
     private Claim claimOf(Script script) {

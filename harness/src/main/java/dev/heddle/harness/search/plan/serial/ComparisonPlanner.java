@@ -66,7 +66,7 @@ final class ComparisonPlanner implements Planner {
     private final List<Claim> omitted = new ArrayList<>();
 
     /** The number of first batches that a default search waits for. They include all that a pass needs. */
-    private final int awaitedBatches;
+    private int awaitedBatches;
 
     /** The results of the confirmed findings of all batches, by their kinds. */
     private final Map<String, TrialStatus> confirmedKinds = new ConcurrentHashMap<>();
@@ -297,9 +297,10 @@ final class ComparisonPlanner implements Planner {
         }
     }
 
-    /** Adds a group to the last batch, unless that has the user's number of trials. A probe counts as one. */
+    /** Adds a group to the last batch, unless that has the user's number of trials, or ends the awaited ones. */
     private void addUpToLimit(TrialGroup group) {
-        boolean hasRoom = !batches.isEmpty() && batches.get(batches.size() - 1).stream()
+        boolean isOpen = batches.size() > awaitedBatches;
+        boolean hasRoom = isOpen && batches.get(batches.size() - 1).stream()
                 .mapToInt(earlier -> earlier.trials().size()).sum() < limits.trials();
         if (!hasRoom) {
             batches.add(new ArrayList<>());

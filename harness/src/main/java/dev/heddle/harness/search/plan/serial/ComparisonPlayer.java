@@ -54,8 +54,9 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
         if (trial instanceof Probe probe) {
             return trust.canShare(probe.script()) ? shared(Urgency.PROBE) : alone(Urgency.LONE_PROBE);
         }
-        if (trial instanceof ComparedScript compared && !isRestart(compared)) {
-            return trust.canShare(compared.script()) ? shared(Urgency.COMPARISON) : alone(Urgency.COMPARISON);
+        if (trial instanceof ComparedScript compared) {
+            boolean canShare = !isRestart(compared) && trust.canShare(compared.script());
+            return canShare ? shared(Urgency.COMPARISON) : alone(Urgency.COMPARISON);
         }
         return alone(trial instanceof Recheck ? Urgency.RECHECK : Urgency.CONFIRMATION);
     }
@@ -82,7 +83,7 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
         if (sharingOf(first).position() == Sharing.Position.ANYWHERE) {
             return new SharedStart(first, queue).play();
         }
-        queue.handIn(playAlone(first));
+        queue.complete(playAlone(first));
         return Suspects.none();
     }
 
@@ -167,7 +168,7 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
             if (playing.isEmpty()) {
                 advance();
             }
-            running.ifPresent(cutShort -> queue.handIn(unfinished(cutShort.trial)));
+            running.ifPresent(cutShort -> queue.complete(unfinished(cutShort.trial)));
             boolean isHealthy = outcome instanceof Outcome.Passed && !context.checker().hasNewRecurrence();
             if (!isHealthy || playing.isPresent() || played.isEmpty()) {
                 // The reset may be to blame, or the script that was running, or an earlier one.
@@ -175,7 +176,7 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
                 trust.useFreshStarts();
             }
             context.reporter().keepEvidence();
-            return handInAllBut(isHealthy ? List.of() : suspectScripts(outcome));
+            return completeAllBut(isHealthy ? List.of() : suspectScripts(outcome));
         }
 
         /** Concludes the trials that need no further script, and returns the next script of the others. */
@@ -190,7 +191,7 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
                     compared.add(screening.result());
                     isSpoiled |= screening.hasSpoiledSystem();
                 } else {
-                    queue.handIn(inquiry.result());
+                    queue.complete(inquiry.result());
                 }
                 running = takeNext();
             }
@@ -233,8 +234,8 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
                     .filter(script -> brokeAtEnd || script.perturbation() instanceof Perturbation.FailedCall).toList();
         }
 
-        /** Hands in the comparisons, but lets the passes of some scripts wait until these have been checked alone. */
-        private Suspects<ListTrial> handInAllBut(List<Script> suspects) {
+        /** Completes the comparisons, but lets the passes of some scripts wait until these have been checked alone. */
+        private Suspects<ListTrial> completeAllBut(List<Script> suspects) {
             Map<Script, Ledger> withheld = new LinkedHashMap<>();
             suspects.forEach(script -> withheld.put(script, Ledger.EMPTY));
             for (Attempt<ListTrial> attempt : compared) {
@@ -242,7 +243,7 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
                 if (attempt.status() == TrialStatus.PASSED && withheld.containsKey(script)) {
                     withheld.merge(script, attempt.results().entries(), Ledger::plus);
                 } else {
-                    queue.handIn(attempt);
+                    queue.complete(attempt);
                 }
             }
             List<Attempt<ListTrial>> rechecks = new ArrayList<>();

@@ -130,7 +130,7 @@ public final class ListSurveyor {
         RequestResults.Best result = resultOf(exchange, kind);
         context.reporter().keepEvidence(RequestResults.ofCall(kind, result));
         if (result.outcome() == RequestResults.RequestOutcome.SUCCEEDED || exchange.succeeded()) {
-            context.reporter().record(Ledger.of(new Claim.Served(kind), TrialStatus.PASSED));
+            context.reporter().record(Ledger.of(new Claim.ServedInOrder(kind), TrialStatus.PASSED));
         }
     }
 

@@ -92,9 +92,9 @@ final class Screening implements Inquiry {
         if (transcript.isComplete()) {
             return judge(own.comparison().orElseThrow(), transcript);
         }
-        // A call may happen only after a start, as the opening of a connection does.
+        // A call may happen only after a start, as the opening of a connection does. An overlap has other points.
         Attempt<ListTrial> missed = trial.attempt(Confirmations.statusOf(transcript.progress()));
-        return trust.canShare(trial.script()) ? withConfirmation(missed) : missed;
+        return trial.hasFault() && trust.canShare(trial.script()) ? withConfirmation(missed) : missed;
     }
 
     private Attempt<ListTrial> judge(Comparison comparison, Transcript transcript) {

@@ -2,6 +2,7 @@ package dev.heddle.harness.search.plan.sweep;
 
 import dev.heddle.harness.inject.command.RequestCatalog;
 import dev.heddle.harness.inject.command.RequestResults;
+import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.run.Outcome;
@@ -27,7 +28,7 @@ import java.util.TreeSet;
 /**
  * The executions without faults that record the calls for the sweep. The first sends some random requests, and then one
  * of each kind. More follow while some kind of request has not succeeded in any, because the calls that it causes are
- * still unknown. If the scenario only lists its requests, a single survey sends that list.
+ * still unknown. The last one sends the scenario's listed requests, if it has any.
  */
 public final class CallSurvey {
     /** The consecutive surveys without a newly served kind after which the rest is left to the random executions. */
@@ -41,6 +42,7 @@ public final class CallSurvey {
     private RequestResults results = RequestResults.NONE;
     private int surveyCount;
     private int fruitless;
+    private boolean hasSentList;
 
     private CallSurvey(SweepContext context) {
         this.context = context;
@@ -75,8 +77,7 @@ public final class CallSurvey {
             surveys.recordSurvey(context.world());
             context.reporter().record(FaultTrial.untried(baseline.trials).plus(surveys.servedRequests()));
         }
-        SweepPlanner planner = new SweepPlanner(baseline, context.settings().sweep(), sweep.allowsLongRounds(),
-                context.settings().workload().isOnlyList());
+        SweepPlanner planner = new SweepPlanner(baseline, context.settings().sweep(), sweep.allowsLongRounds());
         context.reporter()
                 .record(planner.requiredTrials().plus(Ledger.of(new Claim.CallsListed(), TrialStatus.PASSED)));
         return Optional.of(planner);
@@ -89,9 +90,19 @@ public final class CallSurvey {
 
     /** Returns the next survey, or empty if there have been enough. */
     private Optional<FaultTrial> next() {
-        if (context.settings().workload().isOnlyList()) {
-            return surveyCount == 0 ? Optional.of(wholeList()) : Optional.empty();
+        if (hasSentList) {
+            return Optional.empty();
         }
+        Workload workload = context.settings().workload();
+        Optional<FaultTrial> generated = workload.isOnlyList() ? Optional.empty() : nextGenerated();
+        if (generated.isPresent() || workload.requestList().isEmpty()) {
+            return generated;
+        }
+        hasSentList = true;
+        return Optional.of(wholeList());
+    }
+
+    private Optional<FaultTrial> nextGenerated() {
         if (surveyCount == 0) {
             List<String> kinds = catalog.kinds().size() > 1 ? catalog.kinds() : List.of();
             return Optional.of(afterRandomRequests(kinds));
@@ -108,7 +119,7 @@ public final class CallSurvey {
     private FaultTrial wholeList() {
         int size = context.settings().workload().requestList().requests().size();
         int room = context.allowsLongRounds() ? size : Math.min(size, MAX_REQUESTS);
-        return FaultTrial.withoutFaults(new RequestSequence(0, Map.of(), 1), Math.min(room, context.maxCommands()));
+        return FaultTrial.withoutFaults(RequestSequence.LIST, Math.min(room, context.maxCommands()));
     }
 
     private FaultTrial afterRandomRequests(List<String> kinds) {

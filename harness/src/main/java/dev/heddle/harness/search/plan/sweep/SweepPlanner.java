@@ -43,7 +43,6 @@ final class SweepPlanner implements Planner {
     private final Baseline baseline;
     private final SweepLimits limits;
     private final boolean sharesRounds;
-    private final boolean isList;
     private final Set<Claim.CallFails> required = new HashSet<>();
     private final List<List<FaultTrial>> singleFaults;
 
@@ -55,15 +54,11 @@ final class SweepPlanner implements Planner {
     /** The number of first batches whose second faults have been planned. */
     private long expanded;
 
-    /**
-     * @param sharesRounds true if several trials can share a recovery phase
-     * @param isList true if all requests are listed, so that their comparisons make most calls fail too
-     */
-    SweepPlanner(Baseline baseline, SweepLimits limits, boolean sharesRounds, boolean isList) {
+    /** @param sharesRounds true if several trials can share a recovery phase */
+    SweepPlanner(Baseline baseline, SweepLimits limits, boolean sharesRounds) {
         this.baseline = baseline;
         this.limits = limits;
         this.sharesRounds = sharesRounds;
-        this.isList = isList;
         baseline.trials.stream().filter(FaultTrial::isAllowed).map(trial -> trial.last().row())
                 .filter(Matrix.Row::causedByRequest).distinct().map(this::trialsAt).filter(this::needsOwnResult)
                 .forEach(atCall -> required.add(atCall.get(0).id()));
@@ -72,9 +67,9 @@ final class SweepPlanner implements Planner {
 
     /** Returns false for a call that the comparisons cover, with a fault of their own or with a restart. */
     private boolean needsOwnResult(List<FaultTrial> atCall) {
-        return !isList
-                || atCall.stream().map(FaultTrial::last)
-                        .noneMatch(fault -> fault.fitsScript() || fault.hitsReplyToClient());
+        FaultTrial first = atCall.get(0);
+        boolean isCoveredByRestart = first.sequence().isList() && first.last().hitsReplyToClient();
+        return !isCoveredByRestart && atCall.stream().noneMatch(baseline::isCompared);
     }
 
     Baseline baseline() {
@@ -166,8 +161,7 @@ final class SweepPlanner implements Planner {
         if (required.contains(trial.id())) {
             return Tier.REQUIRED;
         }
-        boolean namesRequest = !trial.last().row().site().id().request().isEmpty();
-        return isList && namesRequest && trial.last().fitsScript() ? Tier.COMPARED : Tier.REQUEST;
+        return baseline.isCompared(trial) ? Tier.COMPARED : Tier.REQUEST;
     }
 
     /** Divides trials into batches. Within a tier, cheap trials overtake the costly ones that do not fit. */

@@ -95,14 +95,14 @@ final class SweepPlayer implements TrialPlayer<SweepTrial> {
         }
 
         Suspects<SweepTrial> play() {
-            Outcome outcome = runOrHandInAndThrow();
+            Outcome outcome = runOrCompleteAndThrow();
             Optional<HeldFailure> failure = Optional.empty();
             if (outcome instanceof Outcome.Passed) {
                 reporter.reportFindings(execution.words());
             } else {
                 failure = Optional.of(reporter.hold(outcome, execution.words()));
             }
-            handInJudged();
+            completeJudged();
             List<Attempt<SweepTrial>> suspects = new ArrayList<>();
             for (TrialRun run : execution.suspects()) {
                 SweepTrial trial = begun.get(execution.judged().size() + suspects.size());
@@ -113,22 +113,22 @@ final class SweepPlayer implements TrialPlayer<SweepTrial> {
             return new Suspects<>(suspects, failure);
         }
 
-        private Outcome runOrHandInAndThrow() {
+        private Outcome runOrCompleteAndThrow() {
             FaultTrial first = located(begun.get(0).plan());
             try {
                 return execution.run(first);
             } catch (ExecutionCancelled cancelled) {
                 if (!execution.judged().isEmpty()) {
-                    handInJudged();
+                    completeJudged();
                 }
                 throw cancelled;
             }
         }
 
-        private void handInJudged() {
+        private void completeJudged() {
             reporter.keepEvidence();
             for (int position = 0; position < execution.judged().size(); position++) {
-                queue.handIn(judged(begun.get(position), execution.judged().get(position), position == 0));
+                queue.complete(judged(begun.get(position), execution.judged().get(position), position == 0));
             }
         }
     }

@@ -148,13 +148,21 @@ final class TrialExecution implements Strategy {
             Outcome outcome = coordinator.run(seed, this, StepListener.NONE, position);
             if (outcome instanceof Outcome.Passed) {
                 ended(coordinator);
+            } else {
+                suspectLast();
             }
             return outcome;
         } catch (HookError error) {
+            suspectLast();
             return new Outcome.Faulty(error);
         } finally {
             context.world().port().calls().stopListening();
         }
+    }
+
+    /** The final checks follow the last recovery phase, so a failure may come after all trials have been judged. */
+    private void suspectLast() {
+        judged = Math.min(judged, runs.size() - 1);
     }
 
     private void ended(Coordinator coordinator) {

@@ -50,7 +50,7 @@ final class TrialRequests {
         }
         // At its position in the survey, a request has not been sent before, so its ids are still unique.
         // A listed request gets new ones each time.
-        boolean hasUniqueIds = number == sent || workload.isOnlyList();
+        boolean hasUniqueIds = number == sent || sequence.isList();
         Workload.Draw draw = hasUniqueIds ? surveyed : drawLike(surveyed);
         if (draw == null) {
             return null;

@@ -22,7 +22,7 @@ class RandomPlannerTest {
         Planner planner = new RandomPlanner(SETTINGS, 5, true);
         assertEquals(List.of(new PlannedExecution(new NumberedExecution(5, 42), SETTINGS, "")),
                 planner.batch(42).orElseThrow().trials());
-        assertEquals(Priority.COUNTED, planner.priority(42));
+        assertEquals(Priority.RANDOM_EXECUTION, planner.priority(42));
     }
 
     @Test

@@ -124,7 +124,9 @@ class ComparisonPlannerTest {
         write("pay", "wallets");
         write("rename", "users");
         limits = SweepLimits.ofTrials(1000, Integer.MAX_VALUE);
-        assertEquals(Optional.empty(), planner().batch(1));
+        assertEquals(List.of(Priority.AWAITED, Priority.OPTIONAL),
+                List.of(planner().priority(0), planner().priority(1)));
+        assertEquals(Optional.empty(), planner().batch(2));
 
         limits = SweepLimits.ofTrials(1, Integer.MAX_VALUE);
         assertEquals(1, planner().batch(0).orElseThrow().trials().size());

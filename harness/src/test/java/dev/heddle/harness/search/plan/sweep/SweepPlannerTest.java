@@ -7,6 +7,7 @@ import dev.heddle.harness.inject.fault.SlowPeer;
 import dev.heddle.harness.run.Limits;
 import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.search.ledger.Matrix;
 import dev.heddle.harness.search.ledger.Matrix.Stage;
 import dev.heddle.harness.search.plan.sweep.FaultTrial.PlannedFault;
@@ -23,8 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SweepPlannerTest {
-    private static final RequestSequence REQUESTS = new RequestSequence(0, Map.of(), 1);
-
+    private RequestSequence requests = new RequestSequence(0, Map.of(), 1);
     private final Baseline baseline = new Baseline();
 
     private static PlannedFault fault(Stage stage, String purpose, CallFault fault, String move) {
@@ -34,8 +34,8 @@ class SweepPlannerTest {
                 row, fault, fault.injectionNamed(move).orElseThrow(), true, 1, new Call.Parties("n1", "db", null));
     }
 
-    private static FaultTrial trial(PlannedFault... faults) {
-        return new FaultTrial(REQUESTS, 1, List.of(faults));
+    private FaultTrial trial(PlannedFault... faults) {
+        return new FaultTrial(requests, 1, List.of(faults));
     }
 
     /** Adds a call that can be lost, or followed by a crash. */
@@ -45,7 +45,7 @@ class SweepPlannerTest {
     }
 
     private SweepPlanner planner(SweepLimits limits) {
-        return new SweepPlanner(baseline, limits, true, false);
+        return new SweepPlanner(baseline, limits, true);
     }
 
     private static List<SweepTrial> trialsIn(Planner planner, long batch) {
@@ -78,6 +78,7 @@ class SweepPlannerTest {
 
     @Test
     void aListGetsWhatItsComparisonsLackFirstAndOnlyItsFileWritesAreRequired() {
+        requests = RequestSequence.LIST;
         survey(Stage.REQUEST, "get");
         baseline.trials.add(trial(fault(Stage.REQUEST, "get", CallFault.STAYS_SLOW, SlowPeer.NAME)));
         Matrix.Row file = fault(Stage.REQUEST, "write", CallFault.CRASH_AFTER, "crash").row();
@@ -86,11 +87,21 @@ class SweepPlannerTest {
                 new CallFault.Injection("crash-point", CallFault.Moment.STEP, call -> true, aim -> null);
         baseline.trials.add(trial(new PlannedFault(file, CallFault.CRASH_AFTER, atStep, false, 1, writer)));
 
-        SweepPlanner planner = new SweepPlanner(baseline, SweepLimits.ofTrials(9, 100), true, true);
+        SweepPlanner planner = planner(SweepLimits.ofTrials(9, 100));
 
         assertEquals(List.of("crash after write", "stays slow get", "lost before get", "crash after get"),
                 namesIn(planner, 0));
         assertEquals(List.of(file), planner.requiredTrials().matrix().rows());
+    }
+
+    @Test
+    void theCallsOfAListedRequestThatIsRefusedAreRequired() {
+        requests = RequestSequence.LIST;
+        survey(Stage.REQUEST, "get");
+        assertEquals(Ledger.EMPTY, planner(SweepLimits.ofTrials(9, 100)).requiredTrials());
+
+        baseline.refusedKinds.add("pay");
+        assertEquals(1, planner(SweepLimits.ofTrials(9, 100)).requiredTrials().cells().size());
     }
 
     @Test
