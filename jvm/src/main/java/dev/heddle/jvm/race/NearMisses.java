@@ -1,6 +1,6 @@
 package dev.heddle.jvm.race;
 
-import dev.heddle.harness.search.interleaving.Surveyor;
+import dev.heddle.harness.search.interleaving.ChoicePointRecorder;
 import dev.heddle.harness.world.Preemptions.Sharing;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ public final class NearMisses {
                 i++;
             }
             if (i == uses.size()) {
-                Use fresh = i < Surveyor.RECENT ? new Use() : uses.remove(i - 1);
+                Use fresh = i < ChoicePointRecorder.RECENT ? new Use() : uses.remove(i - 1);
                 fresh.object = object;
                 fresh.user = null;
                 uses.add(0, fresh);

@@ -19,7 +19,7 @@ final class ClassResults {
     private final Map<String, TestTally> tallies = new LinkedHashMap<>();
     private final ThreadWarnings warnings = new ThreadWarnings();
     private final Set<Remark> remarks = ConcurrentHashMap.newKeySet();
-    private Optional<Trial> defaultTrial = Optional.empty();
+    private Optional<SuiteExecution> defaultExecution = Optional.empty();
 
     ClassResults(String className, SuiteOptions options) {
         this.className = className;
@@ -36,13 +36,13 @@ final class ClassResults {
         return remarks;
     }
 
-    /** Returns the trial of the default schedule, once that has run. */
-    Optional<Trial> defaultTrial() {
-        return defaultTrial;
+    /** Returns the execution of the default schedule, once that has run. */
+    Optional<SuiteExecution> defaultExecution() {
+        return defaultExecution;
     }
 
-    void setDefaultTrial(Trial trial) {
-        defaultTrial = Optional.of(trial);
+    void setDefaultExecution(SuiteExecution execution) {
+        defaultExecution = Optional.of(execution);
     }
 
     /** Returns the tallies by test name, in the order in which they were added. */
@@ -57,7 +57,7 @@ final class ClassResults {
 
     private TestTally newTally(String test) {
         Set<String> accepted = options.known().signatures(className + "#" + test);
-        return new TestTally(trial -> signatures.of(trial, test).toString(), accepted::contains);
+        return new TestTally(execution -> signatures.of(execution, test).toString(), accepted::contains);
     }
 
     /** Returns the tallies of a test's invocations. */
@@ -65,15 +65,15 @@ final class ClassResults {
         return tallies.keySet().stream().filter(name -> TestSelection.isOf(name, test)).map(tallies::get);
     }
 
-    /** Returns true if one of a trial's {@linkplain Trial#problems problems} has already been counted. */
-    boolean hasSeen(String problem, Trial trial) {
+    /** Returns true if one of an execution's {@linkplain SuiteExecution#problems problems} has already been counted. */
+    boolean hasSeen(String problem, SuiteExecution execution) {
         TestCheck check = TestCheck.named(problem);
         if (check.isWarning()) {
             return warnings.isConfirmed(check);
         }
-        if (trial.uncontrolled(problem) != null) {
+        if (execution.uncontrolled(problem) != null) {
             return false;
         }
-        return tallies.containsKey(problem) && tallies.get(problem).hasFailedAs(trial);
+        return tallies.containsKey(problem) && tallies.get(problem).hasFailedAs(execution);
     }
 }

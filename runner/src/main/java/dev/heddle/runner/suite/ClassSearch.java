@@ -24,13 +24,13 @@ final class ClassSearch {
     private final SuiteOptions options;
     private final TestRoster roster;
     private final ClassResults results;
-    private final ClassTrials trials;
+    private final ClassExecutions runs;
     private final TestPruner pruner;
     private final ScheduleCounter counter;
     private final FinalTallies finalTallies;
 
-    /** The trials that finished before a lower-numbered one, by number. */
-    private final Map<Integer, Trial> uncounted = new HashMap<>();
+    /** The executions that finished before a lower-numbered one, by number. */
+    private final Map<Integer, SuiteExecution> uncounted = new HashMap<>();
     private final Set<Long> fingerprints = new HashSet<>();
     private int countedSchedules;
     /** The number of schedules in a row that have repeated an earlier one. */
@@ -46,9 +46,9 @@ final class ClassSearch {
         this.options = options;
         roster = new TestRoster(selection);
         results = new ClassResults(selection.className(), options);
-        trials = new ClassTrials(options, results, stopped);
+        runs = new ClassExecutions(options, results, stopped);
         pruner = new TestPruner(options, roster, results);
-        counter = new ScheduleCounter(roster, results, trials, pruner);
+        counter = new ScheduleCounter(roster, results, runs, pruner);
         finalTallies = new FinalTallies(options, roster, results, stopped);
         upcoming = selection;
     }
@@ -75,8 +75,8 @@ final class ClassSearch {
             runFirst(executor, startNanos);
             return;
         }
-        Trial trial = trials.run(executor, upcoming, number);
-        countInOrder(executor, number, trial, startNanos);
+        SuiteExecution execution = runs.run(executor, upcoming, number);
+        countInOrder(executor, number, execution, startNanos);
     }
 
     private synchronized void runFirst(TestExecutor executor, long startNanos) {
@@ -91,20 +91,21 @@ final class ClassSearch {
     }
 
     private void searchDefaultSchedule(TestExecutor executor) {
-        Optional<Trial> byDefault = count(executor, Optional.empty());
+        Optional<SuiteExecution> byDefault = count(executor, Optional.empty());
         if (byDefault.isPresent()) {
-            results.setDefaultTrial(byDefault.get());
-            trials.learnFrom(byDefault.get());
+            results.setDefaultExecution(byDefault.get());
+            runs.learnFrom(byDefault.get());
             pruner.finishAfterDefault(executor, byDefault.get());
         }
     }
 
-    private synchronized void countInOrder(TestExecutor executor, int number, Trial trial, long startNanos) {
+    private synchronized void countInOrder(TestExecutor executor, int number, SuiteExecution execution,
+            long startNanos) {
         assert countedSchedules > 0 : "schedule " + number + " has run before schedule 0";
         assert number >= countedSchedules && !uncounted.containsKey(number) : "schedule " + number + " has run twice";
-        uncounted.put(number, trial);
+        uncounted.put(number, execution);
         while (uncounted.containsKey(countedSchedules)) {
-            Trial next = uncounted.remove(countedSchedules);
+            SuiteExecution next = uncounted.remove(countedSchedules);
             if (!roster.hasNothingToRun()) {
                 count(executor, Optional.of(next));
                 pruner.finishFailedTests(executor);
@@ -114,9 +115,9 @@ final class ClassSearch {
         publishProgress(startNanos);
     }
 
-    /** Counts the schedule that is next in order. Returns its last trial, or empty if the run was stopped. */
-    private Optional<Trial> count(TestExecutor executor, Optional<Trial> early) {
-        Optional<Trial> last = counter.count(executor, countedSchedules, early);
+    /** Counts the schedule that is next in order. Returns its last execution, or empty if the run was stopped. */
+    private Optional<SuiteExecution> count(TestExecutor executor, Optional<SuiteExecution> early) {
+        Optional<SuiteExecution> last = counter.count(executor, countedSchedules, early);
         if (last.isPresent()) {
             boolean isNew = fingerprints.add(last.get().fingerprint());
             repetitions = isNew ? 0 : repetitions + 1;
@@ -160,12 +161,12 @@ final class ClassSearch {
     private boolean hadNoTimeForSecondSchedule() {
         InterleavingPlan plan = options.plan();
         boolean wantsMore = plan.isTimed() && plan.executions() > 1 && !classProgress.over();
-        return wantsMore && countedSchedules == 1 && !trials.isStopped();
+        return wantsMore && countedSchedules == 1 && !runs.isStopped();
     }
 
     /** Returns the number of tests that have run a changed line in the default schedule. */
     synchronized int changedTests() {
-        return results.defaultTrial().map(trial -> trial.progress().changedTests().size()).orElse(0);
+        return results.defaultExecution().map(execution -> execution.progress().changedTests().size()).orElse(0);
     }
 
     /** Returns the real time that all workers have spent running schedules. */

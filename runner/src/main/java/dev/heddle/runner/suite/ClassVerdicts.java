@@ -223,7 +223,7 @@ final class ClassVerdicts {
     }
 
     private TestVerdict failure(String test, TestTally tally, TestCounterexample example) {
-        Trial failing = example.shortest().orElse(tally.requireFailing());
+        SuiteExecution failing = example.shortest().orElse(tally.requireFailing());
         TestFailure failure = failing.failure(test);
         if (tally.requireFailing().isOverLimit(test)) {
             overLimit.put(test, failure.neutralLine());
@@ -246,7 +246,7 @@ final class ClassVerdicts {
 
     /** Returns the lines that describe a failure, in a list that the caller may change. */
     private List<String> details(String test, TestTally tally, TestCounterexample example, boolean passes) {
-        Trial failing = example.shortest().orElse(tally.requireFailing());
+        SuiteExecution failing = example.shortest().orElse(tally.requireFailing());
         TestFailure failure = failing.failure(test);
         boolean hasExplanation = passes && example.shortest().isPresent() && !example.lines().isEmpty();
         List<String> details = new ArrayList<>(hasExplanation ? failure.lines() : failure.linesWithStack());
@@ -268,7 +268,7 @@ final class ClassVerdicts {
     }
 
     /** A normal JVM does not detect races and lacks Heddle's servers, so its result would then be meaningless. */
-    private static boolean canRunWithoutHeddle(String test, TestTally tally, Trial failing) {
+    private static boolean canRunWithoutHeddle(String test, TestTally tally, SuiteExecution failing) {
         boolean isRace = failing.failure(test).isRace();
         boolean usesServers = !Remark.Topic.CONTAINER.textsIn(failing.progress().remarks()).isEmpty();
         return tally.rejection == null && !isRace && !usesServers;

@@ -19,7 +19,7 @@ record FailureFiles(SuiteOptions options, RunListener listener) {
 
     /** Saves a schedule. Returns its file, or null if the schedule could only be printed. */
     @Nullable
-    Path saveSchedule(String test, Trial failing) {
+    Path saveSchedule(String test, SuiteExecution failing) {
         Schedule schedule = schedule(test, failing);
         return files(schedule).saveSchedule(name(test) + ".schedule",
                 ScheduleFormat.write(schedule, ScheduleOrigin.FOUND,
@@ -28,12 +28,12 @@ record FailureFiles(SuiteOptions options, RunListener listener) {
 
     /** Saves the report page for a failure. Returns its file, or null. */
     @Nullable
-    Path savePage(String test, Trial failing, RecordedExecution execution, String replay) {
+    Path savePage(String test, SuiteExecution failing, RecordedExecution execution, String replay) {
         ReportPage page = new ReportPage(List.of(execution), replay, "../" + RunSummary.SUMMARY);
         return files(schedule(test, failing)).save(name(test) + ".html", page.html());
     }
 
-    static Schedule schedule(String test, Trial failing) {
+    static Schedule schedule(String test, SuiteExecution failing) {
         Schedule schedule = failing.interleaving().schedule(test);
         String signature = failing.failure(test).violation().signature();
         List<String> servers = Remark.Topic.SERVER.textsIn(failing.progress().remarks());

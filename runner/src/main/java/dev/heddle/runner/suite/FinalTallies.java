@@ -54,8 +54,8 @@ final class FinalTallies {
     }
 
     /** Marks all invocations of an unsupported method as unsupported, because a framework cannot skip just one. */
-    private void rejectOtherInvocations(String invocation, Trial trial) {
-        UncontrolledBehavior rejection = trial.rejection(invocation);
+    private void rejectOtherInvocations(String invocation, SuiteExecution execution) {
+        UncontrolledBehavior rejection = execution.rejection(invocation);
         if (rejection == null) {
             return;
         }
@@ -83,7 +83,7 @@ final class FinalTallies {
             if (tally.passing != null && !isBusy) {
                 return;
             }
-            Optional<Trial> quickPass =
+            Optional<SuiteExecution> quickPass =
                     executor.passesQuickly(alone, test, new NumberedExecution(options.plan().seed(), number));
             if (quickPass.isPresent()) {
                 tally.add(test, quickPass.get(), number);
@@ -99,7 +99,7 @@ final class FinalTallies {
     void explainSingleSchedules(Set<String> outOfTime) {
         results.tallies().values().forEach(tally -> tally.whyOneSchedule = Optional.empty());
         for (String test : outOfTime) {
-            if (results.defaultTrial().orElseThrow().isConcurrent(test)) {
+            if (results.defaultExecution().orElseThrow().isConcurrent(test)) {
                 explain(test, "the time ran out; increase the time limit");
             }
         }
@@ -125,10 +125,10 @@ final class FinalTallies {
         if (test.equals(TestProgress.FIXTURE) || results.tally(test).executions != 1) {
             return false;
         }
-        Trial last = roster.retired().getOrDefault(test, roster.retired().get(TestProgress.FIXTURE));
+        SuiteExecution last = roster.retired().getOrDefault(test, roster.retired().get(TestProgress.FIXTURE));
         if (last == null || last.tests().stream().noneMatch(last::isInconclusive)) {
             return false;
         }
-        return results.defaultTrial().orElseThrow().progress().concurrentTests().contains(test);
+        return results.defaultExecution().orElseThrow().progress().concurrentTests().contains(test);
     }
 }

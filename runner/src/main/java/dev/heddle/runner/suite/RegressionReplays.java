@@ -45,20 +45,20 @@ final class RegressionReplays {
 
     private void replay(Schedule kept, String className, String test) {
         TestCheck check = Interleaving.check(test, kept.header().targetOptions());
-        Trial trial = executor.replay(Interleaving.of(kept), check.name());
-        warnings.addKept(check, trial);
-        if (trial.tests().contains(test) || trial.passed(test)) {
-            tally(test).addKept(test, trial);
-            Caveats caveats = new Caveats(Set.copyOf(trial.progress().remarks()));
+        SuiteExecution execution = executor.replay(Interleaving.of(kept), check.name());
+        warnings.addKept(check, execution);
+        if (execution.tests().contains(test) || execution.passed(test)) {
+            tally(test).addKept(test, execution);
+            Caveats caveats = new Caveats(Set.copyOf(execution.progress().remarks()));
             tally(test).otherVersions.addAll(caveats.otherVersions(kept.header().servers()));
-            if (trial.passed(test) && options.plan().executions() > 0
+            if (execution.passed(test) && options.plan().executions() > 0
                     && options.known().lists(className + "#" + test)) {
-                confirmFix(test, trial.interleaving().selection());
+                confirmFix(test, execution.interleaving().selection());
             }
-        } else if (trial.tests().contains(TestProgress.FIXTURE)) {
-            tally(TestProgress.FIXTURE).addKept(TestProgress.FIXTURE, trial);
-        } else if (endedBefore(trial, test)) {
-            tally(test).rejection = executor.isStopped() ? null : unchecked(trial);
+        } else if (execution.tests().contains(TestProgress.FIXTURE)) {
+            tally(TestProgress.FIXTURE).addKept(TestProgress.FIXTURE, execution);
+        } else if (endedBefore(execution, test)) {
+            tally(test).rejection = executor.isStopped() ? null : unchecked(execution);
         } else if (options.plan().executions() == 0) {
             throw new UsageException("the schedule is for the test '" + test + "', which does not exist in "
                     + className + "; correct its target");
@@ -67,15 +67,15 @@ final class RegressionReplays {
         }
     }
 
-    /** Returns true if a trial ended early, and the test may exist. Not every framework announces its tests. */
-    private static boolean endedBefore(Trial trial, String test) {
-        List<String> planned = trial.progress().planned();
-        return !trial.progress().isComplete()
+    /** Returns true if an execution ended early, and the test may exist. Not every framework announces its tests. */
+    private static boolean endedBefore(SuiteExecution execution, String test) {
+        List<String> planned = execution.progress().planned();
+        return !execution.progress().isComplete()
                 && (planned.isEmpty() || planned.stream().anyMatch(method -> TestSelection.isOf(test, method)));
     }
 
-    private static UncontrolledBehavior unchecked(Trial trial) {
-        String culprit = trial.tests().stream().reduce((earlier, later) -> later).orElse(TestProgress.FIXTURE);
+    private static UncontrolledBehavior unchecked(SuiteExecution execution) {
+        String culprit = execution.tests().stream().reduce((earlier, later) -> later).orElse(TestProgress.FIXTURE);
         String what = "its saved schedule could not be checked, because the run ended early, at " + culprit;
         return new UncontrolledBehavior(what, "fix that test first, or record a new schedule", new Throwable(what));
     }
@@ -86,12 +86,13 @@ final class RegressionReplays {
      */
     private void confirmFix(String test, TestSelection tests) {
         Interleaving fixed = options.defaultSchedule(tests);
-        ClassSurvey own = ClassSurvey.NONE;
+        ClassChoicePoints own = ClassChoicePoints.NONE;
         for (int i = 0; i < InterleavingPlan.EXECUTIONS && tally(test).failing == null && !executor.isStopped(); i++) {
-            Trial trial = executor.search(fixed, test, new NumberedExecution(options.plan().seed(), i), own);
-            own = trial.survey();
-            if (trial.failed(test)) {
-                tally(test).addKept(test, trial);
+            SuiteExecution execution =
+                    executor.search(fixed, test, new NumberedExecution(options.plan().seed(), i), own);
+            own = execution.points();
+            if (execution.failed(test)) {
+                tally(test).addKept(test, execution);
             }
         }
     }

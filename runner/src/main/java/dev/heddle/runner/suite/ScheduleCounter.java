@@ -15,94 +15,95 @@ import java.util.Set;
 final class ScheduleCounter {
     private final TestRoster roster;
     private final ClassResults results;
-    private final ClassTrials trials;
+    private final ClassExecutions executions;
     private final TestPruner pruner;
 
     /**
-     * The state of one schedule across its trials.
+     * The state of one schedule across its executions.
      *
      * @param counted the tests whose result in this schedule has been counted
-     * @param leftOut the tests that its next trial omits
+     * @param leftOut the tests that its next execution omits
      */
     private record Counting(TestExecutor executor, int number, Set<String> counted, Set<String> leftOut) {}
 
-    /** A trial that has been counted. */
-    private record Counted(Trial trial, boolean needsRerun) {}
+    /** An execution that has been counted. */
+    private record Counted(SuiteExecution execution, boolean needsRerun) {}
 
-    ScheduleCounter(TestRoster roster, ClassResults results, ClassTrials trials, TestPruner pruner) {
+    ScheduleCounter(TestRoster roster, ClassResults results, ClassExecutions executions, TestPruner pruner) {
         this.roster = roster;
         this.results = results;
-        this.trials = trials;
+        this.executions = executions;
         this.pruner = pruner;
     }
 
     /**
-     * Counts the results of one schedule, and runs the trials that this needs.
+     * Counts the results of one schedule, and runs the executions that this needs.
      *
-     * @param early a trial of this schedule that a worker has run in advance, possibly with other tests
-     * @return the last trial; empty if the run was stopped before the first
+     * @param early an execution of this schedule that a worker has run in advance, possibly with other tests
+     * @return the last execution; empty if the run was stopped before the first
      */
-    Optional<Trial> count(TestExecutor executor, int number, Optional<Trial> early) {
-        if (trials.isStopped()) {
+    Optional<SuiteExecution> count(TestExecutor executor, int number, Optional<SuiteExecution> early) {
+        if (executions.isStopped()) {
             return Optional.empty();
         }
         Counting counting = new Counting(executor, number, new HashSet<>(), roster.leftOut());
         boolean hasSameTests = early.isPresent() && early.get().interleaving().selection().equals(roster.running());
-        Counted last = confirmAndCount(counting, hasSameTests ? early.get() : runTrial(counting));
-        while (last.needsRerun && !trials.isStopped()) {
-            last = confirmAndCount(counting, runTrial(counting));
+        Counted last = confirmAndCount(counting, hasSameTests ? early.get() : runExecution(counting));
+        while (last.needsRerun && !executions.isStopped()) {
+            last = confirmAndCount(counting, runExecution(counting));
         }
-        return Optional.of(last.trial);
+        return Optional.of(last.execution);
     }
 
-    private Trial runTrial(Counting counting) {
-        return trials.run(counting.executor, roster.selectionWithout(counting.leftOut), counting.number);
+    private SuiteExecution runExecution(Counting counting) {
+        return executions.run(counting.executor, roster.selectionWithout(counting.leftOut), counting.number);
     }
 
-    private Counted confirmAndCount(Counting counting, Trial trial) {
-        Trial confirmation = trials.confirm(counting.executor, trial, counting.number);
-        List<String> tooBusy = trials.tooBusyToConfirm(counting.executor, trial, confirmation);
+    private Counted confirmAndCount(Counting counting, SuiteExecution execution) {
+        SuiteExecution confirmation = executions.confirm(counting.executor, execution, counting.number);
+        List<String> tooBusy = executions.tooBusyToConfirm(counting.executor, execution, confirmation);
         if (tooBusy.isEmpty()) {
             boolean needsRerun = countConfirmed(counting, confirmation);
             return new Counted(confirmation, needsRerun);
         }
-        retireBusyTests(counting.executor, tooBusy, trial);
-        countUnconfirmed(counting, trial, confirmation);
+        retireBusyTests(counting.executor, tooBusy, execution);
+        countUnconfirmed(counting, execution, confirmation);
         boolean leavesOutMore = counting.leftOut.addAll(roster.leftOut());
-        return new Counted(trial, leavesOutMore && !roster.knownWithout(counting.leftOut).isEmpty());
+        return new Counted(execution, leavesOutMore && !roster.knownWithout(counting.leftOut).isEmpty());
     }
 
     /** Returns true if the schedule has to run again, because some tests have no result yet. */
-    private boolean countConfirmed(Counting counting, Trial trial) {
-        TestProgress progress = trial.progress();
+    private boolean countConfirmed(Counting counting, SuiteExecution execution) {
+        TestProgress progress = execution.progress();
         results.remarks().addAll(progress.remarks());
         if (endedAtUnknownTest(progress)) {
             // Once its tests are selected by name, a framework can report which of them hangs.
-            List<String> names = trials.listTests(counting.executor, roster.selection());
+            List<String> names = executions.listTests(counting.executor, roster.selection());
             if (!names.isEmpty()) {
                 roster.selectByName(names);
                 return true;
             }
         }
-        roster.learnTestsOf(trial);
-        boolean fixturePassed = trial.passed(TestProgress.FIXTURE);
+        roster.learnTestsOf(execution);
+        boolean fixturePassed = execution.passed(TestProgress.FIXTURE);
         if (fixturePassed) {
             roster.markOffered(progress.planned());
         }
-        countTests(counting, trial);
-        countThreads(counting, trial);
-        pruner.retire(counting.executor, trial.tests().stream().filter(trial::isInconclusive).toList(), trial,
+        countTests(counting, execution);
+        countThreads(counting, execution);
+        pruner.retire(counting.executor, execution.tests().stream().filter(execution::isInconclusive).toList(),
+                execution,
                 "a thread blocked on a JDK lock that Heddle does not simulate");
-        boolean needsRerun = leaveOutObstacles(counting, trial);
+        boolean needsRerun = leaveOutObstacles(counting, execution);
         if (fixturePassed && !needsRerun && !counting.counted.contains(TestProgress.FIXTURE)) {
-            results.tally(TestProgress.FIXTURE).add(TestProgress.FIXTURE, trial, counting.number);
+            results.tally(TestProgress.FIXTURE).add(TestProgress.FIXTURE, execution, counting.number);
         }
         return needsRerun;
     }
 
-    /** Returns true if a trial of the whole class ended early, and the framework has not announced its tests. */
+    /** Returns true if an execution of the whole class ended early, and the framework has not announced its tests. */
     private boolean endedAtUnknownTest(TestProgress progress) {
-        boolean endedEarly = !progress.isComplete() && !trials.isStopped();
+        boolean endedEarly = !progress.isComplete() && !executions.isStopped();
         return endedEarly && progress.planned().isEmpty() && roster.selection().tests().isEmpty();
     }
 
@@ -110,38 +111,38 @@ final class ScheduleCounter {
      * Counts new results. Once a test is retired, later results count only if they are unsupported, because the retired
      * test may have affected them.
      */
-    private void countTests(Counting counting, Trial trial) {
+    private void countTests(Counting counting, SuiteExecution execution) {
         boolean isTrusted = true;
-        for (String test : trial.tests()) {
+        for (String test : execution.tests()) {
             TestTally tally = results.tally(test);
-            boolean isUncontrolled = trial.uncontrolled(test) != null;
-            boolean isUnsupported = isUncontrolled && !trial.failed(test);
+            boolean isUncontrolled = execution.uncontrolled(test) != null;
+            boolean isUnsupported = isUncontrolled && !execution.failed(test);
             if (!isTrusted && !isUnsupported) {
                 continue;
             }
             if (isUncontrolled) {
-                roster.retire(test, trial);
+                roster.retire(test, execution);
                 isTrusted = false;
             }
             boolean isNew = counting.counted.add(test);
-            // The result that retires a test counts even if an earlier trial of this schedule has had another.
-            if (isNew || roster.retired().get(test) == trial) {
-                tally.add(test, trial, counting.number);
+            // The result that retires a test counts even if an earlier execution of this schedule has had another.
+            if (isNew || roster.retired().get(test) == execution) {
+                tally.add(test, execution, counting.number);
             }
         }
     }
 
-    private void countThreads(Counting counting, Trial trial) {
-        results.warnings().add(trial, counting.number, counting.executor);
-        if (trials.hungAfterTests(trial)) {
+    private void countThreads(Counting counting, SuiteExecution execution) {
+        results.warnings().add(execution, counting.number, counting.executor);
+        if (executions.hungAfterTests(execution)) {
             results.remarks().add(new Remark(Remark.Topic.SOUGHT, "threads that die or stay blocked in "
                     + roster.selection().className() + " (a thread kept computing after the tests)"));
         }
     }
 
-    /** Returns true if a trial without the obstacles can give results that are still missing. */
-    private boolean leaveOutObstacles(Counting counting, Trial trial) {
-        List<String> obstacles = obstacles(trial);
+    /** Returns true if an execution without the obstacles can give results that are still missing. */
+    private boolean leaveOutObstacles(Counting counting, SuiteExecution execution) {
+        List<String> obstacles = obstacles(execution);
         boolean leavesOutMore = counting.leftOut.addAll(obstacles);
         if (!leavesOutMore || obstacles.contains(TestProgress.FIXTURE)) {
             return false;
@@ -150,30 +151,30 @@ final class ScheduleCounter {
                 .anyMatch(test -> !TestRoster.covers(counting.counted, test));
     }
 
-    /** Returns the tests to exclude after a trial or, if there are none, the test that ended the trial early. */
-    private List<String> obstacles(Trial trial) {
-        if (trial.hasUncontrolledTest()) {
+    /** Returns the tests to exclude after an execution or, if there are none, the test that ended it early. */
+    private List<String> obstacles(SuiteExecution execution) {
+        if (execution.hasUncontrolledTest()) {
             return List.copyOf(roster.retired().keySet());
         }
-        List<String> tests = trial.tests();
-        if (trial.progress().isComplete() || tests.isEmpty()) {
+        List<String> tests = execution.tests();
+        if (execution.progress().isComplete() || tests.isEmpty()) {
             return List.of();
         }
         return List.of(tests.get(tests.size() - 1));
     }
 
-    private void retireBusyTests(TestExecutor executor, List<String> tests, Trial throttled) {
+    private void retireBusyTests(TestExecutor executor, List<String> tests, SuiteExecution throttled) {
         roster.learnTestsOf(throttled);
         roster.markBusy(tests);
-        if (results.defaultTrial().isEmpty()) {
+        if (results.defaultExecution().isEmpty()) {
             // This is the default schedule, and the pruner needs its results to find the dependent tests.
-            results.setDefaultTrial(throttled);
+            results.setDefaultExecution(throttled);
         }
         pruner.retire(executor, tests, throttled, "it keeps too busy to be replayed");
     }
 
-    /** Counts the tests of a throttled trial that will not run again, although its confirmation has ended early. */
-    private void countUnconfirmed(Counting counting, Trial throttled, Trial confirmation) {
+    /** Counts the tests of a throttled execution that will not run again, although its confirmation has ended early. */
+    private void countUnconfirmed(Counting counting, SuiteExecution throttled, SuiteExecution confirmation) {
         List<String> remaining = roster.knownWithout(roster.leftOut());
         for (String test : throttled.tests()) {
             boolean runsAgain = remaining.stream().anyMatch(method -> TestSelection.isOf(test, method));

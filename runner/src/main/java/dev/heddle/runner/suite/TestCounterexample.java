@@ -47,15 +47,15 @@ final class TestCounterexample implements Counterexample {
     private boolean minimized;
     private Explanation explanation = Explanation.NONE;
 
-    /** A failing and a passing trial, either of which may be null. */
-    private record Examples(@Nullable Trial failing, @Nullable Trial passing) {
+    /** A failing and a passing execution, either of which may be null. */
+    private record Examples(@Nullable SuiteExecution failing, @Nullable SuiteExecution passing) {
         static final Examples NONE = new Examples(null, null);
 
         boolean isComplete() {
             return failing != null && passing != null;
         }
 
-        Trial requireFailing() {
+        SuiteExecution requireFailing() {
             return Objects.requireNonNull(failing);
         }
     }
@@ -83,7 +83,7 @@ final class TestCounterexample implements Counterexample {
             return tally.passing != null && tally.requireFailing().steps() > livelockSteps();
         }
         // If a stop request interrupted the replay, its result is inconclusive.
-        Trial again = executor.replay(tally.requireFailing().interleaving(), test);
+        SuiteExecution again = executor.replay(tally.requireFailing().interleaving(), test);
         repeats = again.failed(test) || executor.isStopped();
         return repeats;
     }
@@ -151,38 +151,38 @@ final class TestCounterexample implements Counterexample {
     private Examples search(TestSelection selection, int executions, Examples known) {
         Interleaving fixed = examples.requireFailing().interleaving().fixedFor(selection);
         Examples found = known;
-        ClassSurvey survey = ClassSurvey.NONE;
+        ClassChoicePoints points = ClassChoicePoints.NONE;
         long steps = 0;
         for (int i = 0; i < executions && !found.isComplete() && !executor.isStopped(); i++) {
             if (i >= TestTally.FEWEST_SCHEDULES && steps >= Tuning.TEST_STEPS) {
                 break;
             }
             NumberedExecution execution = new NumberedExecution(plan.seed(), i);
-            Trial trial = executor.search(fixed, test, execution, survey);
-            survey = trial.survey();
-            steps += trial.steps();
-            if (found.failing == null && failsAlike(trial)) {
-                found = new Examples(trial, found.passing);
+            SuiteExecution executed = executor.search(fixed, test, execution, points);
+            points = executed.points();
+            steps += executed.steps();
+            if (found.failing == null && failsAlike(executed)) {
+                found = new Examples(executed, found.passing);
             }
-            if (found.passing == null && trial.passed(test)) {
-                found = new Examples(found.failing, trial);
+            if (found.passing == null && executed.passed(test)) {
+                found = new Examples(found.failing, executed);
             }
         }
         return found;
     }
 
-    private boolean failsAlike(Trial trial) {
-        return trial.failedAs(examples.requireFailing(), test);
+    private boolean failsAlike(SuiteExecution executed) {
+        return executed.failedAs(examples.requireFailing(), test);
     }
 
     /** Records a schedule, and saves it as the shortest. Returns false if it does not fail during recording. */
-    private boolean record(Interleaving interleaving, Predicate<Trial> fails) {
+    private boolean record(Interleaving interleaving, Predicate<SuiteExecution> fails) {
         TestExecutor.Recorded recorded = executor.record(interleaving, test);
-        if (!fails.test(recorded.trial())) {
+        if (!fails.test(recorded.executed())) {
             return false;
         }
         shortest = recorded;
-        schedule = files.saveSchedule(test, recorded.trial());
+        schedule = files.saveSchedule(test, recorded.executed());
         return true;
     }
 
@@ -203,15 +203,15 @@ final class TestCounterexample implements Counterexample {
 
     private void explainShortest() {
         if (!minimized) {
-            boolean failsAgain = record(examples.requireFailing().interleaving(), trial -> trial.failed(test));
+            boolean failsAgain = record(examples.requireFailing().interleaving(), executed -> executed.failed(test));
             if (!failsAgain) {
                 return;
             }
         }
-        narrate(Objects.requireNonNull(shortest).trial());
+        narrate(Objects.requireNonNull(shortest).executed());
     }
 
-    private void narrate(Trial failing) {
+    private void narrate(SuiteExecution failing) {
         Interleaving interleaving = failing.interleaving();
         if (passesWithOtherSeed(interleaving)) {
             remarks.add("It passes in the same schedule with another seed: the result depends on random numbers, or"
@@ -238,7 +238,7 @@ final class TestCounterexample implements Counterexample {
     @Override
     public void save() {
         if (shortest != null) {
-            Trial failing = shortest.trial();
+            SuiteExecution failing = shortest.executed();
             Outcome failed = new Outcome.Violated(failing.failure(test).violation());
             SpaceTime diagram = new SpaceTime(FailureFiles.schedule(test, failing), shortest.record(), failed);
             RecordedExecution execution = RecordedExecution.of("failing", diagram, explanation, executor::source);
@@ -266,8 +266,8 @@ final class TestCounterexample implements Counterexample {
         return examples.passing != null || (minimized && replays.hasPassed());
     }
 
-    Optional<Trial> shortest() {
-        return Optional.ofNullable(shortest).map(TestExecutor.Recorded::trial);
+    Optional<SuiteExecution> shortest() {
+        return Optional.ofNullable(shortest).map(TestExecutor.Recorded::executed);
     }
 
     /** Returns the explanation, which is empty if the failure was not replayed. */

@@ -16,8 +16,8 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.schedule.event.SpuriousWakeup;
 import dev.heddle.harness.search.ExecutionProfiler;
+import dev.heddle.harness.search.strategy.ChoicePointsByTest;
 import dev.heddle.harness.search.strategy.NumberedExecution;
-import dev.heddle.harness.search.strategy.Surveys;
 import dev.heddle.harness.search.strategy.ThreadSearch;
 import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.search.watchdog.Watchdog;
@@ -108,67 +108,69 @@ final class TestExecutor implements AutoCloseable {
      *
      * @param fixed the default schedule of the tests
      * @param focus the test after which the execution ends, or {@link #NO_FOCUS}
-     * @param survey the {@linkplain Trial#survey survey} from execution 0
+     * @param points the {@linkplain SuiteExecution#points choice points} from execution 0
      */
-    Trial search(Interleaving fixed, String focus, NumberedExecution execution, ClassSurvey survey) {
-        return confirmed(focus, survey.throttle(), mode -> search(fixed, focus, execution, survey, mode));
+    SuiteExecution search(Interleaving fixed, String focus, NumberedExecution execution, ClassChoicePoints points) {
+        return confirmed(focus, points.throttle(), mode -> search(fixed, focus, execution, points, mode));
     }
 
     /** Runs an execution, and repeats it without throttling if that may have caused a failure. */
-    private static Trial confirmed(String focus, Mode mode, Function<Mode, Trial> execution) {
-        Trial trial = execution.apply(mode);
-        boolean doubtful = trial.throttled() && (trial.failed(focus) || !trial.problems().isEmpty());
-        return doubtful ? execution.apply(Mode.OFF) : trial;
+    private static SuiteExecution confirmed(String focus, Mode mode, Function<Mode, SuiteExecution> execution) {
+        SuiteExecution executed = execution.apply(mode);
+        boolean doubtful = executed.throttled() && (executed.failed(focus) || !executed.problems().isEmpty());
+        return doubtful ? execution.apply(Mode.OFF) : executed;
     }
 
-    /** Runs one search execution. If it was {@linkplain Trial#throttled throttled}, the caller must confirm it. */
-    Trial search(Interleaving fixed, String focus, NumberedExecution execution, ClassSurvey survey, Mode mode) {
+    /** Runs one search execution. The caller must confirm a {@linkplain SuiteExecution#throttled throttled} one. */
+    SuiteExecution search(Interleaving fixed, String focus, NumberedExecution execution, ClassChoicePoints points,
+            Mode mode) {
         Opened own = open(fixed, focus);
         LoopThrottle throttle = new LoopThrottle(mode);
         IntSupplier runningTest = () -> own.program.progress().count();
         Set<String> shared = own.coordinator.world().preemptions().sharedVariables();
         if (execution.number() == 0) {
-            Surveys surveys = new Surveys(List.of(), runningTest);
-            Trial trial = run(fixed, focus, StepListener.NONE, throttle, surveys::record);
+            ChoicePointsByTest pointsByTest = new ChoicePointsByTest(List.of(), runningTest);
+            SuiteExecution executed = run(fixed, focus, StepListener.NONE, throttle, pointsByTest::record);
             // The code of an abandoned execution may still be running.
-            return wasAbandoned(own) ? trial : trial.with(ClassSurvey.of(shared, trial.tests(), surveys, throttle));
+            return wasAbandoned(own) ? executed
+                    : executed.with(ClassChoicePoints.of(shared, executed.tests(), pointsByTest, throttle));
         }
         Interleaving interleaving = fixed.withSeed(NodeRandom.seedOfExecution(execution.seed(), execution.number()));
         return run(interleaving, focus, StepListener.NONE, throttle, world -> {
-            shared.addAll(survey.shared());
+            shared.addAll(points.shared());
             world.deviations().allowSpuriousWakeups(spuriousWakeups);
             return ThreadSearch.start(world, execution.profile(0), execution.rng().nextLong(),
-                    new Surveys(survey.of(fixed.selection()), runningTest));
-        }).with(survey);
+                    new ChoicePointsByTest(points.of(fixed.selection()), runningTest));
+        }).with(points);
     }
 
     /**
-     * Runs one search execution with a third of the default schedule's limits. Returns the trial if the test passed
+     * Runs one search execution with a third of the default schedule's limits. Returns the execution if the test passed
      * within them, and so is clearly not just slow.
      */
-    Optional<Trial> passesQuickly(Interleaving fixed, String test, NumberedExecution execution) {
+    Optional<SuiteExecution> passesQuickly(Interleaving fixed, String test, NumberedExecution execution) {
         hurried = true;
         try {
-            Trial trial = search(fixed, NO_FOCUS, execution, ClassSurvey.NONE);
-            boolean isQuick = trial.steps() < TestNode.MAX_STEPS * HURRIED;
-            return trial.passed(test) && isQuick ? Optional.of(trial) : Optional.empty();
+            SuiteExecution executed = search(fixed, NO_FOCUS, execution, ClassChoicePoints.NONE);
+            boolean isQuick = executed.steps() < TestNode.MAX_STEPS * HURRIED;
+            return executed.passed(test) && isQuick ? Optional.of(executed) : Optional.empty();
         } finally {
             hurried = false;
         }
     }
 
-    /** Runs all selected tests in the default schedule, without a survey. */
-    Trial runDefault(Interleaving fixed) {
+    /** Runs all selected tests in the default schedule, without recording choice points. */
+    SuiteExecution runDefault(Interleaving fixed) {
         return confirmed(NO_FOCUS, Mode.LONG_LOOPS, mode -> runDefault(fixed, mode));
     }
 
-    /** Like {@link #runDefault(Interleaving)}, but the caller must confirm a throttled trial. */
-    Trial runDefault(Interleaving fixed, Mode mode) {
+    /** Like {@link #runDefault(Interleaving)}, but the caller must confirm a throttled execution. */
+    SuiteExecution runDefault(Interleaving fixed, Mode mode) {
         return run(fixed, NO_FOCUS, StepListener.NONE, new LoopThrottle(mode), world -> () -> {});
     }
 
     /** Runs all selected tests in the default schedule, as on a machine without Docker. */
-    Trial runWithoutDocker(Interleaving fixed) {
+    SuiteExecution runWithoutDocker(Interleaving fixed) {
         TestProgram program = open(fixed, NO_FOCUS).program;
         program.setDockerHidden(true);
         try {
@@ -179,16 +181,16 @@ final class TestExecutor implements AutoCloseable {
     }
 
     /** Replays an execution. Ignores deviations whose steps do not occur. */
-    Trial replay(Interleaving interleaving, String focus) {
+    SuiteExecution replay(Interleaving interleaving, String focus) {
         return replay(interleaving, focus, StepListener.NONE);
     }
 
-    Trial replay(Interleaving interleaving, String focus, StepListener listener) {
+    SuiteExecution replay(Interleaving interleaving, String focus, StepListener listener) {
         return run(interleaving, focus, listener, new LoopThrottle(Mode.OFF), world -> () -> {});
     }
 
     /** Replays only the first steps of an execution. */
-    Trial replayPrefix(Interleaving interleaving, String focus, StepListener listener, long steps) {
+    SuiteExecution replayPrefix(Interleaving interleaving, String focus, StepListener listener, long steps) {
         maxSteps = steps;
         try {
             return replay(interleaving, focus, listener);
@@ -247,10 +249,10 @@ final class TestExecutor implements AutoCloseable {
     }
 
     /** An execution with its steps. */
-    record Recorded(Trial trial, ExecutionRecord record) {}
+    record Recorded(SuiteExecution executed, ExecutionRecord record) {}
 
     /** @param afterBoot called when the process exists, but has not run yet; returns the action before each step */
-    private Trial run(Interleaving interleaving, String focus, StepListener listener, LoopThrottle throttle,
+    private SuiteExecution run(Interleaving interleaving, String focus, StepListener listener, LoopThrottle throttle,
             Function<World, Runnable> afterBoot) {
         if (examining && control.isOverdue()) {
             throw new CancellationException("the run was interrupted");
@@ -290,8 +292,8 @@ final class TestExecutor implements AutoCloseable {
         List<Event> chosen = coordinator.world().deviations().chosen();
         Interleaving executed = chosen.isEmpty() ? interleaving : interleaving.with(chosen);
         Preempt unreached = wasAbandoned(own) ? null : coordinator.world().preemptions().unreached();
-        return new Trial(executed, program.progress(), failures(program), history.steps() - stepsBefore,
-                fingerprint(stepsHash[0], chosen), ClassSurvey.NONE, unreached, throttle.wasUsed());
+        return new SuiteExecution(executed, program.progress(), failures(program), history.steps() - stepsBefore,
+                fingerprint(stepsHash[0], chosen), ClassChoicePoints.NONE, unreached, throttle.wasUsed());
     }
 
     /** Adds the deviations that do not show in the order of the steps to the hash of that order. */

@@ -26,13 +26,13 @@ final class TestPruner {
     }
 
     /** Finishes the tests for which the default schedule is enough. */
-    void finishAfterDefault(TestExecutor executor, Trial byDefault) {
+    void finishAfterDefault(TestExecutor executor, SuiteExecution byDefault) {
         if (byDefault.progress().isComplete() && options.plan().executions() > 1) {
             finish(executor, roster.known().stream().filter(test -> !needsSearch(test, byDefault)).toList());
         }
     }
 
-    private boolean needsSearch(String test, Trial byDefault) {
+    private boolean needsSearch(String test, SuiteExecution byDefault) {
         boolean hasRun = covers(Set.copyOf(byDefault.tests()), test);
         if (!hasRun) {
             return true;
@@ -76,19 +76,19 @@ final class TestPruner {
         }
     }
 
-    /** Ends the search for some tests after an inconclusive trial, and for all tests that would fail without them. */
-    void retire(TestExecutor executor, List<String> tests, Trial trial, String reason) {
+    /** Ends the search for some tests after an inconclusive execution, and for all that would fail without them. */
+    void retire(TestExecutor executor, List<String> tests, SuiteExecution execution, String reason) {
         if (tests.isEmpty()) {
             return;
         }
         String className = roster.selection().className();
         for (String test : tests) {
-            roster.retire(test, trial);
+            roster.retire(test, execution);
             String name = test.equals(TestProgress.FIXTURE) ? className : className + "#" + test;
             String omission = "further schedules of " + name + " (" + reason + ")";
             results.remarks().add(new Remark(Remark.Topic.SOUGHT, omission));
         }
-        retire(executor, findDependents(executor), trial, "it depends on a test whose search ended early");
+        retire(executor, findDependents(executor), execution, "it depends on a test whose search ended early");
     }
 
     /** Runs the remaining tests. Returns those, and the fixture, that pass by default only with the excluded tests. */
@@ -97,8 +97,8 @@ final class TestPruner {
             return List.of();
         }
         TestSelection remaining = roster.running();
-        Trial withoutExcluded = executor.runDefault(options.defaultSchedule(remaining));
-        Trial withAll = results.defaultTrial().orElseThrow();
+        SuiteExecution withoutExcluded = executor.runDefault(options.defaultSchedule(remaining));
+        SuiteExecution withAll = results.defaultExecution().orElseThrow();
         return Stream.concat(withAll.tests().stream().filter(remaining::includes), Stream.of(TestProgress.FIXTURE))
                 .filter(test -> withAll.passed(test) && !withoutExcluded.passed(test))
                 .filter(test -> !roster.isRetired(test)).toList();

@@ -51,8 +51,8 @@ final class TestReplays implements Experiment, Replays {
     }
 
     /** Adds a passing execution of the search, which the narrator uses if no more similar one passes. */
-    void addPassing(Trial trial) {
-        passed.putIfAbsent(trial.interleaving().schedule(test), trial.steps());
+    void addPassing(SuiteExecution executed) {
+        passed.putIfAbsent(executed.interleaving().schedule(test), executed.steps());
     }
 
     /** Returns replays that try no other schedules, for a test whose search has already found that they fail. */
@@ -77,9 +77,9 @@ final class TestReplays implements Experiment, Replays {
     }
 
     /** Returns an interleaving with fewer deviations in which the test fails in the same way. */
-    Interleaving shortest(Trial failing) {
+    Interleaving shortest(SuiteExecution failing) {
         seed = failing.interleaving().seed();
-        Trial fixed = executor.replay(failing.interleaving().with(List.of()), test);
+        SuiteExecution fixed = executor.replay(failing.interleaving().with(List.of()), test);
         hasPassed = fixed.passed(test);
         if (fixed.failedAs(failing, test)) {
             return fixed.interleaving();
@@ -96,7 +96,7 @@ final class TestReplays implements Experiment, Replays {
      * Tries to replace a preemption with a simple delay of one of the following steps. Often the preemption only delays
      * a message that the code was about to send.
      */
-    private Interleaving withOneWait(Interleaving minimal, Trial failing) {
+    private Interleaving withOneWait(Interleaving minimal, SuiteExecution failing) {
         List<Event> events = minimal.deviations();
         if (events.size() != 2 || !(events.get(0) instanceof Preempt && events.get(1) instanceof Postpone wait)) {
             return minimal;
@@ -120,16 +120,16 @@ final class TestReplays implements Experiment, Replays {
         return minimal;
     }
 
-    /** Counts a trial of the minimizer. Returns its execution, or null if the test did not fail. */
-    private @Nullable Execution count(Trial trial) {
-        totalSteps += trial.steps();
-        hasPassed |= trial.passed(test);
-        passingSteps = trial.passed(test) ? trial.steps() : 0;
-        if (!trial.failed(test)) {
+    /** Counts an execution of the minimizer. Returns its execution, or null if the test did not fail. */
+    private @Nullable Execution count(SuiteExecution executed) {
+        totalSteps += executed.steps();
+        hasPassed |= executed.passed(test);
+        passingSteps = executed.passed(test) ? executed.steps() : 0;
+        if (!executed.failed(test)) {
             return null;
         }
-        return Execution.of(List.of(TestNode.NAME), trial.interleaving().schedule(test),
-                trial.failure(test).violation(), trial.steps());
+        return Execution.of(List.of(TestNode.NAME), executed.interleaving().schedule(test),
+                executed.failure(test).violation(), executed.steps());
     }
 
     @Override
@@ -145,14 +145,14 @@ final class TestReplays implements Experiment, Replays {
 
     @Override
     public Outcome run(Schedule schedule, StepListener listener) {
-        Trial trial = executor.replay(Interleaving.of(schedule), test, listener);
-        if (trial.failed(test)) {
-            return new Outcome.Violated(trial.failure(test).violation());
+        SuiteExecution executed = executor.replay(Interleaving.of(schedule), test, listener);
+        if (executed.failed(test)) {
+            return new Outcome.Violated(executed.failure(test).violation());
         }
-        if (trial.passed(test)) {
+        if (executed.passed(test)) {
             return new Outcome.Passed();
         }
-        UncontrolledBehavior uncontrolled = trial.uncontrolled(test);
+        UncontrolledBehavior uncontrolled = executed.uncontrolled(test);
         if (uncontrolled == null) {
             String what = "the test has neither passed nor failed";
             uncontrolled = new UncontrolledBehavior(what, "run this test on its own", new Throwable(what));

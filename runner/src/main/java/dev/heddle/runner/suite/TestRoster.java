@@ -19,8 +19,8 @@ final class TestRoster {
     private final Set<String> known = new LinkedHashSet<>();
     /** The tests that were planned in an execution that ended normally. */
     private final Set<String> offered = new HashSet<>();
-    /** The tests that no longer run because they, or tests that they need, could not finish; with that trial. */
-    private final Map<String, Trial> retired = new LinkedHashMap<>();
+    /** The tests that no longer run because they, or tests that they need, could not finish; with that execution. */
+    private final Map<String, SuiteExecution> retired = new LinkedHashMap<>();
     /** The retired tests that pass only if they are throttled. */
     private final Set<String> busy = new HashSet<>();
     /** The tests that need no more schedules, because these cannot differ, or cannot change the outcome. */
@@ -44,10 +44,10 @@ final class TestRoster {
         selection = selection.with(tests);
     }
 
-    void learnTestsOf(Trial trial) {
-        List<String> planned = trial.progress().planned();
+    void learnTestsOf(SuiteExecution execution) {
+        List<String> planned = execution.progress().planned();
         // Not every framework announces its tests.
-        known.addAll(planned.isEmpty() ? trial.tests() : planned);
+        known.addAll(planned.isEmpty() ? execution.tests() : planned);
         known.remove(TestProgress.FIXTURE);
     }
 
@@ -63,13 +63,13 @@ final class TestRoster {
         return offered.contains(test);
     }
 
-    /** @param cause the trial in which the test, or one that it needs, could not finish */
-    void retire(String test, Trial cause) {
+    /** @param cause the execution in which the test, or one that it needs, could not finish */
+    void retire(String test, SuiteExecution cause) {
         retired.put(test, cause);
     }
 
-    /** Returns the retired tests in order, each with the trial that ended its search. */
-    Map<String, Trial> retired() {
+    /** Returns the retired tests in order, each with the execution that ended its search. */
+    Map<String, SuiteExecution> retired() {
         return Collections.unmodifiableMap(retired);
     }
 

@@ -26,18 +26,18 @@ final class TestSignatures {
         this.classes = classes;
     }
 
-    /** Returns the failure signature of a test that failed in a trial. */
-    FailureSignature of(Trial trial, String test) {
-        TestFailure failure = trial.failure(test);
-        if (trial.excess(test) != null || failure.location().isEmpty()) {
+    /** Returns the failure signature of a test that failed in an execution. */
+    FailureSignature of(SuiteExecution execution, String test) {
+        TestFailure failure = execution.failure(test);
+        if (execution.excess(test) != null || failure.location().isEmpty()) {
             // Omit the location, because the watchdog stops a test at an arbitrary line.
             return new FailureSignature(failure.type(), List.of(), List.of(), List.of());
         }
-        Throwable thrown = trial.progress().result(test).thrown();
+        Throwable thrown = execution.progress().result(test).thrown();
         if (thrown instanceof DataRace.DataRaceError error) {
             return new FailureSignature(failure.type(), List.of(), List.of(error.race().id()), List.of());
         }
-        String testClass = trial.interleaving().selection().className() + "$";
+        String testClass = execution.interleaving().selection().className() + "$";
         List<String> lines = CauseChain.distinct(thrown).stream()
                 .flatMap(cause -> Stream.of(cause.getStackTrace()))
                 .filter(frame -> failure.isAt(frame) || (frame.getClassName() + "$").startsWith(testClass))

@@ -29,9 +29,9 @@ final class TestTally {
     /** The reason why this concurrent test ran in only one schedule, with the remedy; empty if it ran in more. */
     Optional<String> whyOneSchedule = Optional.empty();
 
-    /** A failing trial, preferably one in which no other test failed first; or null. */
+    /** A failing execution, preferably one in which no other test failed first; or null. */
     @Nullable
-    Trial failing;
+    SuiteExecution failing;
 
     /** True if {@link #failing} is the replay of a regression schedule. */
     boolean kept;
@@ -39,9 +39,9 @@ final class TestTally {
     /** The notes about regression schedules that were recorded with another JDK or other servers. */
     final Set<String> otherVersions = new TreeSet<>();
 
-    /** A passing trial, or null. */
+    /** A passing execution, or null. */
     @Nullable
-    Trial passing;
+    SuiteExecution passing;
 
     /** The signatures of all failures. */
     final Set<String> signatures = new TreeSet<>();
@@ -50,10 +50,10 @@ final class TestTally {
     @Nullable
     String signature;
 
-    private final Function<Trial, String> signatureOf;
+    private final Function<SuiteExecution, String> signatureOf;
     private final Predicate<String> listed;
 
-    /** The sources of a failing trial. */
+    /** The sources of a failing execution. */
     private enum Source {
         EXECUTION,
         /** An execution in which, unlike in {@link #failing}, no other test failed first. */
@@ -63,22 +63,22 @@ final class TestTally {
 
     /** Creates the tally for a test with no known failures. */
     TestTally() {
-        this(trial -> "", any -> false);
+        this(executed -> "", any -> false);
     }
 
     /** @param listed accepts the signatures of the test's known failures */
-    TestTally(Function<Trial, String> signatureOf, Predicate<String> listed) {
+    TestTally(Function<SuiteExecution, String> signatureOf, Predicate<String> listed) {
         this.signatureOf = signatureOf;
         this.listed = listed;
     }
 
     /** Counts the result of a search execution. */
-    void add(String test, Trial trial, int execution) {
-        if (trial.passed(test) || trial.failed(test)) {
+    void add(String test, SuiteExecution executed, int execution) {
+        if (executed.passed(test) || executed.failed(test)) {
             executions++;
         }
-        if (!trial.failed(test)) {
-            addOther(test, trial);
+        if (!executed.failed(test)) {
+            addOther(test, executed);
             return;
         }
         failures++;
@@ -87,16 +87,16 @@ final class TestTally {
             firstFailed = (long) execution;
         }
         // A regression schedule that fails is not replaced for the sake of clarity.
-        boolean isClearer = failing != null && !kept && isClearer(trial, failing, test);
-        addFailure(trial, isClearer ? Source.CLEARER_EXECUTION : Source.EXECUTION);
+        boolean isClearer = failing != null && !kept && isClearer(executed, failing, test);
+        addFailure(executed, isClearer ? Source.CLEARER_EXECUTION : Source.EXECUTION);
     }
 
-    private void addFailure(Trial trial, Source source) {
-        String ofTrial = signatureOf.apply(trial);
-        signatures.add(ofTrial);
-        if (showsInstead(ofTrial, source)) {
-            failing = trial;
-            signature = ofTrial;
+    private void addFailure(SuiteExecution executed, Source source) {
+        String ofExecution = signatureOf.apply(executed);
+        signatures.add(ofExecution);
+        if (showsInstead(ofExecution, source)) {
+            failing = executed;
+            signature = ofExecution;
             kept = source == Source.REGRESSION_SCHEDULE;
         }
     }
@@ -117,14 +117,14 @@ final class TestTally {
         return failing != null;
     }
 
-    /** Returns the failing trial of a test that {@linkplain #hasFailed has failed}. */
-    Trial requireFailing() {
+    /** Returns the failing execution of a test that {@linkplain #hasFailed has failed}. */
+    SuiteExecution requireFailing() {
         return Objects.requireNonNull(failing, "the test has not failed");
     }
 
-    /** Returns true if the signature of the test's failure in a trial has been recorded before. */
-    boolean hasFailedAs(Trial trial) {
-        return signatures.contains(signatureOf.apply(trial));
+    /** Returns true if the signature of the test's failure in an execution has been recorded before. */
+    boolean hasFailedAs(SuiteExecution executed) {
+        return signatures.contains(signatureOf.apply(executed));
     }
 
     /** Returns true if the test has failed, but only in known ways. */
@@ -133,22 +133,22 @@ final class TestTally {
     }
 
     /**
-     * Returns true if an earlier failure may have caused the test to fail in the second trial, but not in the first.
+     * Returns true if an earlier failure may have caused the test to fail in the second execution, but not the first.
      */
-    private static boolean isClearer(Trial trial, Trial other, String test) {
-        return !trial.throttled() && trial.excess(test) == null && trial.failedBefore(test).isEmpty()
+    private static boolean isClearer(SuiteExecution executed, SuiteExecution other, String test) {
+        return !executed.throttled() && executed.excess(test) == null && executed.failedBefore(test).isEmpty()
                 && other.failedBefore(test).isPresent();
     }
 
     /** Records the result of a regression schedule. */
-    void addKept(String test, Trial trial) {
-        if (trial.failed(test)) {
-            addFailure(trial, Source.REGRESSION_SCHEDULE);
-        } else if (trial.isInconclusive(test)) {
+    void addKept(String test, SuiteExecution executed) {
+        if (executed.failed(test)) {
+            addFailure(executed, Source.REGRESSION_SCHEDULE);
+        } else if (executed.isInconclusive(test)) {
             // A search can go without one schedule, but this schedule was requested and has not been checked.
-            rejection = trial.uncontrolled(test);
+            rejection = executed.uncontrolled(test);
         } else {
-            addOther(test, trial);
+            addOther(test, executed);
         }
     }
 
@@ -170,13 +170,13 @@ final class TestTally {
         return failing == null && passing == null && rejection == null && !skipped;
     }
 
-    private void addOther(String test, Trial trial) {
-        if (trial.passed(test)) {
+    private void addOther(String test, SuiteExecution executed) {
+        if (executed.passed(test)) {
             if (passing == null) {
-                passing = trial;
+                passing = executed;
             }
-        } else if (trial.rejection(test) != null) {
-            rejection = trial.rejection(test);
+        } else if (executed.rejection(test) != null) {
+            rejection = executed.rejection(test);
         } else {
             skipped = true;
         }

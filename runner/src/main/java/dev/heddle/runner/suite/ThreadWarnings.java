@@ -26,22 +26,22 @@ final class ThreadWarnings {
     private static final int MAX_REPLAYS = 5;
 
     private final Map<TestCheck, Suspect> suspects = new LinkedHashMap<>();
-    /** For each test, the trials in which it passed and its threads were checked. */
+    /** For each test, the executions in which it passed and its threads were checked. */
     private final Map<String, TestTally> checked = new HashMap<>();
-    /** For each thread that has terminated in some trial, such a trial with the fewest problems. */
-    private final Map<Origin, Trial> witnesses = new HashMap<>();
+    /** For each thread that has terminated in some execution, such an execution with the fewest problems. */
+    private final Map<Origin, SuiteExecution> witnesses = new HashMap<>();
 
     /**
      * A thread's identity across runs. Runs are comparable only if the same tests passed, because any of them might
      * stop the thread.
      */
     private record Origin(TestSelection selection, List<String> passed, String test, String calls) {
-        static Origin of(Trial trial, List<String> passed, String test, String calls) {
-            return new Origin(trial.interleaving().selection(), passed, test, calls);
+        static Origin of(SuiteExecution executed, List<String> passed, String test, String calls) {
+            return new Origin(executed.interleaving().selection(), passed, test, calls);
         }
     }
 
-    private record Sighting(Trial trial, long execution, ThreadProblem problem) {}
+    private record Sighting(SuiteExecution executed, long execution, ThreadProblem problem) {}
 
     /** The circumstances of a problem. Problems with equal circumstances are taken to have one cause. */
     private record Occasion(Interleaving firstSeenIn, int failures) {}
@@ -54,41 +54,41 @@ final class ThreadWarnings {
     }
 
     /** Counts a search execution. May replay it, or an earlier one, to confirm that a thread stays blocked. */
-    void add(Trial trial, int execution, TestExecutor executor) {
-        if (trial.progress().threads().isEmpty()) {
+    void add(SuiteExecution executed, int execution, TestExecutor executor) {
+        if (executed.progress().threads().isEmpty()) {
             return;
         }
-        List<String> passed = trial.tests().stream().filter(trial::passed).toList();
-        passed.forEach(test -> checked.computeIfAbsent(test, any -> new TestTally()).add(test, trial, execution));
-        trial.progress().threads().get().ended().forEach((test, origins) -> {
+        List<String> passed = executed.tests().stream().filter(executed::passed).toList();
+        passed.forEach(test -> checked.computeIfAbsent(test, any -> new TestTally()).add(test, executed, execution));
+        executed.progress().threads().get().ended().forEach((test, origins) -> {
             for (String calls : origins) {
-                witnesses.merge(Origin.of(trial, passed, test, calls), trial, ThreadWarnings::withFewerProblems);
+                witnesses.merge(Origin.of(executed, passed, test, calls), executed, ThreadWarnings::withFewerProblems);
             }
         });
-        for (ThreadProblem problem : problems(trial)) {
+        for (ThreadProblem problem : problems(executed)) {
             Suspect suspect = suspects.computeIfAbsent(problem.check(), any -> new Suspect());
-            Origin origin = Origin.of(trial, passed, problem.test(), problem.origin());
-            suspect.unconfirmed.putIfAbsent(origin, new Sighting(trial, execution, problem));
+            Origin origin = Origin.of(executed, passed, problem.test(), problem.origin());
+            suspect.unconfirmed.putIfAbsent(origin, new Sighting(executed, execution, problem));
         }
         suspects.forEach((check, suspect) -> {
-            if (trial.passed(check.test())) {
-                count(check, suspect.tally, trial);
+            if (executed.passed(check.test())) {
+                count(check, suspect.tally, executed);
                 decideSightings(suspect, executor);
             }
         });
     }
 
-    private static Trial withFewerProblems(Trial first, Trial next) {
+    private static SuiteExecution withFewerProblems(SuiteExecution first, SuiteExecution next) {
         return problems(next).size() < problems(first).size() ? next : first;
     }
 
-    private void count(TestCheck check, TestTally tally, Trial trial) {
+    private void count(TestCheck check, TestTally tally, SuiteExecution executed) {
         TestTally all = Objects.requireNonNull(checked.get(check.test()));
         tally.executions = all.executions;
-        if (trial.failed(check.name())) {
+        if (executed.failed(check.name())) {
             tally.failures++;
         }
-        for (Trial candidate : List.of(all.passing, trial)) {
+        for (SuiteExecution candidate : List.of(all.passing, executed)) {
             if (tally.passing == null && candidate.passed(check.name())) {
                 tally.passing = candidate;
             }
@@ -110,8 +110,8 @@ final class ThreadWarnings {
         }
     }
 
-    /** @param witness a trial in which the same thread has terminated, or null */
-    private static boolean mayBeIdleWorker(Sighting seen, @Nullable Trial witness) {
+    /** @param witness an execution in which the same thread has terminated, or null */
+    private static boolean mayBeIdleWorker(Sighting seen, @Nullable SuiteExecution witness) {
         if (seen.problem.type() != Type.BLOCKED) {
             return false;
         }
@@ -120,7 +120,7 @@ final class ThreadWarnings {
             return true;
         }
         // In a pool that shrinks, the schedule only decides which of the workers remains.
-        return occurrences(witness, check) >= occurrences(seen.trial, check);
+        return occurrences(witness, check) >= occurrences(seen.executed, check);
     }
 
     private static void confirm(Suspect suspect, Sighting seen, TestExecutor executor) {
@@ -128,28 +128,28 @@ final class ThreadWarnings {
         suspect.replays++;
         if (check.isAboutWaiting()) {
             // The thread may only have been slow, because the search has throttled it.
-            Trial replayed = executor.replay(seen.trial.interleaving(), check.name());
+            SuiteExecution replayed = executor.replay(seen.executed.interleaving(), check.name());
             if (!replayed.failed(check.name())) {
                 return;
             }
         }
-        suspect.tally.failing = seen.trial;
+        suspect.tally.failing = seen.executed;
         suspect.tally.firstFailed = seen.execution;
         suspect.tally.signature = check.problem();
     }
 
-    private static long occurrences(Trial trial, TestCheck check) {
-        return problems(trial).stream().filter(problem -> problem.check().problem().equals(check.problem())).count();
+    private static long occurrences(SuiteExecution executed, TestCheck check) {
+        return problems(executed).stream().filter(problem -> problem.check().problem().equals(check.problem())).count();
     }
 
-    private static List<ThreadProblem> problems(Trial trial) {
-        return trial.progress().threadProblems();
+    private static List<ThreadProblem> problems(SuiteExecution executed) {
+        return executed.progress().threadProblems();
     }
 
     /** Records the replay of a saved schedule. */
-    void addKept(TestCheck check, Trial trial) {
-        if (check.isWarning() && trial.failed(check.name())) {
-            suspects.computeIfAbsent(check, any -> new Suspect()).tally.addKept(check.name(), trial);
+    void addKept(TestCheck check, SuiteExecution executed) {
+        if (check.isWarning() && executed.failed(check.name())) {
+            suspects.computeIfAbsent(check, any -> new Suspect()).tally.addKept(check.name(), executed);
         }
     }
 

@@ -52,12 +52,12 @@ class ClassSearchTest {
     @Test
     void skippingAPollingLoopDoesNotChangeTheSchedule() {
         Interleaving fixed = Interleaving.fixed(select("SlowLoops#polls"));
-        Trial first = EXECUTOR.search(fixed, "", new NumberedExecution(1, 0), ClassSurvey.NONE);
+        SuiteExecution first = EXECUTOR.search(fixed, "", new NumberedExecution(1, 0), ClassChoicePoints.NONE);
         assertFalse(first.throttled());
         for (int number = 1; number < 7; number++) {
             NumberedExecution execution = new NumberedExecution(1, number);
-            Trial quick = EXECUTOR.search(fixed, "", execution, first.survey());
-            Trial full = EXECUTOR.search(fixed, "", execution, first.survey(), LoopThrottle.Mode.OFF);
+            SuiteExecution quick = EXECUTOR.search(fixed, "", execution, first.points());
+            SuiteExecution full = EXECUTOR.search(fixed, "", execution, first.points(), LoopThrottle.Mode.OFF);
 
             assertTrue(quick.throttled());
             assertEquals(full.fingerprint(), quick.fingerprint());

@@ -23,8 +23,8 @@ class TestTallyTest {
 
     private final TestTally tally = new TestTally();
 
-    /** Returns a trial in which some tests end in the same way, one after the other. */
-    private static Trial trial(Status status, UncontrolledBehavior behavior, String... tests) {
+    /** Returns an execution in which some tests end in the same way, one after the other. */
+    private static SuiteExecution executed(Status status, UncontrolledBehavior behavior, String... tests) {
         TestProgress progress = new TestProgress(() -> 0);
         Map<String, TestFailure> failures = new LinkedHashMap<>();
         for (String test : tests) {
@@ -35,25 +35,25 @@ class TestTallyTest {
             }
         }
         progress.ended(true);
-        return new Trial(null, progress, failures, 0, 0, ClassSurvey.NONE, null, false);
+        return new SuiteExecution(null, progress, failures, 0, 0, ClassChoicePoints.NONE, null, false);
     }
 
-    private static Trial trial(Status status) {
-        return trial(status, null, TEST);
+    private static SuiteExecution executed(Status status) {
+        return executed(status, null, TEST);
     }
 
-    private void add(Trial... trials) {
-        for (int execution = 0; execution < trials.length; execution++) {
-            tally.add(TEST, trials[execution], execution);
+    private void add(SuiteExecution... runs) {
+        for (int execution = 0; execution < runs.length; execution++) {
+            tally.add(TEST, runs[execution], execution);
         }
     }
 
     @Test
     void countsOnlyPassesAndFailuresAndKeepsTheFirstOfEach() {
-        Trial passing = trial(Status.PASSED);
-        Trial failing = trial(Status.FAILED);
+        SuiteExecution passing = executed(Status.PASSED);
+        SuiteExecution failing = executed(Status.FAILED);
 
-        add(passing, trial(Status.SKIPPED), failing, trial(Status.FAILED), trial(Status.PASSED));
+        add(passing, executed(Status.SKIPPED), failing, executed(Status.FAILED), executed(Status.PASSED));
 
         assertEquals(List.of(4, 2, 2L), List.of(tally.executions, tally.failures, tally.firstFailed));
         assertSame(passing, tally.passing);
@@ -62,7 +62,7 @@ class TestTallyTest {
 
     @Test
     void aRefusalRejectsATestThatTheFrameworkCallsPassed() {
-        add(trial(Status.PASSED, REFUSAL, TEST));
+        add(executed(Status.PASSED, REFUSAL, TEST));
 
         assertSame(REFUSAL, tally.rejection);
         assertNull(tally.passing);
@@ -71,7 +71,7 @@ class TestTallyTest {
 
     @Test
     void aTestOverALimitFailsAndIsNotRejected() {
-        add(trial(Status.PASSED, EXCESS, TEST));
+        add(executed(Status.PASSED, EXCESS, TEST));
 
         assertSame(EXCESS, tally.failing.excess(TEST));
         assertNull(tally.failing.rejection(TEST));
@@ -79,10 +79,10 @@ class TestTallyTest {
 
     @Test
     void prefersAFailureThatNoOtherFailureAndNoLimitMayHaveCaused() {
-        Trial alone = trial(Status.FAILED);
-        Trial second = trial(Status.FAILED, null, "earlier", TEST);
+        SuiteExecution alone = executed(Status.FAILED);
+        SuiteExecution second = executed(Status.FAILED, null, "earlier", TEST);
 
-        add(second, trial(Status.FAILED, EXCESS, TEST), trial(Status.FAILED, null, "other", TEST));
+        add(second, executed(Status.FAILED, EXCESS, TEST), executed(Status.FAILED, null, "other", TEST));
         assertSame(second, tally.failing);
 
         add(alone);
@@ -91,21 +91,22 @@ class TestTallyTest {
 
     @Test
     void aSavedScheduleThatFailsIsNotReplaced() {
-        Trial saved = trial(Status.FAILED, null, "earlier", TEST);
+        SuiteExecution saved = executed(Status.FAILED, null, "earlier", TEST);
 
         tally.addKept(TEST, saved);
-        add(trial(Status.FAILED));
+        add(executed(Status.FAILED));
 
         assertSame(saved, tally.failing);
     }
 
     @Test
-    void anInconclusiveTrialRejectsATestOnlyIfItsScheduleWasSaved() {
+    void anInconclusiveExecutionRejectsATestOnlyIfItsScheduleWasSaved() {
         UncontrolledBehavior hang =
                 new UncontrolledBehavior("blocks", "", new UncontrolledBehavior.HangingThread(new Thread()));
         Interleaving deviating = Interleaving.fixed(null).with(List.of(new End()));
-        Trial inconclusive = new Trial(
-                deviating, trial(Status.PASSED, hang, TEST).progress(), Map.of(), 0, 0, ClassSurvey.NONE, null, false);
+        SuiteExecution inconclusive = new SuiteExecution(
+                deviating, executed(Status.PASSED, hang, TEST).progress(), Map.of(), 0, 0, ClassChoicePoints.NONE, null,
+                false);
 
         add(inconclusive);
         assertNull(tally.rejection);
@@ -117,31 +118,33 @@ class TestTallyTest {
     @Test
     void anyResultFillsATally() {
         assertTrue(tally.isEmpty());
-        for (Trial trial : List.of(trial(Status.PASSED), trial(Status.FAILED), trial(Status.SKIPPED),
-                trial(Status.PASSED, REFUSAL, TEST))) {
+        for (SuiteExecution executed : List.of(executed(Status.PASSED), executed(Status.FAILED),
+                executed(Status.SKIPPED),
+                executed(Status.PASSED, REFUSAL, TEST))) {
             TestTally one = new TestTally();
-            one.addKept(TEST, trial);
+            one.addKept(TEST, executed);
             assertFalse(one.isEmpty());
         }
     }
 
     @Test
     void theFixturePassesOnlyIfAllTestsHaveRun() {
-        assertTrue(trial(Status.PASSED).passed(TestProgress.FIXTURE));
-        assertFalse(trial(Status.PASSED).passed("unknown"));
-        assertFalse(new Trial(null, new TestProgress(() -> 0), Map.of(), 0, 0, ClassSurvey.NONE, null, false)
-                .passed(TestProgress.FIXTURE));
+        assertTrue(executed(Status.PASSED).passed(TestProgress.FIXTURE));
+        assertFalse(executed(Status.PASSED).passed("unknown"));
+        assertFalse(
+                new SuiteExecution(null, new TestProgress(() -> 0), Map.of(), 0, 0, ClassChoicePoints.NONE, null, false)
+                        .passed(TestProgress.FIXTURE));
     }
 
     @Test
     void twoFailuresAreAlikeIfTheyHaveTheSameTypeAndPlace() {
-        Trial failing = trial(Status.FAILED);
-        Trial other = new Trial(
+        SuiteExecution failing = executed(Status.FAILED);
+        SuiteExecution other = new SuiteExecution(
                 null, failing.progress(), Map.of(TEST, TestFailure.of(new Error(), stack -> "")), 0, 0,
-                ClassSurvey.NONE, null, false);
+                ClassChoicePoints.NONE, null, false);
 
-        assertTrue(trial(Status.FAILED).failedAs(failing, TEST));
+        assertTrue(executed(Status.FAILED).failedAs(failing, TEST));
         assertFalse(other.failedAs(failing, TEST));
-        assertFalse(trial(Status.PASSED).failedAs(failing, TEST));
+        assertFalse(executed(Status.PASSED).failedAs(failing, TEST));
     }
 }

@@ -230,13 +230,15 @@ class WholeBuildTest {
     void anOrderDoesNotDependOnTheEarlierOrdersOfItsWorker() {
         Interleaving fixed = Interleaving.fixed(TestSelection.parse(PACKAGE + "SharedFields"));
         try (TestExecutor worker = new TestExecutor(TestClasses.of(getClass()), RunControl.NONE)) {
-            assertTrue(worker.search(fixed, "", new NumberedExecution(1, 0), ClassSurvey.NONE).survey().shared()
+            assertTrue(worker.search(fixed, "", new NumberedExecution(1, 0), ClassChoicePoints.NONE).points().shared()
                     .contains("dev/heddle/awkward/SharedFields.left"));
             for (int number = 1; number <= 10; number++) {
                 NumberedExecution execution = new NumberedExecution(1, number);
-                Interleaving afterSameClass = worker.search(fixed, "", execution, ClassSurvey.NONE).interleaving();
+                Interleaving afterSameClass =
+                        worker.search(fixed, "", execution, ClassChoicePoints.NONE).interleaving();
                 worker.replay(Interleaving.fixed(TestSelection.parse(PACKAGE + "Mixed")), "");
-                assertEquals(afterSameClass, worker.search(fixed, "", execution, ClassSurvey.NONE).interleaving());
+                assertEquals(afterSameClass,
+                        worker.search(fixed, "", execution, ClassChoicePoints.NONE).interleaving());
             }
         }
     }

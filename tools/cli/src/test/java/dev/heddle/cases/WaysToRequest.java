@@ -124,7 +124,7 @@ public final class WaysToRequest {
 
     private static ActorScenario tolerant(ActorScenario scenario) {
         return scenario.tolerates(Fault.SERVICE, Fault.SLOW_SERVICE, Fault.CRASH).load(REQUESTS_PER_SECOND)
-                .runsFor(Duration.ofSeconds(90));
+                .runsFor(Duration.ofMinutes(3));
     }
 
     private static final class Shop extends AbstractActor {

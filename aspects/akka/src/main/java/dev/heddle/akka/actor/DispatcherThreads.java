@@ -8,6 +8,7 @@ import akka.dispatch.PinnedDispatcher;
 import dev.heddle.jvm.pool.Pool;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.thread.Unsimulated;
+import dev.heddle.jvm.thread.WorkerPool;
 import dev.heddle.system.reflection.Internals;
 import java.util.Arrays;
 import java.util.concurrent.Executor;
@@ -32,7 +33,7 @@ public final class DispatcherThreads {
     /** The executor that runs in place of the configured one. */
     private sealed interface ExecutorChoice {}
 
-    private record SimulatedPool(Pool.Kind kind) implements ExecutorChoice {}
+    private record SimulatedPool(WorkerPool.Kind kind) implements ExecutorChoice {}
 
     private record RealExecutor(ExecutorServiceDelegate configured) implements ExecutorChoice {
         Executor create() {
@@ -66,10 +67,10 @@ public final class DispatcherThreads {
         ExecutorService real = configured.executor();
         boolean compensates = real instanceof ForkJoinPool;
         if (real instanceof ForkJoinPool pool) {
-            return new SimulatedPool(new Pool.Kind(name(), pool.getParallelism(), compensates));
+            return new SimulatedPool(new WorkerPool.Kind(name(), pool.getParallelism(), compensates));
         }
         if (real instanceof ThreadPoolExecutor pool && hasUnboundedQueue(pool)) {
-            return new SimulatedPool(new Pool.Kind(name(), Math.max(1, pool.getCorePoolSize()), compensates));
+            return new SimulatedPool(new WorkerPool.Kind(name(), Math.max(1, pool.getCorePoolSize()), compensates));
         }
         return new RealExecutor(configured);
     }

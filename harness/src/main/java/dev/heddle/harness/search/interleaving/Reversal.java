@@ -16,13 +16,13 @@ import java.util.Map;
  * that can happen during its wait.
  */
 final class Reversal implements Scheduler {
-    private final Map<Site, Survey.Visit> traps;
+    private final Map<Site, ChoicePoints.Visit> traps;
     private final Scheduler others;
 
     /** The number of times that each trap's thread has passed its site. */
     private final Map<Site, Integer> passed = new HashMap<>();
 
-    Reversal(Map<Site, Survey.Visit> traps, Rng rng) {
+    Reversal(Map<Site, ChoicePoints.Visit> traps, Rng rng) {
         this.traps = traps;
         others = new Pos(rng);
     }
@@ -40,12 +40,12 @@ final class Reversal implements Scheduler {
     }
 
     private boolean waits(ChoicePoint point) {
-        Survey.Visit visit = new Survey.Visit(point.thread(), passed.getOrDefault(point.site(), 0) + 1);
+        ChoicePoints.Visit visit = new ChoicePoints.Visit(point.thread(), passed.getOrDefault(point.site(), 0) + 1);
         return visit.equals(traps.get(point.site()));
     }
 
     private boolean isAtTrap(ChoicePoint point) {
-        Survey.Visit trap = traps.get(point.site());
+        ChoicePoints.Visit trap = traps.get(point.site());
         return trap != null && trap.thread().equals(point.thread());
     }
 }

@@ -51,45 +51,45 @@ public record Turn(Algorithm algorithm, long number, int maxDepth, int trapGroup
     }
 
     /** Returns the scheduler for one execution. */
-    public Scheduler scheduler(Survey survey, Rng rng) {
-        return setup(survey, rng).scheduler();
+    public Scheduler scheduler(ChoicePoints points, Rng rng) {
+        return setup(points, rng).scheduler();
     }
 
     /** Returns the scheduler for one execution, together with its granularity. */
-    public Setup setup(Survey survey, Rng rng) {
-        List<TrapGroup> groups = algorithm == Algorithm.TSVD ? groups(survey) : List.of();
+    public Setup setup(ChoicePoints points, Rng rng) {
+        List<TrapGroup> groups = algorithm == Algorithm.TSVD ? groups(points) : List.of();
         if (groups.isEmpty()) {
-            return new Setup(withoutTraps(survey, rng), granularity(survey));
+            return new Setup(withoutTraps(points, rng), granularity(points));
         }
         TrapGroup group = groups.get((int) (number % groups.size()));
-        return new Setup(trap(group, number / groups.size(), survey, rng), group.granularity);
+        return new Setup(trap(group, number / groups.size(), points, rng), group.granularity);
     }
 
     /** Returns the planned granularity, unless only plain accesses have near misses. */
-    private Granularity granularity(Survey survey) {
-        return survey.nearMisses(plannedGranularity()).isEmpty() && !survey.nearMisses(Granularity.MEMORY).isEmpty()
+    private Granularity granularity(ChoicePoints points) {
+        return points.nearMisses(plannedGranularity()).isEmpty() && !points.nearMisses(Granularity.MEMORY).isEmpty()
                 ? Granularity.MEMORY
                 : plannedGranularity();
     }
 
-    private Scheduler withoutTraps(Survey survey, Rng rng) {
-        Granularity granularity = granularity(survey);
-        List<Site> sites = survey.nearMisses(granularity);
+    private Scheduler withoutTraps(ChoicePoints points, Rng rng) {
+        Granularity granularity = granularity(points);
+        List<Site> sites = points.nearMisses(granularity);
         if (algorithm == Algorithm.SURW && !sites.isEmpty()) {
             String variable = rng.pick(sites).variable();
-            return new Surw(variable, survey.accesses(variable, granularity), rng);
+            return new Surw(variable, points.accesses(variable, granularity), rng);
         }
         return algorithm == Algorithm.POS || algorithm == Algorithm.SURW
                 ? new Pos(rng)
-                : new Pct(1 + (int) (number % maxDepth), survey.length(granularity), rng);
+                : new Pct(1 + (int) (number % maxDepth), points.length(granularity), rng);
     }
 
     /** Returns one pass over the near misses that each granularity adds, and over the races of all granularities. */
-    private List<TrapGroup> groups(Survey survey) {
+    private List<TrapGroup> groups(ChoicePoints points) {
         List<TrapGroup> groups = new ArrayList<>();
         for (Granularity granularity : Granularity.values()) {
-            List<Site> sites = granularity == Granularity.ALL ? survey.raceSites()
-                    : survey.nearMisses(granularity).stream().filter(site -> site.granularity() == granularity)
+            List<Site> sites = granularity == Granularity.ALL ? points.raceSites()
+                    : points.nearMisses(granularity).stream().filter(site -> site.granularity() == granularity)
                             .toList();
             for (int first = 0; first < Math.min(sites.size(), trapGroups); first++) {
                 groups.add(new TrapGroup(granularity, sites, first));
@@ -103,7 +103,7 @@ public record Turn(Algorithm algorithm, long number, int maxDepth, int trapGroup
      * Traps a group of sites. At near misses, the first two passes otherwise keep the default schedule, one for each
      * way to end a wait. Later passes regroup the sites, and give the threads random priorities.
      */
-    private Scheduler trap(TrapGroup group, long pass, Survey survey, Rng rng) {
+    private Scheduler trap(TrapGroup group, long pass, ChoicePoints points, Rng rng) {
         boolean isEarlyPass = pass < WAYS_TO_END_A_WAIT;
         boolean keepsGroup = isEarlyPass || group.sites.size() <= trapGroups;
         List<Site> traps = new ArrayList<>();
@@ -111,8 +111,8 @@ public record Turn(Algorithm algorithm, long number, int maxDepth, int trapGroup
             traps.add(keepsGroup ? group.sites.get(i) : rng.pick(group.sites));
         }
         if (group.granularity == Granularity.ALL) {
-            Map<Site, Survey.Visit> visits = new HashMap<>();
-            traps.forEach(site -> visits.put(site, rng.pick(survey.races(site))));
+            Map<Site, ChoicePoints.Visit> visits = new HashMap<>();
+            traps.forEach(site -> visits.put(site, rng.pick(points.races(site))));
             return new Reversal(visits, rng);
         }
         boolean untilRace = pass % WAYS_TO_END_A_WAIT == 1;

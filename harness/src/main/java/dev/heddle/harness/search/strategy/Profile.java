@@ -168,10 +168,10 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
     }
 
     /**
-     * Returns true to switch threads also where the survey has not looked: inside the JDK, and at memory that seemed
+     * Returns true to switch threads also where no choice point is known: inside the JDK, and at memory that seemed
      * private. Only POS can do so. It waits for some turns, because such schedules are longer and less portable.
      */
-    boolean goesBeyondSurvey() {
+    boolean goesBeyondKnownPoints() {
         return turn.algorithm() == Algorithm.POS && turn.number() >= SHALLOW_TURNS;
     }
 

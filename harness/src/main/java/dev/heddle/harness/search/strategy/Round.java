@@ -11,7 +11,7 @@ import dev.heddle.harness.run.Strategy;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.Depth;
 import dev.heddle.harness.schedule.event.Intervention;
-import dev.heddle.harness.search.interleaving.Survey;
+import dev.heddle.harness.search.interleaving.ChoicePoints;
 import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
@@ -191,11 +191,11 @@ public final class Round implements Strategy {
     private void beginInterleaving(World world) {
         interleaving = new RoundInterleaving(world, profile, rng.fork());
         world.preemptions().search(interleaving);
-        if (profile.goesBeyondSurvey() && profile.turn().plannedGranularity() == Granularity.LIBRARIES) {
+        if (profile.goesBeyondKnownPoints() && profile.turn().plannedGranularity() == Granularity.LIBRARIES) {
             world.preemptions().depth(Depth.LIBRARIES);
         }
         if (profile.ordersMessages()) {
-            moves.orderMessagesBy(profile.turn().scheduler(new Survey(), rng.fork()));
+            moves.orderMessagesBy(profile.turn().scheduler(new ChoicePoints(), rng.fork()));
         }
     }
 

@@ -2,8 +2,8 @@ package dev.heddle.harness.search.strategy;
 
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.search.interleaving.ChoicePoints;
 import dev.heddle.harness.search.interleaving.Scheduler;
-import dev.heddle.harness.search.interleaving.Survey;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The thread interleaving in one round of a scenario. As in a test, a {@link Scheduler} chooses at each shared access
  * whether the code continues, and after each step whether preempted code resumes. Latencies order all other steps.
  *
- * <p>A scenario has no single default schedule to survey in advance, but it repeats its work. So the round is surveyed
+ * <p>A scenario has no single default schedule to record in advance, but it repeats its work. So the round is recorded
  * as it runs, and a new scheduler takes over whenever the number of near misses has doubled.
  *
  * <p>Independently timed commands rarely overlap. So at some accesses that may race, the code waits for a new command.
@@ -36,7 +36,7 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
     private final World world;
     private final double rate;
     private final Rng rng;
-    private final Survey survey = new Survey();
+    private final ChoicePoints points = new ChoicePoints();
     private final DelayBudget budget = new DelayBudget();
 
     /** The preemptions that have not been charged to the budget yet, oldest first. */
@@ -83,7 +83,7 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
     @Override
     public boolean preempts(Preemptions.Reached operation, BooleanSupplier canStop) {
         int occurrence = world.preemptions().countInStep(operation);
-        addToSurvey(operation);
+        addToPoints(operation);
         boolean mayRace = mayRace(operation);
         String location = mayRace ? operation.site().location() : "";
         if (preemptionsAt.getOrDefault(location, 0) >= (mayRace ? maxPerLocation : Profile.MAX_DEPTH)) {
@@ -102,7 +102,7 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
         if (!budget.allowsStall(world.nowNanos())) {
             return false;
         }
-        ChoicePoint own = Surveys.choicePoint(operation, world.port());
+        ChoicePoint own = ChoicePointsByTest.choicePoint(operation, world.port());
         ChoicePoint chosen = choose(own, mayRace);
         if (chosen == own) {
             return false;
@@ -136,10 +136,10 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
         return isSharedWrite || isNearMiss(operation);
     }
 
-    /** Adds an operation to the survey, and replaces the scheduler if the number of near misses has doubled. */
-    private void addToSurvey(Preemptions.Reached operation) {
+    /** Adds an operation to the points, and replaces the scheduler if the number of near misses has doubled. */
+    private void addToPoints(Preemptions.Reached operation) {
         if (isShared(operation)) {
-            Surveys.add(operation, world, survey);
+            ChoicePointsByTest.add(operation, world, points);
         }
         if (scheduler == null) {
             drawScheduler();
@@ -153,7 +153,7 @@ public final class RoundInterleaving implements Preemptions.Preemptor {
     }
 
     private void drawScheduler() {
-        scheduler = Profile.turn(rng.nextInt(Profile.MAX_SIZE)).scheduler(survey, rng);
+        scheduler = Profile.turn(rng.nextInt(Profile.MAX_SIZE)).scheduler(points, rng);
     }
 
     /** Returns the point that runs next, or null to wait for a new command. */

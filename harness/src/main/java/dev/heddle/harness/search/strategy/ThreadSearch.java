@@ -4,8 +4,8 @@ import dev.heddle.harness.inject.fault.NetworkFault;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Depth;
 import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.search.interleaving.ChoicePoints;
 import dev.heddle.harness.search.interleaving.Scheduler;
-import dev.heddle.harness.search.interleaving.Survey;
 import dev.heddle.harness.search.interleaving.Turn;
 import dev.heddle.harness.support.Initializer;
 import dev.heddle.harness.support.random.Rng;
@@ -36,7 +36,7 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
     private final World world;
     private final Profile profile;
     private final long seed;
-    private final Surveys surveys;
+    private final ChoicePointsByTest pointsByTest;
 
     private int test = -1;
     private Rng rng;
@@ -58,16 +58,16 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
     private @Nullable ChoicePoint preempted;
     private @Nullable ChoicePoint successor;
 
-    private ThreadSearch(World world, Profile profile, long seed, Surveys surveys) {
+    private ThreadSearch(World world, Profile profile, long seed, ChoicePointsByTest pointsByTest) {
         this.world = world;
         this.profile = profile;
         this.seed = seed;
-        this.surveys = surveys;
+        this.pointsByTest = pointsByTest;
     }
 
     /** Starts the search before any code runs. Returns the action to run before each step. */
-    public static Runnable start(World world, Profile profile, long seed, Surveys surveys) {
-        ThreadSearch search = new ThreadSearch(world, profile, seed, surveys);
+    public static Runnable start(World world, Profile profile, long seed, ChoicePointsByTest pointsByTest) {
+        ThreadSearch search = new ThreadSearch(world, profile, seed, pointsByTest);
         world.deviations().search(search);
         world.preemptions().search(search);
         world.preemptions().depth(depth(profile));
@@ -83,7 +83,7 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
         if (wanted == Granularity.MEMORY) {
             return Depth.APPLICATION;
         }
-        if (profile.goesBeyondSurvey()) {
+        if (profile.goesBeyondKnownPoints()) {
             return Depth.JDK;
         }
         return wanted == Granularity.LIBRARIES ? Depth.LIBRARIES : Depth.APPLICATION;
@@ -91,20 +91,20 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
 
     /** Draws new parameters if another test has begun. */
     private void followTests() {
-        if (test != surveys.runningTest()) {
+        if (test != pointsByTest.runningTest()) {
             beginTest();
         }
     }
 
     @Initializer
     private void beginTest() {
-        test = surveys.runningTest();
-        Survey survey = surveys.current();
+        test = pointsByTest.runningTest();
+        ChoicePoints points = pointsByTest.current();
         rng = Rng.ofExecution(seed, test);
-        Turn.Setup setup = profile.turn().setup(survey, rng);
+        Turn.Setup setup = profile.turn().setup(points, rng);
         scheduler = setup.scheduler();
         granularity = setup.granularity();
-        int length = survey.length(granularity);
+        int length = points.length(granularity);
         packets = new AtPackets(world.network().impairments().onLoopback(), profile.packetRate(), rng.fork());
         budget = new DelayBudget();
         looksAhead = profile.turn().algorithm() == Turn.Algorithm.TSVD || rng.chance(Profile.OFTEN);
@@ -114,7 +114,7 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
     }
 
     private boolean mayDeviate() {
-        assert test == surveys.runningTest() : "the parameters belong to an earlier test";
+        assert test == pointsByTest.runningTest() : "the parameters belong to an earlier test";
         return pointsToSkip == 0 && world.deviations().count() < maxDeviations
                 && budget.allowsReordering(world.nowNanos());
     }
@@ -156,7 +156,7 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
         String location = operation.site().location();
         int occurrence = operation.owner().count(location);
         followTests();
-        if (!isChoicePoint(operation) || Surveys.runsAlone(operation, world.model())) {
+        if (!isChoicePoint(operation) || ChoicePointsByTest.runsAlone(operation, world.model())) {
             return false;
         }
         if (pointsToSkip > 0) {
@@ -166,7 +166,7 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
         if (!mayDeviate()) {
             return false;
         }
-        ChoicePoint own = Surveys.choicePoint(operation, world.port());
+        ChoicePoint own = ChoicePointsByTest.choicePoint(operation, world.port());
         List<ChoicePoint> points = new ArrayList<>(List.of(own));
         enabledSteps(world.nowNanos()).forEach(step -> points.add(step.choicePoint()));
         ChoicePoint chosen = scheduler.choose(points);
@@ -180,7 +180,7 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
     }
 
     private boolean isChoicePoint(Preemptions.Reached operation) {
-        if (!profile.goesBeyondSurvey()) {
+        if (!profile.goesBeyondKnownPoints()) {
             return operation.sharing() != Preemptions.Sharing.NONE && granularity.includes(operation.site());
         }
         return granularity.includes(operation.site()) || Granularity.LIBRARIES.includes(operation.site());

@@ -57,9 +57,9 @@ class SchedulersTest {
     @ParameterizedTest
     @EnumSource
     void eachAlgorithmIsDeterministicAndVariesTheOrderEvenWithoutNearMisses(Turn.Algorithm algorithm) {
-        Survey survey = new Survey();
-        IntStream.range(0, 6).forEach(step -> survey.addStep());
-        Function<Rng, Scheduler> create = rng -> new Turn(algorithm, 1, 4, 1).scheduler(survey, rng);
+        ChoicePoints points = new ChoicePoints();
+        IntStream.range(0, 6).forEach(step -> points.addStep());
+        Function<Rng, Scheduler> create = rng -> new Turn(algorithm, 1, 4, 1).scheduler(points, rng);
         Map<String, Double> orders = sample(create, "aa", "bb", "cc");
         assertEquals(orders, sample(create, "aa", "bb", "cc"));
         assertTrue(orders.size() > 6, orders::toString);
@@ -97,16 +97,16 @@ class SchedulersTest {
 
     @Test
     void aPassTrapsEachNearMissOnceAndReversesEachRaceAtItsLastAccess() {
-        Survey survey = new Survey();
-        Surveyor surveyor = new Surveyor();
-        survey.addSharedVariable("x", true);
+        ChoicePoints points = new ChoicePoints();
+        ChoicePointRecorder recorder = new ChoicePointRecorder();
+        points.addSharedVariable("x", true);
         run(enabled -> {
-            survey.addOperation(enabled.get(0));
-            surveyor.record(enabled.get(0), false, survey);
+            points.addOperation(enabled.get(0));
+            recorder.record(enabled.get(0), false, points);
             return enabled.get(0);
         }, "aaaa", "bb");
         assertEquals(List.of("bbaaaa", "aaabba", "aaaabb"), IntStream.range(0, 3)
-                .mapToObj(number -> new Turn(Turn.Algorithm.TSVD, number, 1, 2).setup(survey, new Rng(1)))
+                .mapToObj(number -> new Turn(Turn.Algorithm.TSVD, number, 1, 2).setup(points, new Rng(1)))
                 .map(setup -> run(setup.scheduler(), "aaaa", "bb")).toList());
     }
 

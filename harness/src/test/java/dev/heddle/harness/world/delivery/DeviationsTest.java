@@ -10,8 +10,8 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.Postpone;
+import dev.heddle.harness.search.strategy.ChoicePointsByTest;
 import dev.heddle.harness.search.strategy.Profile;
-import dev.heddle.harness.search.strategy.Surveys;
 import dev.heddle.harness.search.strategy.ThreadSearch;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.toy.Bench;
@@ -101,7 +101,8 @@ class DeviationsTest {
             List<World> searched = new ArrayList<>();
             List<String> found = searchedOrder(world -> {
                 searched.add(world);
-                return ThreadSearch.start(world, Profile.draw(own, new Rng(own)), own, new Surveys(List.of(), () -> 0));
+                return ThreadSearch.start(world, Profile.draw(own, new Rng(own)), own,
+                        new ChoicePointsByTest(List.of(), () -> 0));
             }, names);
             List<Event> chosen = searched.get(0).deviations().chosen();
             assertEquals(found, order(world -> chosen.forEach(
@@ -119,7 +120,7 @@ class DeviationsTest {
             bench.world.deviations().enable();
             bench.boot();
             Runnable beforeStep = ThreadSearch.start(
-                    bench.world, Profile.draw(seed, new Rng(seed)), seed, new Surveys(List.of(), () -> 0));
+                    bench.world, Profile.draw(seed, new Rng(seed)), seed, new ChoicePointsByTest(List.of(), () -> 0));
             int[] steps = {0};
             repeat(bench, "n1", () -> {});
             repeat(bench, "n2", () -> steps[0]++);

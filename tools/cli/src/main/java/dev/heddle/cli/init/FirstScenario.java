@@ -49,7 +49,7 @@ public final class FirstScenario {
             """;
 
     private final MainClass main;
-    private final ServiceSurvey service;
+    private final ServiceInspection service;
     private final RequestSearch search;
     private final FoundRequests requests;
     private final boolean scala;
@@ -67,7 +67,7 @@ public final class FirstScenario {
      */
     public FirstScenario(MainClass main, BuiltModule module) throws IOException {
         this.main = main;
-        service = ServiceSurvey.of(module);
+        service = ServiceInspection.of(module);
         scala = module.scalaVersion().matches("(2\\.13|3)\\..*") && module.files().named(".*\\.(java|scala)").stream()
                 .anyMatch(file -> file.toString().endsWith(".scala") && !file.getParent().endsWith("project"));
         try (URLClassLoader loader = module.resources()) {

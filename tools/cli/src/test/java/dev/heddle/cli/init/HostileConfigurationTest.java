@@ -32,8 +32,8 @@ class HostileConfigurationTest {
     void noLinkOutOfTheProjectIsFollowed() throws IOException {
         link("schema.sql", "CREATE TABLE a ()");
         link("application.properties", "a=" + SECRET);
-        assertEquals(List.of(), survey().schema());
-        assertEquals(Map.of(), survey("spring-boot-3.5.0.jar").config.values());
+        assertEquals(List.of(), inspection().schema());
+        assertEquals(Map.of(), inspection("spring-boot-3.5.0.jar").config.values());
     }
 
     @Test
@@ -47,7 +47,7 @@ class HostileConfigurationTest {
                 include "part"
                 include "own"
                 """.formatted(file, file.toUri()));
-        assertEquals(Map.of("own", "1"), survey().config.values());
+        assertEquals(Map.of("own", "1"), inspection().config.values());
 
     }
 
@@ -62,7 +62,7 @@ class HostileConfigurationTest {
         for (String text : List.of(bomb.toString(), bomb + "? *a39\n: key", "openapi: 3.0.3\na: &a [*a]")) {
             write("application.yaml", text);
             assertIsTooLarge(assertThrows(UsageException.class, () -> new FirstScenario(main, module())));
-            assertIsTooLarge(assertThrows(UsageException.class, () -> survey("spring-boot-3.5.0.jar")));
+            assertIsTooLarge(assertThrows(UsageException.class, () -> inspection("spring-boot-3.5.0.jar")));
         }
     }
 
@@ -70,8 +70,8 @@ class HostileConfigurationTest {
         assertTrue(error.getMessage().contains("too much data"), error.getMessage());
     }
 
-    private ServiceSurvey survey(String... jars) throws IOException {
-        return ServiceSurvey.of(module(jars));
+    private ServiceInspection inspection(String... jars) throws IOException {
+        return ServiceInspection.of(module(jars));
     }
 
     private BuiltModule module(String... jars) {

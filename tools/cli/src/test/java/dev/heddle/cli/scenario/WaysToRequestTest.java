@@ -1,6 +1,7 @@
 package dev.heddle.cli.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.heddle.cli.CliRun;
 import dev.heddle.harness.inject.fault.CallFault;
@@ -43,6 +44,7 @@ class WaysToRequestTest {
     void eachWayGetsEachCheckThatAppliesToIt(String way, String checks) throws IOException {
         CliRun run = CliRun.fuzzCase("WaysToRequest#" + way, out, "--trials 1000 --executions 2 --shard 1/1");
         assertEquals(ExitCode.OK, run.exit(), run::toString);
+        assertFalse(run.out().contains("not swept"), run::toString);
 
         Ledger ledger = ledgerOfSearch();
         Set<String> decided = ledger.entries().keySet().stream().filter(ledger::isDecided)

@@ -1,19 +1,15 @@
 package dev.heddle.harness.search.plan.sweep;
 
 import dev.heddle.harness.inject.fault.CallFault;
-import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.search.ledger.Matrix.Row;
 import dev.heddle.harness.search.ledger.Matrix.Stage;
 import dev.heddle.harness.search.plan.sweep.SweepContext.Span;
-import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.call.CallSite;
 import dev.heddle.harness.world.delivery.ClientRequest;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -70,20 +66,6 @@ final class Baseline {
             stageOf(seen, survey).ifPresent(stage -> addTrials(stage, seen, sequence, context));
         }
         measureGaps(survey);
-        if (sequence.isList()) {
-            noteRefusals(context.world());
-        }
-    }
-
-    private void noteRefusals(World world) {
-        Map<Integer, String> commands = new HashMap<>();
-        for (ClientEvent event : world.clients()) {
-            if (!(event instanceof ClientEvent.Replied replied)) {
-                commands.put(event.operation(), event.text());
-            } else if (replied.error() || replied.reply().isRefusal()) {
-                refusedKinds.add(world.port().calls().kindOf(commands.getOrDefault(event.operation(), "")));
-            }
-        }
     }
 
     /** Returns true if the comparisons of the listed requests make a trial's call fail in the same way. */

@@ -1,10 +1,13 @@
 package dev.heddle.harness.search.plan.sweep;
 
+import dev.heddle.harness.inject.command.ListedRequest;
 import dev.heddle.harness.inject.command.RequestCatalog;
+import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The executions without faults that record the calls for the sweep. The first sends some random requests, and then one
@@ -39,6 +43,7 @@ public final class CallSurvey {
     private final SweepContext context;
     private final RequestCatalog catalog;
     private final Set<String> idleClients = new TreeSet<>();
+    private final Set<String> servedListedKinds = new TreeSet<>();
     private RequestResults results = RequestResults.NONE;
     private int surveyCount;
     private int fruitless;
@@ -75,6 +80,9 @@ public final class CallSurvey {
             context.conclude(outcome, execution.words());
             execution.last().faults.ifPresent(phase -> baseline.add(phase.seen, survey.sequence(), sweep));
             surveys.recordSurvey(context.world());
+            if (survey.sequence().isList()) {
+                surveys.recordList(context.world(), baseline);
+            }
             context.reporter().record(FaultTrial.untried(baseline.trials).plus(surveys.servedRequests()));
         }
         SweepPlanner planner = new SweepPlanner(baseline, context.settings().sweep(), sweep.allowsLongRounds());
@@ -83,8 +91,34 @@ public final class CallSurvey {
         return Optional.of(planner);
     }
 
+    /** Records how the listed requests have ended. The catalog, and so {@link #results}, may not know them. */
+    private void recordList(World world, Baseline baseline) {
+        RequestList list = context.settings().workload().requestList();
+        Map<Integer, ListedRequest> sent = new HashMap<>();
+        for (ClientEvent event : world.clients()) {
+            if (!(event instanceof ClientEvent.Replied replied)) {
+                list.find(event.text()).ifPresent(request -> sent.put(event.operation(), request));
+            } else if (sent.containsKey(event.operation())) {
+                recordReply(sent.get(event.operation()), replied.reply(), baseline);
+            }
+        }
+        sent.values().stream().filter(request -> request.semantics() == ListedRequest.Semantics.TELL)
+                .forEach(request -> servedListedKinds.add(request.kind()));
+    }
+
+    private void recordReply(ListedRequest request, Reply reply, Baseline baseline) {
+        boolean isRefused = reply.error() || reply.isRefusal();
+        if (isRefused) {
+            baseline.refusedKinds.add(context.world().port().calls().kindOf(request.name()));
+        }
+        if (!isRefused || catalog.declares(request.kind(), reply.status())) {
+            servedListedKinds.add(request.kind());
+        }
+    }
+
     private Ledger servedRequests() {
-        return Ledger.sum(results.byKind().keySet().stream().filter(results::hasSucceeded)
+        Stream<String> served = results.byKind().keySet().stream().filter(results::hasSucceeded);
+        return Ledger.sum(Stream.concat(served, servedListedKinds.stream())
                 .map(kind -> Ledger.of(new Claim.Served(kind), TrialStatus.PASSED)).toList());
     }
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The servers, cluster and HTTP interface of a service, as its configuration, libraries and sources suggest. */
-final class ServiceSurvey implements ServiceFacts {
+final class ServiceInspection implements ServiceFacts {
     private static final String POSTGRES_DRIVER = ".*postgres.*|vertx-pg-client|skunk-core";
     private static final String KAFKA_CLIENT = "kafka-clients";
     /** Matches a PostgreSQL URL. The group omits the credentials and the parameters. */
@@ -32,7 +32,7 @@ final class ServiceSurvey implements ServiceFacts {
     /** The configured values, followed by the files that may contain an address. */
     private final String addresses;
 
-    private ServiceSurvey(BuiltModule module) throws IOException {
+    private ServiceInspection(BuiltModule module) throws IOException {
         this.module = module;
         sources = files().text(ModuleFiles.SOURCE);
         config = ApplicationConfig.read(module, sources);
@@ -43,20 +43,20 @@ final class ServiceSurvey implements ServiceFacts {
     }
 
     /**
-     * Surveys a module. If its configuration lacks a server's address, uses the first other profile or configuration
+     * Inspects a module. If its configuration lacks a server's address, uses the first other profile or configuration
      * file that has the address.
      */
-    static ServiceSurvey of(BuiltModule module) throws IOException {
-        ServiceSurvey standard = new ServiceSurvey(module);
+    static ServiceInspection of(BuiltModule module) throws IOException {
+        ServiceInspection standard = new ServiceInspection(module);
         return module.uses("spring-boot") ? standard.withBestProfile() : standard.withBestFile();
     }
 
-    private ServiceSurvey withBestProfile() throws IOException {
+    private ServiceInspection withBestProfile() throws IOException {
         if (missingServers().isEmpty()) {
             return this;
         }
         for (String profiles : new SpringSettings(module).alternatives()) {
-            ServiceSurvey other = new ServiceSurvey(module.withProperty(SpringSettings.ACTIVE, profiles));
+            ServiceInspection other = new ServiceInspection(module.withProperty(SpringSettings.ACTIVE, profiles));
             if (other.missingServers().size() < missingServers().size()) {
                 return other;
             }
@@ -64,7 +64,7 @@ final class ServiceSurvey implements ServiceFacts {
         return this;
     }
 
-    private ServiceSurvey withBestFile() throws IOException {
+    private ServiceInspection withBestFile() throws IOException {
         // Play does not start without a configuration, so it must have one with another name.
         boolean lacksFile = uses("play-server") && files().named("application\\.conf").isEmpty();
         if (module.configuration().isPresent()) {
@@ -79,7 +79,7 @@ final class ServiceSurvey implements ServiceFacts {
                 .filter(file -> file.toString().matches("(.*/)?(conf|resources)/[^/]*")).forEach(files::add);
         for (Path file : files) {
             try {
-                ServiceSurvey other = new ServiceSurvey(module.configuredBy(file));
+                ServiceInspection other = new ServiceInspection(module.configuredBy(file));
                 boolean addsServer = other.missingServers().size() < missingServers().size();
                 boolean configuresPlay = lacksFile && other.config.first("play\\..*").isPresent();
                 boolean keepsSettings = other.config.values().keySet().containsAll(config.values().keySet());

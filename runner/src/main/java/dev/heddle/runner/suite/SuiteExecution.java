@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
  * @param failures the failures by test name, followed by the thread problems by {@link TestCheck} name
  * @param steps the number of steps that the execution took
  * @param fingerprint a hash of the step sequence and the preemption locations
- * @param survey the survey that a search execution made or used
+ * @param points the choice points that a search execution recorded or used
  * @param unreached a scheduled preemption whose location was never reached, or null
  * @param throttled true if busy code was slowed down, so that failures may be false alarms, and may not replay
  */
-record Trial(
+record SuiteExecution(
         Interleaving interleaving, TestProgress progress, Map<String, TestFailure> failures, long steps,
         long fingerprint,
-        ClassSurvey survey, @Nullable Preempt unreached, boolean throttled) {
+        ClassChoicePoints points, @Nullable Preempt unreached, boolean throttled) {
 
-    Trial with(ClassSurvey other) {
-        return new Trial(interleaving, progress, failures, steps, fingerprint, other, unreached, throttled);
+    SuiteExecution with(ClassChoicePoints other) {
+        return new SuiteExecution(interleaving, progress, failures, steps, fingerprint, other, unreached, throttled);
     }
 
     /**
@@ -115,8 +115,8 @@ record Trial(
         return List.copyOf(progress.results().keySet());
     }
 
-    /** Returns true if a test failed with the same exception type, at the same line, as in another trial. */
-    boolean failedAs(Trial other, String test) {
+    /** Returns true if a test failed with the same exception type, at the same line, as in another execution. */
+    boolean failedAs(SuiteExecution other, String test) {
         return failed(test) && failure(test).violation().sameSignature(other.failure(test).violation());
     }
 

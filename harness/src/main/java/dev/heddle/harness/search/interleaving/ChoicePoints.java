@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 
 /**
  * The choice points of a program under the default schedule. The algorithms take their parameters from it. Threads may
- * share a survey once it is complete.
+ * share them once they are complete.
  */
-public final class Survey {
+public final class ChoicePoints {
     /** The number of visits to each site by each thread. */
     private final Map<Site, Map<String, Integer>> visits = new LinkedHashMap<>();
     private final Set<String> shared = new HashSet<>();

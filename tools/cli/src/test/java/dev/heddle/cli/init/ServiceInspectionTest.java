@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The servers and the HTTP interface that are found in a service's configuration. */
-class ServiceSurveyTest {
+class ServiceInspectionTest {
     @TempDir
     private Path project;
 
@@ -36,8 +36,9 @@ class ServiceSurveyTest {
     void aSpringServiceMayHaveItsDatabaseInTheSettingsOfItsActors() throws IOException {
         write("application.properties", "server.port=${PORT:8080}");
         write("application.conf", "db { host = db, url = \"jdbc:postgresql://\"${db.host}\":5432/shop\" }");
-        ServiceSurvey survey = ServiceSurvey.of(module(project, "spring-boot-3.5.0.jar", "postgresql-42.7.7.jar"));
-        assertEquals(Optional.of("jdbc:postgresql://db:5432/shop"), survey.postgres());
+        ServiceInspection inspection =
+                ServiceInspection.of(module(project, "spring-boot-3.5.0.jar", "postgresql-42.7.7.jar"));
+        assertEquals(Optional.of("jdbc:postgresql://db:5432/shop"), inspection.postgres());
     }
 
     @Test
@@ -69,7 +70,8 @@ class ServiceSurveyTest {
         write("application-test.properties", "spring.datasource.url=jdbc:postgresql://test/shop");
         write("application-prod.yaml", "spring.datasource.url: jdbc:postgresql://${DB_HOST:db}:${DB_PORT}/shop");
 
-        ServiceSurvey service = ServiceSurvey.of(module(project, "spring-boot-3.5.0.jar", "postgresql-42.7.jar"));
+        ServiceInspection service =
+                ServiceInspection.of(module(project, "spring-boot-3.5.0.jar", "postgresql-42.7.jar"));
 
         assertEquals("jpa,prod", service.module.systemProperties().get("spring.profiles.active"));
         assertEquals(Optional.of("jdbc:postgresql://db:5432/shop"), service.postgres());
@@ -86,7 +88,7 @@ class ServiceSurveyTest {
     void hibernateCreatesTheTablesItself() throws IOException {
         write("application.properties", "spring.jpa.hibernate.ddl-auto=update");
         write("schema.sql", "CREATE TABLE a ()");
-        assertEquals(List.of(), ServiceSurvey.of(module(project, "spring-boot-3.5.0.jar")).schema());
+        assertEquals(List.of(), ServiceInspection.of(module(project, "spring-boot-3.5.0.jar")).schema());
     }
 
     @Test
@@ -96,8 +98,9 @@ class ServiceSurveyTest {
         assertTrue(MainClass.choose(project, null).isPlay());
 
         BuiltModule module = module(project, "conf", "play-server_3-3.0.9.jar");
-        assertEquals(Optional.of("shop.conf"), ServiceSurvey.of(module).module.configuration());
-        String text = ((NewFile) new RequestSearch(ServiceSurvey.of(module), Documents.READER).find()).draft().text();
+        assertEquals(Optional.of("shop.conf"), ServiceInspection.of(module).module.configuration());
+        String text =
+                ((NewFile) new RequestSearch(ServiceInspection.of(module), Documents.READER).find()).draft().text();
         assertHas(text, "localhost:9000\n", "\nGET {{baseUrl}}/v1/ping");
         assertFalse(text.contains("# GET"), text);
     }
@@ -115,7 +118,7 @@ class ServiceSurveyTest {
     }
 
     private static RequestSearch search(Path directory, String... jars) throws IOException {
-        return new RequestSearch(ServiceSurvey.of(module(directory, jars)), Documents.READER);
+        return new RequestSearch(ServiceInspection.of(module(directory, jars)), Documents.READER);
     }
 
     private static BuiltModule module(Path directory, String... entries) {

@@ -1,8 +1,8 @@
 package dev.heddle.harness.search.strategy;
 
 import dev.heddle.harness.schedule.event.Depth;
-import dev.heddle.harness.search.interleaving.Survey;
-import dev.heddle.harness.search.interleaving.Surveyor;
+import dev.heddle.harness.search.interleaving.ChoicePointRecorder;
+import dev.heddle.harness.search.interleaving.ChoicePoints;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
@@ -15,54 +15,54 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
-/** The surveys of tests that run one after the other. */
-public final class Surveys {
-    private final List<Survey> byTest;
+/** The choice points of tests that run one after the other. */
+public final class ChoicePointsByTest {
+    private final List<ChoicePoints> byTest;
     private final IntSupplier runningTest;
 
     /**
-     * @param known the surveys from an earlier execution, in the order of the tests
+     * @param known the choice points from an earlier execution, in the order of the tests
      * @param runningTest returns the number of tests that have finished
      */
-    public Surveys(List<Survey> known, IntSupplier runningTest) {
+    public ChoicePointsByTest(List<ChoicePoints> known, IntSupplier runningTest) {
         byTest = new ArrayList<>(known);
         this.runningTest = runningTest;
     }
 
-    /** Surveys an execution, starting before any code runs. Returns the action to run before each step. */
+    /** Records an execution, starting before any code runs. Returns the action to run before each step. */
     public Runnable record(World world) {
         world.preemptions().depth(Depth.LIBRARIES);
-        Surveyor surveyor = new Surveyor();
+        ChoicePointRecorder recorder = new ChoicePointRecorder();
         world.preemptions().search(new Preemptions.Preemptor() {
             @Override
             public boolean preempts(Preemptions.Reached operation, BooleanSupplier canStop) {
                 add(operation, world, current());
-                surveyor.record(choicePoint(operation, world.port()), runsAlone(operation, world.model()), current());
+                recorder.record(choicePoint(operation, world.port()), runsAlone(operation, world.model()), current());
                 return false;
             }
 
             @Override
             public void forgetObjects() {
-                surveyor.forgetObjects();
+                recorder.forgetObjects();
             }
         });
         return () -> current().addStep();
     }
 
-    static void add(Preemptions.Reached operation, World world, Survey survey) {
+    static void add(Preemptions.Reached operation, World world, ChoicePoints points) {
         if (operation.sharing() != Preemptions.Sharing.NONE) {
-            survey.addSharedVariable(operation.site().variable(),
+            points.addSharedVariable(operation.site().variable(),
                     operation.sharing() == Preemptions.Sharing.CONFLICTING);
         }
         if (!runsAlone(operation, world.model())) {
-            survey.addOperation(choicePoint(operation, world.port()));
+            points.addOperation(choicePoint(operation, world.port()));
         }
     }
 
-    /** Returns the survey of the test with the given 0-based position, which is empty if nothing is known. */
-    public Survey of(int test) {
+    /** Returns the choice points that are known for the test with the given 0-based position. */
+    public ChoicePoints of(int test) {
         while (byTest.size() <= test) {
-            byTest.add(new Survey());
+            byTest.add(new ChoicePoints());
         }
         return byTest.get(test);
     }
@@ -71,7 +71,7 @@ public final class Surveys {
         return runningTest.getAsInt();
     }
 
-    Survey current() {
+    ChoicePoints current() {
         return of(runningTest());
     }
 
