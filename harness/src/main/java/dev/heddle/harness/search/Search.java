@@ -16,6 +16,7 @@ import dev.heddle.harness.world.error.UncontrolledException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -275,7 +276,7 @@ public final class Search {
 
     /** Returns the running totals of all workers. */
     public Tally tally() {
-        return runningTally.get().lasting(realNanos.getAsLong() - startNanos);
+        return Objects.requireNonNull(runningTally.get()).lasting(realNanos.getAsLong() - startNanos);
     }
 
     private Tally finalTally() {
