@@ -26,8 +26,9 @@ public record Region(Locale locale, TimeZone zone) {
                     flags.stream().anyMatch(flag -> flag.matches("-Duser\\.(language|country|region)=.+"));
             boolean hasZone = System.getenv("TZ") != null
                     || flags.stream().anyMatch(flag -> flag.startsWith("-Duser.timezone="));
-            return new Region(
-                    hasLocale ? Locale.getDefault() : FIXED.locale, hasZone ? TimeZone.getDefault() : FIXED.zone);
+            Locale locale = hasLocale ? Locale.getDefault() : FIXED.locale;
+            TimeZone zone = hasZone ? TimeZone.getDefault() : FIXED.zone;
+            return new Region(locale, zone);
         });
     }
 
