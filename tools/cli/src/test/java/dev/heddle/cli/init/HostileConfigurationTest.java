@@ -48,7 +48,6 @@ class HostileConfigurationTest {
                 include "own"
                 """.formatted(file, file.toUri()));
         assertEquals(Map.of("own", "1"), inspection().config.values());
-
     }
 
     @Test
