@@ -268,6 +268,7 @@ public final class Monitors {
             if (monitors[i] != null) {
                 judged[i] |= !views[i].blank() && ask(i, true, monitors[i]::judged);
                 undecided[i] |= monitors[i].gaveUp();
+                monitors[i].notCovered().forEach(gap -> cluster.remark(new Remark(Remark.Topic.SOUGHT, gap)));
             }
         }
     }

@@ -251,6 +251,15 @@ record Availability(Definition scenario, Duration limit,
         }
 
         @Override
+        public List<String> notCovered() {
+            if (retries.values().stream().noneMatch(Retries::assumesFollower)) {
+                return List.of();
+            }
+            return List.of("whether a node that refused without a reason is a follower or is stuck; if all nodes"
+                    + " must serve, check that with an eventually property");
+        }
+
+        @Override
         public List<Query> queries(Cluster cluster) {
             readNewEvents(cluster);
             if (!retrying && !servedSessions.isEmpty()) {

@@ -87,8 +87,18 @@ final class Retries {
         return isServed() && refusalOf(node).filter(this::leavesItToOthers).isPresent();
     }
 
+    /** Returns true if a node is excused as a follower, although its refusal does not say that it is one. */
+    boolean assumesFollower() {
+        return refusals.keySet().stream()
+                .anyMatch(node -> !serving.get(node) && isSatisfiedWith(node) && !givesReason(refusals.get(node)));
+    }
+
+    private boolean givesReason(Reply reply) {
+        return isRedirect(reply) || namesRole(reply);
+    }
+
     private boolean leavesItToOthers(Reply reply) {
-        if (isRedirect(reply) || namesRole(reply)) {
+        if (givesReason(reply)) {
             return true;
         }
         // A follower need not give its reason. But if several nodes serve, then there is no leader to follow.

@@ -189,6 +189,15 @@ class AvailabilityTest {
         assertEquals(holds, monitor.atEnd(cluster, true) == null);
     }
 
+    @ParameterizedTest
+    @CsvSource({"ok 503 503, 1", "ok busy NotLeader, 1", "ok 307 NotLeader, 0", "ok ok ok, 0"})
+    void aPassSaysThatItTookANodeForAFollower(String replies, int gaps) {
+        cluster.send(0, "buy");
+        retryAll(replies.split(" "));
+        assertNull(monitor.atEnd(cluster, true));
+        assertEquals(gaps, monitor.notCovered().size());
+    }
+
     @Test
     void aNodeThatHasServedAlongsideAllOthersIsNoFollower() {
         cluster.send(0, "buy");
