@@ -214,7 +214,7 @@ public final class Coordinator implements AutoCloseable {
             if (!checks(SelfCheck.NO_RECURRING_EXCEPTION.id()) || !driver.hasRecovered()) {
                 return null;
             }
-            recurrenceWatch = Optional.of(new RecurrenceWatch(world));
+            recurrenceWatch = Optional.of(new RecurrenceWatch(world, script().isPresent()));
             return recurrenceWatch.get().next();
         }
 

@@ -29,12 +29,16 @@ public final class RecurrenceWatch {
     private static final long SLACK_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final int MAX_BACKOFF_FACTOR = 3;
 
+    /** The time to wait for a retry after a script, which may end right after the first attempt. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(65);
+
     private static final int MIN_WATCHED_OCCURRENCES = 3;
     private static final long MAX_DELIVERIES = 100_000;
 
     private final World world;
     private final long beginNanos;
     private final long lastDelivery;
+    private final boolean isPatient;
     private final Map<List<String>, Series> series = new LinkedHashMap<>();
     private int read;
 
@@ -42,6 +46,8 @@ public final class RecurrenceWatch {
     private final class Series {
         private @Nullable Logged last;
         private long gapNanos;
+        /** The longest gap within the watch. Quick retries may alternate with slow restarts. */
+        private long longestGapNanos;
         private int count;
         private int withoutFault;
         private int watched;
@@ -52,23 +58,40 @@ public final class RecurrenceWatch {
                 return;
             }
             gapNanos = last == null ? 0 : nanos - last.moment().nanos();
+            if (watched > 0) {
+                longestGapNanos = Math.max(longestGapNanos, gapNanos);
+            }
             last = logged;
             count++;
             withoutFault += logged.moment().faultFree() ? 1 : 0;
             watched += nanos > beginNanos ? 1 : 0;
         }
 
+        /** Returns true if the gaps so far make another occurrence likely that has not come by the given time. */
         boolean isExpectedBy(long nanos) {
+            long limitNanos = Math.max(MAX_BACKOFF_FACTOR * gapNanos, longestGapNanos + longestGapNanos / 2);
+            return count > 1 && isNewWithin(limitNanos + SLACK_NANOS, nanos);
+        }
+
+        boolean isWorthWaitingFor(long nanos) {
+            return isExpectedBy(nanos) || (isPatient && withoutFault == 0 && isNewWithin(PATIENCE_NANOS, nanos));
+        }
+
+        private boolean isNewWithin(long limitNanos, long nanos) {
             // An exception that recurred before the first fault is left to the executions without faults.
             boolean isRoutine = withoutFault > 1 && !world.faultFree();
-            return last != null && count > 1 && !isRoutine
-                    && nanos - last.moment().nanos() <= MAX_BACKOFF_FACTOR * gapNanos + SLACK_NANOS;
+            return last != null && !isRoutine && nanos - last.moment().nanos() <= limitNanos;
         }
     }
 
-    /** Begins to watch a system that has recovered. */
-    public RecurrenceWatch(World world) {
+    /**
+     * Begins to watch a system that has recovered.
+     *
+     * @param isPatient true to wait a minute for the repetition of any exception that has followed a fault
+     */
+    public RecurrenceWatch(World world, boolean isPatient) {
         this.world = world;
+        this.isPatient = isPatient;
         beginNanos = world.nowNanos();
         lastDelivery = world.deliveries() + MAX_DELIVERIES;
     }
@@ -77,10 +100,10 @@ public final class RecurrenceWatch {
     public @Nullable Action next() {
         long nextNanos = world.time().nextNanos();
         boolean hasTime = nextNanos <= beginNanos + HORIZON.toNanos() && world.deliveries() < lastDelivery;
-        return hasTime && expected(nextNanos).findAny().isPresent() ? world.time().next() : null;
+        return hasTime && allSeries().anyMatch(one -> one.isWorthWaitingFor(nextNanos)) ? world.time().next() : null;
     }
 
-    private Stream<Series> expected(long nanos) {
+    private Stream<Series> allSeries() {
         List<Logged> all = world.loggedExceptions().all();
         for (; read < all.size(); read++) {
             Logged logged = all.get(read);
@@ -88,13 +111,14 @@ public final class RecurrenceWatch {
                 series.computeIfAbsent(List.of(logged.node(), logged.kind()), first -> new Series()).add(logged);
             }
         }
-        return series.values().stream().filter(one -> one.isExpectedBy(nanos));
+        return series.values().stream();
     }
 
     /** Returns the last occurrence of each exception that was still recurring when the watch ended. */
     public List<Logged> recurring() {
         long endNanos = world.deliveries() < lastDelivery ? beginNanos + HORIZON.toNanos() : world.nowNanos();
-        return expected(endNanos).filter(one -> one.watched >= MIN_WATCHED_OCCURRENCES).map(one -> one.last).toList();
+        return allSeries().filter(one -> one.isExpectedBy(endNanos) && one.watched >= MIN_WATCHED_OCCURRENCES)
+                .map(one -> one.last).toList();
     }
 
     /** Returns the finding for an exception that recurs after a fault, or even without one. */
