@@ -148,10 +148,19 @@ public sealed interface Scenario permits ScenarioBuilder {
      * Adds commands that succeed in this order: {@code commandsInOrder(bank, client -> new Deposit(5), client -> new
      * GetBalance(typedRef(client)))}. Each call appends to one list. Heddle overlaps these commands and restarts the
      * nodes. It reports any outcome that cannot result from running them one at a time, as for a
-     * {@linkplain ProcessScenario#requests request file}. The outcome consists of the replies, the actors' fields, and
-     * the stored data. Needs simulated time.
+     * {@linkplain ProcessScenario#requests request file}. The outcome consists of the replies, the stored data, and
+     * the state that the scenario selects for a node. A difference in other fields of an actor only gets a warning.
+     * Needs simulated time.
      */
     Scenario commandsInOrder(NodeSpec<?> node, Commands.Listed... commands);
+
+    /**
+     * Leaves fields out when outcomes are compared with serial runs, such as a count of views that may be inexact.
+     *
+     * @param names each is the name of a column, a member, a list or a table, such as {@code views}, or a path as a
+     *     finding shows it, such as {@code articles.views}. A pass lists the fields that they have matched.
+     */
+    Scenario ignoresFields(String... names);
 
     /**
      * Allows additional classes in commands, with their permitted subclasses. A schedule may only name the classes that

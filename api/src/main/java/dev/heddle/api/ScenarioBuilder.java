@@ -276,6 +276,12 @@ public abstract sealed class ScenarioBuilder<S extends Scenario> implements Scen
     }
 
     @Override
+    public S ignoresFields(String... names) {
+        spec.ignoredFields.addAll(List.of(names));
+        return self();
+    }
+
+    @Override
     public S waives(String... obligations) {
         spec.waivers.addAll(List.of(obligations));
         return self();

@@ -35,6 +35,8 @@ public final class ScenarioSpec {
     public final List<Property> optional = new ArrayList<>();
     /** The ids of the disabled properties. */
     public final List<String> skipped = new ArrayList<>();
+    /** The names of the fields that the comparisons with serial runs leave out. */
+    public final List<String> ignoredFields = new ArrayList<>();
     /** The names of the waived obligations. */
     public final List<String> waivers = new ArrayList<>();
     /** The HTTP statuses that count as a success, by request. */

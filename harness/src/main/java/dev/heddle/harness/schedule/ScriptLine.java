@@ -27,6 +27,7 @@ public record ScriptLine(Keyword word, String text) implements Event.External {
                 "(?<fault>[a-z-]+) by (?<move>[a-z-]+) at (?<call>.+)"),
         EXTRA("extra n1 PUT /prices/tea", REQUEST),
         RESTART("restart all", "all(?<power> with power loss)?"),
+        PROBE("probe n1 GetBalance", REQUEST),
         CHECK("check for 640s", "for " + SECONDS);
 
         private final String example;

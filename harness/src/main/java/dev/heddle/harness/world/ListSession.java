@@ -2,9 +2,12 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.outcome.Fact;
+import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Observation;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -29,8 +32,11 @@ public interface ListSession {
     /** Forgets all replies, and uses new unique values from now on. */
     void startOver();
 
-    /** Returns the facts in a reply. */
-    List<Fact> factsOf(String command, Reply reply);
+    /** Returns the wall-clock time at which the execution began. */
+    Instant beginning();
+
+    /** Returns the facts in a reply, with marks for their {@linkplain #withMarkedUniqueValues unique values}. */
+    List<Fact> factsOf(FactSource request, Reply reply);
 
     /** Returns the committed rows, the stored events, and the calls that partners have received. */
     List<Fact> keptFacts();
@@ -38,8 +44,11 @@ public interface ListSession {
     /** Returns the state of the application's actors. */
     List<Fact> actorFacts();
 
-    /** Returns an outcome in which one placeholder stands for all the unique values that have been sent. */
-    Observation withoutUniqueValues(Observation outcome);
+    /** Returns an outcome in which a mark stands for each of the unique values that have been sent. */
+    Observation withMarkedUniqueValues(Observation outcome);
+
+    /** Returns the names of the fields that the scenario ignores, as far as they have occurred. */
+    Set<String> ignoredFields();
 
     /** Returns the bodies that change one field each of what a completed operation has edited. */
     List<String> singleFieldEdits(int operation);

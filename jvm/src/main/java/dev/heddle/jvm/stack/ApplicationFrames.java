@@ -23,6 +23,8 @@ public final class ApplicationFrames {
     /** The JDK classes that pass a spurious wake-up on to their caller. */
     private static final Set<String> WAITS_ONCE =
             Set.of("java.lang.HeddleBridge", LockSupport.class.getName(), TimeUnit.class.getName());
+    /** The methods that return random bytes. Those become ids and salts, and are hardly used to choose. */
+    private static final Set<String> RANDOM_BYTES = Set.of("randomUUID", "nextBytes", "generateSeed");
     /** The number of a library's methods that an explanation names for one operation. */
     private static final int LIBRARY_CALLS = 3;
     /** The methods whose replacements cannot have the same name, by the name of the replacement. */
@@ -142,6 +144,19 @@ public final class ApplicationFrames {
         return outside.run(() -> Frames.WALKER.walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
                 .dropWhile(name -> SpecialCase.SHARED_BY_HEDDLE.appliesTo(name) || WAITS_ONCE.contains(name))
                 .skip(1).limit(1).anyMatch(name -> ApplicationCode.contains(name) && isApplication.test(name))));
+    }
+
+    /** Returns true if the application itself is drawing a number, from the JDK or a library's random generator. */
+    public boolean isChoosingAtRandom() {
+        return outside.run(() -> {
+            StackTraceElement[] stack = new Throwable().getStackTrace();
+            Optional<StackTraceElement> caller = Frames.own(stack)
+                    .filter(frame -> isApplication.test(frame.getClassName())
+                            || !frame.getClassName().contains("Random"))
+                    .findFirst().filter(frame -> isApplication.test(frame.getClassName()));
+            return caller.map(frame -> stack[List.of(stack).indexOf(frame) - 1])
+                    .filter(callee -> !RANDOM_BYTES.contains(callee.getMethodName())).isPresent();
+        });
     }
 
     /** Returns the line of the innermost application method that spells out the beginning of a text. */

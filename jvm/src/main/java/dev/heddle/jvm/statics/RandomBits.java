@@ -1,5 +1,6 @@
 package dev.heddle.jvm.statics;
 
+import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.thread.AbstractProcess;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.jvm.thread.SimulatedThread;
@@ -21,7 +22,12 @@ public final class RandomBits {
         if (running == null) {
             return StaticState.of(process).drawAside();
         }
-        return process.node() == null ? process.drawAside() : carrier.runtime().world().port().random().nextLong();
+        if (process.node() == null) {
+            return process.drawAside();
+        }
+        Port port = carrier.runtime().world().port();
+        port.calls().recordDraw(process.frames()::isChoosingAtRandom);
+        return port.random().nextLong();
     }
 
     /** Returns 64 random bits without advancing the node's generator. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.search.SearchCoverage;
@@ -44,8 +45,8 @@ class JsonMapperTest {
                 new TreeMap<>(Map.of("a cause", 1L)),
                 Ledger.of(new Claim.CallFails(row, CallFault.SLOW, ""),
                         new LedgerEntry(TrialStatus.PASSED, "pause n1 3s", Optional.of(2L), Optional.empty()))
-                        .plus(Ledger.of(new Claim.Restarted(), LedgerEntry.obstructedBy("the ids differ")))
-                        .plus(Ledger.ofMaskedFields(List.of("orders.token"))),
+                        .plus(Ledger.of(new Claim.Restarted("POST /a"), LedgerEntry.obstructedBy("the ids differ")))
+                        .plus(Ledger.ofLeniencies(List.of(Leniency.Rule.VARYING_FIELD.of("orders.token")))),
                 new SearchCoverage(Set.of(new Remark(Remark.Topic.FAULT, "pause")), new RequestResults(new TreeMap<>(),
                         new TreeMap<>(
                                 Map.of("GET /",

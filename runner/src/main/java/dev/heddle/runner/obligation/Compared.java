@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The obligation that two listed requests have overlapped, or that the system has restarted after its writes, and that
+ * The obligation that two listed requests have overlapped, or that the system has restarted after a write, and that
  * the outcome was compared with serial runs.
  *
  * @param claim the pair or the restart, or else the serial runs from which those follow
@@ -60,7 +60,7 @@ record Compared(Claim claim, boolean needsWrites) implements Obligation {
                 "the time ran out before '" + subject() + "' was compared with serial runs; increase the time limit");
     }
 
-    /** Returns the pairs and the restart that a pass needs. */
+    /** Returns the pairs and the restarts that a pass needs. */
     static Stream<Claim> required(Ledger ledger) {
         return Stream.concat(ledger.required(Claim.Overlapped.class), ledger.required(Claim.Restarted.class));
     }

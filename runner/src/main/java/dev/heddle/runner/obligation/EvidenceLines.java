@@ -1,6 +1,7 @@
 package dev.heddle.runner.obligation;
 
 import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
 import java.util.ArrayList;
@@ -34,8 +35,7 @@ public record EvidenceLines(SearchEvidence evidence) {
         if (!clauses.isEmpty()) {
             lines.add("evidence: " + String.join("; ", clauses));
         }
-        list(observed.ledger().maskedFields().stream()).ifPresent(fields -> lines
-                .add("masked besides ids and times, because they differ between serial runs: " + fields));
+        leniencies(observed.ledger(), MAX_NAMED).forEach(clause -> lines.add("lenient: " + clause));
         list(observed.unsurveyedRequests()).ifPresent(kinds -> lines
                 .add("not swept: any calls of " + kinds + ", which succeeded only in random executions"));
         list(observed.onlyComparedRequests()).ifPresent(kinds -> lines.add("not swept: second faults, lasting slowness"
@@ -47,6 +47,15 @@ public record EvidenceLines(SearchEvidence evidence) {
         names(all, Assessment.State.DEFERRED)
                 .ifPresent(names -> lines.add("left to the other shards, which 'merge' checks: " + names));
         return lines;
+    }
+
+    /** Returns a clause for each rule by which comparisons were lenient, with its count and its first subjects. */
+    public static List<String> leniencies(Ledger ledger, int maxNamed) {
+        List<String> clauses = new ArrayList<>();
+        ledger.lenienciesByRule().forEach(
+                (rule, subjects) -> clauses
+                        .add(rule.words(subjects.size()) + ": " + Excerpt.ofList(subjects, maxNamed)));
+        return clauses;
     }
 
     private static Optional<String> load(Observed observed) {
@@ -67,7 +76,7 @@ public record EvidenceLines(SearchEvidence evidence) {
             parts.add(Quantity.of(pairs, "pair") + " of overlapping requests");
         }
         if (pairs < met.size()) {
-            parts.add("a restart");
+            parts.add(Quantity.of(met.size() - pairs, "restart"));
         }
         return Optional.of(String.join(" and ", parts) + (met.size() == 1 ? " was" : " were")
                 + " compared with serial runs");

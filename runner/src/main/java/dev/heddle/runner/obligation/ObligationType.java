@@ -13,6 +13,8 @@ public enum ObligationType {
     EXERCISED,
     DECIDED,
     REPEATABLE,
+    /** The outcome shows an effect of a listed write. Its subject is the request. */
+    VISIBLE,
     COMPARED,
     FAULT_ACTED,
     SWEPT,

@@ -51,6 +51,7 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         scenario.properties().stream().map(PropertyDecided::new).forEach(all::add);
         if (demands.hasList()) {
             Repeatable.allOf(observed).forEach(all::add);
+            observed.ledger().claims(Claim.EffectVisible.class).map(WriteVisible::new).forEach(all::add);
             Compared.allOf(observed, scenario).forEach(all::add);
         }
         if (!demands.faults().isEmpty()) {
@@ -180,7 +181,7 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         if (assessment.type().needsTrials()) {
             return assessment.state() == Assessment.State.MISSING;
         }
-        if (assessment.type() == ObligationType.REPEATABLE) {
+        if (assessment.type() == ObligationType.REPEATABLE || assessment.type() == ObligationType.VISIBLE) {
             // The serial runs are not repeated.
             return false;
         }
@@ -208,8 +209,8 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
             long planned = observed.ledger().required(Claim.Overlapped.class).count();
             parts.add(Quantity.of(pairs) + " of " + Quantity.of(planned, "pair") + " of requests");
         }
-        if (left.contains(new Claim.Restarted())) {
-            parts.add("the restart");
+        if (pairs < left.size()) {
+            parts.add(Quantity.of(left.size() - pairs, "restart"));
         }
         return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(" and ", parts));
     }

@@ -9,6 +9,7 @@ import dev.heddle.report.page.SourceListing;
 import dev.heddle.report.page.SummaryPage;
 import dev.heddle.report.page.SweepTable;
 import dev.heddle.report.page.UnreachedCode;
+import dev.heddle.runner.obligation.EvidenceLines;
 import dev.heddle.runner.obligation.ScenarioFacts;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.save.RunFiles;
@@ -79,7 +80,7 @@ public record SearchPage(SearchSummary result, ReachedCode code, boolean interru
             sections.add(new UnreachedCode(code.summary(), sources));
         }
         Stream.of(new Section.Notes("Not covered", result.notCovered()),
-                new Section.Notes("Masked fields", List.copyOf(tally.ledger().maskedFields())),
+                new Section.Notes("Leniencies", EvidenceLines.leniencies(tally.ledger(), Integer.MAX_VALUE)),
                 new Section.Notes("Data races that may be intended", result.caveats().races()))
                 .filter(notes -> !notes.lines().isEmpty()).forEach(sections::add);
         sections.add(new Section.Table("Properties", List.of("property", "executions that tested it"),

@@ -162,7 +162,7 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         }
         // The other gaps may only mean that the search has ended early.
         List<String> gaps =
-                exit() == ExitCode.OK ? evidence.gaps() : List.copyOf(tally().ledger().uncompared());
+                exit() == ExitCode.OK ? evidence.gaps() : tally().ledger().uncompared();
         if (!gaps.isEmpty()) {
             lines.add("not checked: " + String.join("; ", gaps));
         }

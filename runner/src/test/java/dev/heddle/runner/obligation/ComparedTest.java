@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ComparedTest {
     private final FakeSearch search = new FakeSearch();
-    private final Obligation restart = new Compared(new Claim.Restarted(), false);
+    private final Obligation restart = new Compared(new Claim.Restarted("POST /a"), false);
     private final Obligation serialRunsWithWrites = new Compared(new Claim.SerialRuns(), true);
 
     @Test
@@ -28,13 +28,13 @@ class ComparedTest {
         search.assertRefuted(serialRunsWithWrites,
                 "the search checked nothing: no listed request changes anything; add the requests that write");
 
-        search.require(new Claim.Restarted(), 0);
+        search.require(new Claim.Restarted("POST /a"), 0);
         search.assertMet(serialRunsWithWrites);
     }
 
     @Test
     void writesAreNeededOnlyIfIsolationIsAllThatIsChecked() {
-        search.require(new Claim.Restarted(), 0);
+        search.require(new Claim.Restarted("POST /a"), 0);
         assertEquals(List.of(Compared.SERIAL_RUNS, restart), obligations());
 
         search.checks.add(FakeSearch.builtInCheck(SelfCheck.ISOLATION.id()));
@@ -54,19 +54,21 @@ class ComparedTest {
         search.require(new Claim.ComparisonBatch(1), 1);
         search.pass(new Claim.ComparisonBatch(0));
         search.assertMissing(
-                restart, "the time ran out before 'restart' was compared with serial runs; increase the time limit");
+                restart,
+                "the time ran out before 'restart after POST /a' was compared with serial runs; increase the time limit");
 
         search.pass(new Claim.ComparisonBatch(1));
-        search.assertRefuted(restart, "no trial of 'restart' ran to its end; run 'heddle audit' to look for state that"
-                + " outlives an execution");
+        search.assertRefuted(restart,
+                "no trial of 'restart after POST /a' ran to its end; run 'heddle audit' to look for state that"
+                        + " outlives an execution");
 
-        search.pass(new Claim.Restarted());
+        search.pass(new Claim.Restarted("POST /a"));
         search.assertMet(restart);
     }
 
     @Test
     void aMissingSpecificationIsLeftToRepeatable() {
-        search.obstruct(new Claim.Restarted(), "the ids differ");
+        search.obstruct(new Claim.Restarted("POST /a"), "the ids differ");
 
         search.assertMet(restart);
     }
@@ -75,7 +77,7 @@ class ComparedTest {
     void aShardThatHasRunItsBatchesDefersTheComparison() {
         search.trials.add(ScenarioFacts.TrialKind.LIST);
         search.pass(new Claim.SerialRuns());
-        search.require(new Claim.Restarted(), 0);
+        search.require(new Claim.Restarted("POST /a"), 0);
         search.require(new Claim.ComparisonBatch(0), 0);
         search.require(new Claim.ComparisonBatch(1), 1);
         search.pass(new Claim.ComparisonBatch(0));
@@ -86,7 +88,8 @@ class ComparedTest {
 
     private State stateOfRestartInShard(int shard) {
         search.beShard(shard, 2);
-        return search.evidence().assessments().stream().filter(assessment -> assessment.subject().equals("restart"))
+        return search.evidence().assessments().stream()
+                .filter(assessment -> assessment.subject().equals(restart.subject()))
                 .findFirst().orElseThrow().state();
     }
 }

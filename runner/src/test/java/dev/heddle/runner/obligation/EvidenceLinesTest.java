@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.command.RequestResults.RequestOutcome;
 import dev.heddle.harness.invariant.Remark.Topic;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.search.ledger.Claim;
 import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.search.ledger.Matrix.Stage;
@@ -87,17 +88,18 @@ class EvidenceLinesTest {
         compare(new Claim.Overlapped("pay", "refund"));
         assertEquals(List.of("evidence: 2 pairs of overlapping requests were compared with serial runs"), ofPass());
 
-        compare(new Claim.Restarted());
-        assertEquals(List.of("evidence: 2 pairs of overlapping requests and a restart were compared with serial runs"),
+        compare(new Claim.Restarted("POST /a"));
+        assertEquals(List.of("evidence: 2 pairs of overlapping requests and 1 restart were compared with serial runs"),
                 ofPass());
     }
 
     @Test
-    void maskedFieldsAreNamed() {
-        search.record(Ledger.ofMaskedFields(List.of("orders.token")));
+    void lenienciesAreCountedByRule() {
+        search.record(Ledger.ofLeniencies(List.of(Leniency.Rule.VARYING_FIELD.of("orders.token"),
+                Leniency.Rule.REFUSAL.of("PUT /a"), Leniency.Rule.REFUSAL.of("PUT /b"))));
 
-        assertEquals(List.of("masked besides ids and times, because they differ between serial runs: orders.token"),
-                ofPass());
+        assertEquals(List.of("lenient: 1 field masked for differing between equal serial runs: orders.token",
+                "lenient: 2 refused requests left out of a serial order: PUT /a, PUT /b"), ofPass());
     }
 
     @Test

@@ -21,14 +21,15 @@ class RepeatableTest {
 
     @Test
     void oneComparisonMayLackItsSpecification() {
-        search.obstruct(new Claim.Restarted(), "the ids differ");
+        search.obstruct(new Claim.Restarted("POST /a"), "the ids differ");
 
         assertEquals(
-                List.of(new Repeatable(new Claim.SerialRuns()), new Repeatable(new Claim.Restarted())),
+                List.of(new Repeatable(new Claim.SerialRuns()), new Repeatable(new Claim.Restarted("POST /a"))),
                 Repeatable.allOf(search.observed()).toList());
         search.assertMet(new Repeatable(new Claim.SerialRuns()));
         search.assertRefuted(
-                new Repeatable(new Claim.Restarted()), "'restart' cannot be compared with serial runs: the ids differ");
+                new Repeatable(new Claim.Restarted("POST /a")),
+                "'restart after POST /a' cannot be compared with serial runs: the ids differ");
     }
 
     @Test

@@ -188,11 +188,12 @@ class SearchEvidenceTest {
         assertEquals(List.of(ObligationType.COMPARED), unmet());
 
         pass(new Claim.SerialRuns());
-        require(new Claim.Restarted(), 0);
+        require(new Claim.Restarted("POST /a"), 0);
         require(new Claim.ComparisonBatch(0), 0);
-        assertEquals(List.of("compared:restart"), evidence().unmet().stream().map(Assessment::name).toList());
+        assertEquals(List.of("compared:restart after POST /a"),
+                evidence().unmet().stream().map(Assessment::name).toList());
 
-        pass(new Claim.Restarted());
+        pass(new Claim.Restarted("POST /a"));
         assertEquals(List.of(), unmet());
     }
 
@@ -203,10 +204,10 @@ class SearchEvidenceTest {
         assertEquals(Optional.of("all pairs of requests"), evidence().uncompared());
 
         pass(new Claim.SerialRuns());
-        Stream.of(new Claim.Restarted(), new Claim.Overlapped("a", "a"), new Claim.Overlapped("a", "b"),
+        Stream.of(new Claim.Restarted("POST /a"), new Claim.Overlapped("a", "a"), new Claim.Overlapped("a", "b"),
                 new Claim.ComparisonBatch(0)).forEach(claim -> require(claim, 0));
         pass(new Claim.Overlapped("a", "a"));
-        assertEquals(Optional.of("1 of 2 pairs of requests and the restart"), evidence().uncompared());
+        assertEquals(Optional.of("1 of 2 pairs of requests and 1 restart"), evidence().uncompared());
     }
 
     @Test

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.inject.command.RequestResults.RequestOutcome;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Remark.Topic;
+import dev.heddle.harness.search.ledger.Claim;
 import dev.heddle.harness.search.ledger.Ledger;
+import dev.heddle.harness.search.ledger.LedgerEntry;
 import dev.heddle.runner.obligation.Assessment.State;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -100,10 +102,10 @@ class SystemExercisedTest {
     void listedRequestsNeedNoProperty() {
         search.checks.add(FakeSearch.builtInCheck("no-crash"));
         search.trials.add(ScenarioFacts.TrialKind.LIST);
-        search.record(Ledger.ofUncompared(List.of("the emails of POST /orders")));
+        search.record(Ledger.of(new Claim.EffectVisible("POST /orders"), LedgerEntry.obstructedBy("is masked")));
 
         search.assertMet(exercised());
-        assertEquals(List.of("the emails of POST /orders"), gaps());
+        assertEquals(List.of("the effect of POST /orders, which is masked"), gaps());
     }
 
     @Test

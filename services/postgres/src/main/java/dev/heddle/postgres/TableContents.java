@@ -5,9 +5,9 @@ import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.lockstep.LockstepService;
 import dev.heddle.lockstep.ProcessTree;
 import dev.heddle.lockstep.RealWorld;
-import dev.heddle.system.outcome.JsonDocuments;
 import dev.heddle.system.outcome.OutcomeSource;
 import dev.heddle.system.outcome.StoredPayloads;
+import dev.heddle.system.outcome.TextDocuments;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -171,7 +171,7 @@ final class TableContents {
     private Contents read(Table table, String version) throws UnreadableTablesException {
         List<List<Object>> rows = query("SELECT (t.*)::text, to_json(t.*)::text FROM " + table.quoted + " t");
         return new Contents(version, rows.stream().map(row -> (String) row.get(0)).toList(), rows.stream()
-                .map(row -> JsonDocuments.of((String) row.get(1)))
+                .map(row -> TextDocuments.of((String) row.get(1)))
                 .<Map<?, ?>>map(document -> document instanceof Map<?, ?> map ? map : Map.of("row", document))
                 .toList());
     }

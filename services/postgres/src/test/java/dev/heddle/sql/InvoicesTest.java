@@ -56,6 +56,9 @@ class InvoicesTest {
                 try (exchange; Connection connection = DriverManager.getConnection(url)) {
                     if (exchange.getRequestMethod().equals("POST")) {
                         issueInvoice(connection, memory);
+                        // The highest number could already be that of another request.
+                        exchange.sendResponseHeaders(204, -1);
+                        return;
                     }
                     byte[] body = Jdbc.first(connection, "SELECT coalesce(max(number), 0) FROM invoices")
                             .getBytes(UTF_8);

@@ -108,6 +108,9 @@ public final class Definition {
         if (spec.asynchronous && !spec.listedCommands.isEmpty()) {
             throw new IllegalArgumentException("commandsInOrder(…) requires simulated time; remove asynchronous()");
         }
+        if (!hasList() && !spec.ignoredFields.isEmpty()) {
+            throw new IllegalArgumentException("ignoresFields(…) has no effect; add requests(…) or commandsInOrder(…)");
+        }
         List<NodeSpec<?>> application = specs.stream().filter(node -> !ScenarioSpec.isServer(node)).toList();
         requestFile.ifPresent(file -> file.requests(application).forEach(commands::addListed));
         spec.listedCommands.forEach(command -> commands.addListed(names, command.receivers(), command.generator()));

@@ -1,6 +1,6 @@
 package dev.heddle.system.list;
 
-import dev.heddle.system.outcome.JsonDocuments;
+import dev.heddle.system.outcome.TextDocuments;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,8 +53,8 @@ final class FieldEdits {
     /** Returns the edits for a request that has succeeded, or none if its body is no JSON object. */
     static List<String> of(String request, String reply) {
         List<Edit> edits = new ArrayList<>();
-        if (JsonDocuments.of(request) instanceof Map<?, ?> sent) {
-            collect(List.of(), sent, asMap(JsonDocuments.of(reply)), edits);
+        if (TextDocuments.of(request) instanceof Map<?, ?> sent) {
+            collect(List.of(), sent, asMap(TextDocuments.of(reply)), edits);
         }
         Stream<Edit> ordinary = edits.stream().filter(edit -> !edit.isIdentifying());
         Stream<Edit> identifying = edits.stream().filter(Edit::isIdentifying);

@@ -1,10 +1,10 @@
 package dev.heddle.system.list;
 
 import dev.heddle.api.HttpReply;
-import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.FieldPath;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.ReadFacts;
 import dev.heddle.harness.support.text.ObjectDocument;
@@ -13,9 +13,9 @@ import dev.heddle.harness.world.ListSession;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.command.KeptReply;
 import dev.heddle.system.journal.StoredObject;
-import dev.heddle.system.outcome.JsonDocuments;
 import dev.heddle.system.outcome.OutcomeSource;
 import dev.heddle.system.outcome.StoredPayloads;
+import dev.heddle.system.outcome.TextDocuments;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -23,24 +23,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The client of a scenario's list of requests in one execution, with the data that these requests change. */
 public final class ScenarioListSession implements ListSession {
-    private static final String UNIQUE = "<unique>";
-
     private final Optional<FileClient> client;
     private final SystemData data;
     private final StoredPayloads payloads;
+    private final Instant start;
+    private final Set<String> ignoredSoFar = new TreeSet<>();
 
     /** The parts of a system under test that hold data. */
     public interface SystemData {
         List<OutcomeSource> sources();
 
-        /** Returns the application's actors or their states, by a name that all equal actors share. */
-        List<Map.Entry<String, Object>> actorStates();
+        /** Returns the states of the application's actors, by a name that all equal actors share. */
+        List<Map.Entry<FactSource, Object>> actorStates();
+
+        /** Returns the names of the fields that are no part of an outcome; see {@link FieldPath#hasName}. */
+        List<String> ignoredNames();
 
         /** Deserializes an object with the classes of a running process, if one can. */
         Optional<Object> deserialize(StoredObject.Serialized stored);
@@ -50,6 +56,7 @@ public final class ScenarioListSession implements ListSession {
     public ScenarioListSession(Optional<ListedFile> file, SystemData data, Instant start) {
         client = file.map(listed -> new FileClient(listed, start));
         this.data = data;
+        this.start = start;
         payloads = new StoredPayloads(data::deserialize);
     }
 
@@ -84,20 +91,25 @@ public final class ScenarioListSession implements ListSession {
     }
 
     @Override
-    public List<Fact> factsOf(String command, Reply reply) {
+    public Instant beginning() {
+        return start;
+    }
+
+    @Override
+    public List<Fact> factsOf(FactSource request, Reply reply) {
         Object value = KeptReply.originalIn(reply);
-        String name = RequestList.nameIn(command);
         if (value instanceof HttpReply http) {
-            return ReadFacts.ofHttp(name, http.status(), JsonDocuments.of(http.body()));
+            List<Fact> facts = ReadFacts.ofHttp(request, http.status(), TextDocuments.ofBody(http.body()));
+            return withoutIgnored(facts.stream().map(markingUniqueValues()));
         }
         Map<String, Object> document = new TreeMap<>(Map.of("", RequestKinds.of(reply.text())));
         document.put("value", Carrier.withoutEffect(() -> ObjectDocument.of(value)));
-        return Fact.ofDocument(new FactSource(FactSource.SourceKind.READ, name), document);
+        return withoutIgnored(Fact.ofDocument(request, document).stream());
     }
 
     @Override
     public List<Fact> keptFacts() {
-        return data.sources().stream().flatMap(source -> source.facts(payloads).stream()).toList();
+        return withoutIgnored(data.sources().stream().flatMap(source -> source.facts(payloads).stream()));
     }
 
     /** Leaves out the actors behind an HTTP service, whose caches and counters are not its users' concern. */
@@ -106,21 +118,48 @@ public final class ScenarioListSession implements ListSession {
         if (client.isPresent()) {
             return List.of();
         }
-        return data.actorStates().stream().flatMap(actor -> Fact
-                .ofDocument(new FactSource(FactSource.SourceKind.STATE, actor.getKey()), actor.getValue()).stream())
-                .toList();
+        return withoutIgnored(
+                data.actorStates().stream()
+                        .flatMap(actor -> Fact.ofDocument(actor.getKey(), actor.getValue()).stream()));
+    }
+
+    private List<Fact> withoutIgnored(Stream<Fact> facts) {
+        if (data.ignoredNames().isEmpty()) {
+            return facts.toList();
+        }
+        return facts.map(fact -> fact.without(this::ignore)).filter(fact -> !fact.fields().isEmpty()).toList();
+    }
+
+    /** Records a field if the scenario ignores it, and then returns true. */
+    private boolean ignore(FieldPath path) {
+        boolean isIgnored = data.ignoredNames().stream().anyMatch(path::hasName);
+        if (isIgnored) {
+            ignoredSoFar.add(path.words());
+        }
+        return isIgnored;
     }
 
     @Override
-    public Observation withoutUniqueValues(Observation outcome) {
-        Set<String> values = client.map(FileClient::uniqueValues).orElse(Set.of());
+    public Set<String> ignoredFields() {
+        return Set.copyOf(ignoredSoFar);
+    }
+
+    @Override
+    public Observation withMarkedUniqueValues(Observation outcome) {
+        return outcome.map(markingUniqueValues());
+    }
+
+    private UnaryOperator<Fact> markingUniqueValues() {
+        List<String> values = List.copyOf(client.map(FileClient::uniqueValues).orElse(Set.of()));
         if (values.isEmpty()) {
-            return outcome;
+            return UnaryOperator.identity();
         }
-        // The longest value comes first, because it may contain a shorter one. A match within a number is chance.
+        // The longest value comes first, because it may contain a shorter one. A match within a number is chance, and
+        // so is one within an earlier mark.
         Pattern anyValue = Pattern.compile(values.stream().sorted(Comparator.comparingInt(String::length).reversed())
-                .map(value -> "(?<!\\d)" + Pattern.quote(value) + "(?!\\d)").collect(Collectors.joining("|")));
-        return outcome.map(fact -> fact.mapValues((field, value) -> anyValue.matcher(value).replaceAll(UNIQUE)));
+                .map(value -> "(?<!\\d|<unique )" + Pattern.quote(value) + "(?!\\d)").collect(Collectors.joining("|")));
+        return fact -> fact.mapValues(value -> anyValue.matcher(value)
+                .replaceAll(match -> Observation.markOfUniqueValue(values.indexOf(match.group()))));
     }
 
     @Override

@@ -6,7 +6,9 @@ import dev.heddle.harness.support.text.RequestKinds;
 import dev.heddle.system.http.HttpMessage;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,24 +19,49 @@ import java.util.function.BooleanSupplier;
 public final class PartnerCalls implements OutcomeSource {
     private final List<Received> received = new ArrayList<>();
 
-    /** @param key the call's idempotency key, or an empty string */
-    private record Received(String name, String key, Object document) {}
+    /** The methods of fakes that have been seen to change their state. */
+    private final Set<String> changingMethods = new HashSet<>();
 
     /**
-     * Adds a call. Of several with the same key, only the first counts.
-     *
      * @param name the partner and the purpose of the call, without values
-     * @param key the call's idempotency key, or an empty string
+     * @param subject the idempotency key of the call, or else the resource that it is about
+     * @param content the request, or the document of the arguments
      */
-    public void add(String name, String key, Object document) {
-        boolean isRepetition = !key.isEmpty()
-                && received.stream().anyMatch(earlier -> earlier.key.equals(key) && earlier.name.equals(name));
-        if (!isRepetition) {
-            received.add(new Received(name, key, document));
+    private record Received(String name, String subject, Object content) {}
+
+    /** An HTTP request. It is parsed only when it is read, because parsing must not run within the simulation. */
+    private record Request(String target, String body) {
+        Map<String, Object> document() {
+            String[] parts = target.split("\\?", 2);
+            Map<String, Object> document =
+                    new TreeMap<>(Map.of("target", parts[0], "body", TextDocuments.ofBody(body)));
+            if (parts.length > 1) {
+                document.put("query", TextDocuments.ofBody(parts[1]));
+            }
+            return document;
         }
     }
 
-    /** Adds an HTTP request, unless it only reads, asks for an OAuth token, or was refused with the given status. */
+    /**
+     * Adds a call to a fake. A repetition does not count if the fake has ignored it, as a map ignores an equal entry.
+     *
+     * @param changedFake true if the call has changed the fields of the fake
+     */
+    public void add(String method, Object arguments, boolean changedFake) {
+        Received call = new Received(method, "", arguments);
+        if (changedFake) {
+            changingMethods.add(method);
+        }
+        boolean isIgnoredRepetition = !changedFake && changingMethods.contains(method) && received.contains(call);
+        if (!isIgnoredRepetition) {
+            received.add(call);
+        }
+    }
+
+    /**
+     * Adds an HTTP request, unless it only reads, asks for an OAuth token, was refused with the given status, or
+     * repeats an idempotent one.
+     */
     public void add(String host, HttpMessage request, int status) {
         String method = request.word(0);
         boolean isRefused =
@@ -44,17 +71,25 @@ public final class PartnerCalls implements OutcomeSource {
         if (isRefused || onlyReads || asksForToken) {
             return;
         }
-        Map<String, Object> document = new TreeMap<>();
-        document.put("target", request.word(1));
-        document.put("body", JsonDocuments.of(request.text()));
         String name = RequestKinds.of(method + " " + request.word(1)).replaceFirst(" ", " " + host);
-        add(name, request.headers().getOrDefault("Idempotency-Key", ""), document);
+        Optional<String> key = request.headers().entrySet().stream()
+                .filter(header -> header.getKey().toLowerCase(Locale.ROOT).endsWith("idempotency-key"))
+                .map(Map.Entry::getValue).findFirst();
+        Received call = new Received(name, key.orElse(request.word(1)), new Request(request.word(1), request.text()));
+        List<Received> earlier = received.stream().filter(other -> other.subject.equals(call.subject)).toList();
+        boolean repeatsKey = key.isPresent() && earlier.stream().anyMatch(other -> other.name.equals(name));
+        // RFC 9110, section 9.2.2.
+        boolean repeatsLast = Set.of("PUT", "DELETE").contains(method) && !earlier.isEmpty()
+                && earlier.get(earlier.size() - 1).equals(call);
+        if (!repeatsKey && !repeatsLast) {
+            received.add(call);
+        }
     }
 
     @Override
     public List<Fact> facts(StoredPayloads payloads) {
-        return received.stream().flatMap(call -> Fact
-                .ofDocument(new FactSource(FactSource.SourceKind.CALL, call.name), call.document).stream()).toList();
+        return received.stream().flatMap(call -> Fact.ofDocument(new FactSource(FactSource.SourceKind.CALL, call.name),
+                call.content instanceof Request request ? request.document() : call.content).stream()).toList();
     }
 
     @Override

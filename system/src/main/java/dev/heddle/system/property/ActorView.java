@@ -24,11 +24,17 @@ import java.util.stream.Stream;
  * @param actor the node's actor
  * @param state the state that the scenario reads from it; by default the actor itself
  * @param starts the number of times the node has started
+ * @param isSelected true if the scenario has named the state, even if that is the actor itself
  */
-public record ActorView(Object actor, Object state, int starts) implements NodeView {
+public record ActorView(Object actor, Object state, int starts, boolean isSelected) implements NodeView {
+    /** Creates the view of a state that the scenario has not selected. */
+    public ActorView(Object actor, Object state, int starts) {
+        this(actor, state, starts, false);
+    }
+
     /** Wraps a state in a view, unless the state is already a view. */
-    public static NodeView of(Object actor, Object state, int starts) {
-        return state instanceof NodeView own ? own : new ActorView(actor, state, starts);
+    public static NodeView of(Object actor, Object state, int starts, boolean isSelected) {
+        return state instanceof NodeView own ? own : new ActorView(actor, state, starts, isSelected);
     }
 
     /** Returns the value of a field of the actor. */

@@ -3,6 +3,8 @@ package dev.heddle.system.scenario;
 import dev.heddle.api.Client;
 import dev.heddle.api.Commands;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.FactSource.SourceKind;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.text.ObjectDocument;
 import dev.heddle.harness.world.ListSession;
@@ -22,6 +24,7 @@ import dev.heddle.system.journal.StoredObject;
 import dev.heddle.system.list.ScenarioListSession;
 import dev.heddle.system.outcome.JournalContents;
 import dev.heddle.system.outcome.OutcomeSource;
+import dev.heddle.system.property.ActorView;
 import dev.heddle.system.property.ProcessView;
 import dev.heddle.system.reflection.Hooks;
 import dev.heddle.system.service.ServiceCalls;
@@ -85,9 +88,14 @@ public abstract class ScenarioSystem implements TargetSystem {
         }
 
         @Override
-        public List<Map.Entry<String, Object>> actorStates() {
+        public List<Map.Entry<FactSource, Object>> actorStates() {
             return world.nodes().stream().filter(node -> node.up() && !node.isServer())
                     .flatMap(node -> Carrier.withoutEffect(() -> statesOn(node)).stream()).toList();
+        }
+
+        @Override
+        public List<String> ignoredNames() {
+            return definition.spec.ignoredFields;
         }
 
         @Override
@@ -97,8 +105,8 @@ public abstract class ScenarioSystem implements TargetSystem {
     }
 
     /** Names an actor within a node by its class, because the node of a sharded entity depends on the timing. */
-    private List<Map.Entry<String, Object>> statesOn(Node node) {
-        List<Map.Entry<String, Object>> states = new ArrayList<>();
+    private List<Map.Entry<FactSource, Object>> statesOn(Node node) {
+        List<Map.Entry<FactSource, Object>> states = new ArrayList<>();
         List<Object> actors = new ArrayList<>(otherActors(node));
         NodeView view = view(node);
         if (view instanceof ProcessView process) {
@@ -106,12 +114,20 @@ public abstract class ScenarioSystem implements TargetSystem {
         } else if (view != null) {
             Map<String, Object> fields = new TreeMap<>();
             view.fields((name, value) -> fields.put(name, ObjectDocument.of(value)));
-            states.add(Map.entry(node.name(), fields));
+            boolean isSelected = !(view instanceof ActorView own) || own.isSelected();
+            SourceKind kind = isSelected ? SourceKind.SELECTED_STATE : SourceKind.PRIVATE_STATE;
+            states.add(Map.entry(new FactSource(kind, node.name()), fields));
+            if (view instanceof ActorView own) {
+                actors.removeIf(actor -> actor == own.actor());
+            }
         }
         actors.stream().filter(actor -> actor != null && ApplicationCode.contains(actor.getClass().getName()))
-                .forEach(actor -> states.add(Map.entry(
-                        ApplicationCode.simpleName(actor.getClass().getName()), ObjectDocument.ofFields(actor))));
+                .forEach(actor -> states.add(Map.entry(privateStateOf(actor), ObjectDocument.ofFields(actor))));
         return states;
+    }
+
+    private static FactSource privateStateOf(Object actor) {
+        return new FactSource(SourceKind.PRIVATE_STATE, ApplicationCode.simpleName(actor.getClass().getName()));
     }
 
     @Override

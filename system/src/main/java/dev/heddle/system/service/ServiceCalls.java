@@ -116,12 +116,17 @@ public final class ServiceCalls implements ServiceContext {
         if (caller != null && caller.owner() != null) {
             jvm.port().contacts().usesEmbeddedService(caller.owner().node());
         }
+        String name = comparesOutcomes ? Unsimulated.call(() -> service + "." + method.getName()) : "";
+        boolean isInOutcome = comparesOutcomes && caller != null
+                && Unsimulated.call(() -> CallPurpose.of(name).consequence() != CallPurpose.Consequence.NONE);
+        Object before = isInOutcome ? fieldsOf(service) : Map.of();
         Object result = caller == null
                 ? Internals.call(method, service.state(), arguments)
                 : callAtomically(caller, service, method, arguments);
         // A call that throws or returns false was refused. Correct code repeats those, as with compare-and-set.
-        if (comparesOutcomes && caller != null && !Boolean.FALSE.equals(result)) {
-            Unsimulated.run(() -> recordCall(service + "." + method.getName(), arguments));
+        if (isInOutcome && !Boolean.FALSE.equals(result)) {
+            Object after = fieldsOf(service);
+            Unsimulated.run(() -> toFakes.add(name, documentOf(name, arguments), !after.equals(before)));
         }
         if (result instanceof CompletionStage<?> stage) {
             return after(reply(service, method, arguments), stage);
@@ -187,14 +192,16 @@ public final class ServiceCalls implements ServiceContext {
         }
     }
 
-    private void recordCall(String name, Object[] arguments) {
-        if (CallPurpose.of(name).consequence() != CallPurpose.Consequence.NONE) {
-            Map<String, Object> document = new TreeMap<>(Map.of("", name));
-            for (int i = 0; arguments != null && i < arguments.length; i++) {
-                document.put("argument " + (i + 1), ObjectDocument.of(arguments[i]));
-            }
-            toFakes.add(name, "", document);
+    private static Map<String, Object> fieldsOf(Service<?> service) {
+        return Unsimulated.call(() -> ObjectDocument.ofFields(service.state()));
+    }
+
+    private static Map<String, Object> documentOf(String method, Object[] arguments) {
+        Map<String, Object> document = new TreeMap<>(Map.of("", method));
+        for (int i = 0; arguments != null && i < arguments.length; i++) {
+            document.put("argument " + (i + 1), ObjectDocument.of(arguments[i]));
         }
+        return document;
     }
 
     /** Makes a service's data part of the outcome in this execution. Returns false if no outcomes are compared. */

@@ -10,6 +10,7 @@ import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSpec;
 import dev.heddle.harness.inject.command.ListedRequest;
 import dev.heddle.harness.inject.command.RequestList;
+import dev.heddle.harness.invariant.outcome.ClockSpan;
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Observation;
@@ -67,8 +68,14 @@ class RequestListSessionTest {
         }
 
         @Override
-        public List<Map.Entry<String, Object>> actorStates() {
-            return List.of(Map.entry("Cache", Map.of("hits", 1)));
+        public List<Map.Entry<FactSource, Object>> actorStates() {
+            FactSource cache = new FactSource(FactSource.SourceKind.PRIVATE_STATE, "Cache");
+            return List.of(Map.entry(cache, Map.of("hits", 1, "hitsToday", 1, "recent", List.of("tea"))));
+        }
+
+        @Override
+        public List<String> ignoredNames() {
+            return List.of("hits", "Cache.recent");
         }
 
         @Override
@@ -176,7 +183,7 @@ class RequestListSessionTest {
         createCart(7);
         BooleanSupplier restore = session.checkpoint().orElseThrow();
         createCart(8);
-        calls.add("charge", "", "5");
+        calls.add("charge", "5", true);
         assertEquals(1, session.keptFacts().size());
 
         assertTrue(restore.getAsBoolean());
@@ -185,12 +192,20 @@ class RequestListSessionTest {
     }
 
     @Test
-    void theClientsUniqueValuesAreMaskedInAnOutcome() {
+    void theClientsUniqueValuesAreMarkedInAnOutcome() {
         String unique = requestFor(CREATE).body();
         FactSource carts = new FactSource(FactSource.SourceKind.ROW, "carts");
-        Observation empty = new Observation(Map.of(), Set.of(), Set.of());
-        assertEquals(empty.plus(Fact.ofDocument(carts, Map.of("name", "cart <unique>"))),
-                session.withoutUniqueValues(empty.plus(Fact.ofDocument(carts, Map.of("name", "cart " + unique)))));
+        Observation empty = new Observation(Map.of(), Set.of(), Set.of(),
+                new ClockSpan(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH));
+        assertEquals(empty.plus(Fact.ofDocument(carts, Map.of("name", "cart <unique 0>"))),
+                session.withMarkedUniqueValues(empty.plus(Fact.ofDocument(carts, Map.of("name", "cart " + unique)))));
+    }
+
+    @Test
+    void aNameIgnoresAWholeFieldOrList() {
+        var ofCommands = new ScenarioListSession(Optional.empty(), new SystemWithSources(), Instant.EPOCH);
+        assertEquals(List.of(Map.of("hitsToday", "1")), ofCommands.actorFacts().stream().map(Fact::fields).toList());
+        assertEquals(Set.of("Cache: hits", "Cache: recent[]"), ofCommands.ignoredFields());
     }
 
     @Test

@@ -7,9 +7,11 @@ import dev.heddle.system.http.HttpMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PartnerCallsTest {
     private final PartnerCalls calls = new PartnerCalls();
@@ -41,6 +43,47 @@ class PartnerCallsTest {
 
         receive("POST /refunds", Map.of("Idempotency-Key", "a"), "", 200);
         assertEquals(4, facts().size());
+    }
+
+    @Test
+    void aRepeatedPutCountsOnceUnlessAnotherHasComeBetween() {
+        Stream.of("5", "5", "6", "5").forEach(price -> receive("PUT /prices/tea", Map.of(), price, 200));
+        assertEquals(3, facts().size());
+    }
+
+    @Test
+    void aRepeatedCallToAFakeCountsOnceIfOnlyTheFirstHasChangedIt() {
+        calls.add("store.put", "tea", true);
+        calls.add("store.put", "tea", false);
+        assertEquals(1, facts().size());
+
+        calls.add("mailer.send", "hello", false);
+        calls.add("mailer.send", "hello", false);
+        assertEquals(3, facts().size());
+    }
+
+    @Test
+    void aFormAndAQueryHaveFields() {
+        receive("POST /sms?nonce=x1", Map.of(), "to=%2B49&text=hello+ann&cents=5", 200);
+        assertEquals(Map.of("target", "\"/sms\"", "query.nonce", "\"x1\"", "body.to", "\"+49\"", "body.text",
+                "\"hello ann\"", "body.cents", "5"), facts().get(0).fields());
+    }
+
+    @Test
+    void xmlHasFieldsAndLists() {
+        receive("POST /orders", Map.of(), "<?xml version='1.0'?><o:order xmlns:o='urn:x' by='ann'><cents>5</cents>"
+                + "<item>tea</item><item>jam</item></o:order>", 200);
+        assertEquals(List.of(Map.of("", "\"tea\""), Map.of("", "\"jam\""),
+                Map.of("target", "\"/orders\"", "body.order.by", "\"ann\"", "body.order.cents", "5")),
+                facts().stream().map(Fact::fields).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<a><b></a>", "dGVhCg==",
+        "<!DOCTYPE a [<!ENTITY e SYSTEM 'file:///etc/passwd'>]><a>&e;</a>"})
+    void otherBodiesStayTextAndNoEntityIsLoaded(String body) {
+        receive("POST /notes", Map.of(), body, 200);
+        assertEquals('"' + body + '"', facts().get(0).fields().get("body"));
     }
 
     @ParameterizedTest

@@ -11,7 +11,7 @@ class ActorViewTest {
 
     private static Map<String, Object> fields(Object stored) {
         Map<String, Object> fields = new TreeMap<>();
-        ActorView.of(stored, stored, 1).fields(fields::put);
+        ActorView.of(stored, stored, 1, true).fields(fields::put);
         return fields;
     }
 

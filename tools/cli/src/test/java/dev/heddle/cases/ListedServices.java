@@ -34,12 +34,12 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Small services with a list of requests, and without properties. The bug {@code mistake} breaks some of them. */
 public final class ListedServices {
 
-    private static final String COUNTER = "requests/counter.http";
+    static final String COUNTER = "requests/counter.http";
     private static final Path FILE = Path.of("count");
 
     private ListedServices() {}
 
-    private interface Handler {
+    interface Handler {
         /** Returns a status, or the body of a success. */
         Object handle(HttpExchange request) throws Exception;
     }
@@ -56,7 +56,7 @@ public final class ListedServices {
                 } else if (isPost(request)) {
                     count.incrementAndGet();
                 }
-                return "{\"count\": " + count + "}";
+                return ifRead(request, "{\"count\": " + count + "}");
             };
         });
     }
@@ -77,7 +77,7 @@ public final class ListedServices {
                     Files.writeString(FILE, "+", StandardOpenOption.APPEND, StandardOpenOption.SYNC);
                     count.incrementAndGet();
                 }
-                return "{\"count\": " + count + "}";
+                return ifRead(request, "{\"count\": " + count + "}");
             };
         }).tolerates(Fault.CRASH);
     }
@@ -122,7 +122,7 @@ public final class ListedServices {
                 if (isPost(request)) {
                     (busyUntil.getAndSet(now + 400) > now ? queued : started).incrementAndGet();
                 }
-                return "{\"started\": " + started + ", \"queued\": " + queued + "}";
+                return ifRead(request, "{\"started\": " + started + ", \"queued\": " + queued + "}");
             };
         });
     }
@@ -145,19 +145,20 @@ public final class ListedServices {
     }
 
     /** Leaves the second of two overlapping writes waiting for ever. */
-    public static Scenario hanging() {
+    public static Scenario hanging(Setup setup) {
+        boolean hangs = setup.bug("mistake", "a write that meets another one is never woken");
         return service(COUNTER, () -> {
             AtomicInteger inside = new AtomicInteger();
             AtomicInteger count = new AtomicInteger();
             return request -> {
                 if (isPost(request)) {
-                    if (inside.incrementAndGet() > 1) {
+                    if (inside.incrementAndGet() > 1 && hangs) {
                         Thread.sleep(Long.MAX_VALUE);
                     }
                     count.incrementAndGet();
                     inside.decrementAndGet();
                 }
-                return "{\"count\": " + count + "}";
+                return ifRead(request, "{\"count\": " + count + "}");
             };
         });
     }
@@ -196,7 +197,7 @@ public final class ListedServices {
                 Thread.sleep(1);
                 isDone = store.putIfEqual(old, old + 1);
             }
-            return "{\"count\": " + store.get() + "}";
+            return ifRead(request, "{\"count\": " + store.get() + "}");
         }).uses(register);
     }
 
@@ -242,7 +243,7 @@ public final class ListedServices {
                     count.incrementAndGet();
                     writers.set(0);
                 }
-                return "{\"count\": " + count + "}";
+                return ifRead(request, "{\"count\": " + count + "}");
             };
         });
     }
@@ -291,7 +292,7 @@ public final class ListedServices {
                     int old = count.get();
                     count.set(old + 1);
                 }
-                return "{\"count\": " + count + "}";
+                return ifRead(request, "{\"count\": " + count + "}");
             };
         }).uses(TokenIssuer.at("http://issuer:8080"));
     }
@@ -320,15 +321,15 @@ public final class ListedServices {
         }
     }
 
-    private interface Startup {
+    interface Startup {
         Handler start() throws IOException;
     }
 
-    private static ProcessScenario service(String requests, Startup startup) {
+    static ProcessScenario service(String requests, Startup startup) {
         return Scenario.processes(1, () -> serve(startup.start())).requests(requests);
     }
 
-    private static boolean isPost(HttpExchange request) {
+    static boolean isPost(HttpExchange request) {
         return request.getRequestMethod().equals("POST");
     }
 
@@ -345,6 +346,11 @@ public final class ListedServices {
         server.start();
     }
 
+    /** Returns the reply to a read. A write gets none of it, because it could include the effect of another write. */
+    static String ifRead(HttpExchange request, String body) {
+        return isPost(request) ? "{}" : body;
+    }
+
     private static Object resultOf(Handler handler, HttpExchange request) {
         try {
             return handler.handle(request);
@@ -357,10 +363,13 @@ public final class ListedServices {
     /** A shop that asks its warehouse before it takes the last item. */
     public static Scenario shop(Setup setup) {
         boolean checksAgain = !setup.bug("mistake", "the warehouse trusts the shop");
-        var warehouse = node("warehouse", context -> new Warehouse(checksAgain));
+        var warehouse = node("warehouse", context -> new Warehouse(checksAgain))
+                .state(actor -> new Stock(actor.left));
         var shop = node("shop", context -> new Shop(context.ref("warehouse")));
         return Scenario.of(shop, warehouse).commandsInOrder(shop, client -> "buy");
     }
+
+    private record Stock(int left) {}
 
     private static final class Warehouse extends AbstractActor {
         private final boolean checksAgain;

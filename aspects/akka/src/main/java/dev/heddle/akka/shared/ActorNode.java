@@ -49,9 +49,11 @@ final class ActorNode implements NodeContext {
     }
 
     private NodeView viewOf(Object actor) {
-        return spec.stateOwner().isInstance(actor)
-                ? ActorView.of(actor, spec.reader().apply(actor), incarnation())
-                : null;
+        if (!spec.stateOwner().isInstance(actor)) {
+            return null;
+        }
+        Object state = spec.reader().apply(actor);
+        return ActorView.of(actor, state, incarnation(), state != actor || spec.stateOwner() != Object.class);
     }
 
     /** Creates the node's actor, and sends it the deferred watches and the initial messages. */

@@ -121,9 +121,10 @@ public sealed interface Perturbation {
     /**
      * A crash of all the application's nodes just after a request's reply, and their restart.
      *
+     * @param send empty in the reference that shows what a restart changes by itself
      * @param later the requests that follow the recovery
      */
-    record Restart(ListedSend send, Stop stop, List<ListedSend> later) implements Perturbation {
+    record Restart(Optional<ListedSend> send, Stop stop, List<ListedSend> later) implements Perturbation {
         /** The way in which the nodes stop. */
         public enum Stop {
             KILL,
@@ -134,7 +135,7 @@ public sealed interface Perturbation {
 
         @Override
         public List<ListedSend> sends() {
-            return Stream.concat(Stream.of(send), later.stream()).toList();
+            return Stream.concat(send.stream(), later.stream()).toList();
         }
     }
 }

@@ -25,10 +25,13 @@ public record Script(List<ListedSend> setup, Perturbation perturbation, Waits wa
      * @param stateless true if it keeps nothing in memory, so that restoring its rows is as good as a new start
      * @param unread the names of the reads that cannot be used to observe an outcome, because they write, or are
      *     answered from memory that no reset clears
+     * @param probes the requests other than GETs whose replies show the state, such as the queries of an actor. They
+     *     may also change it, so they are sent only once, after the last observation.
      */
-    public record ServiceTraits(boolean stateless, List<String> unread) {
-        public static final ServiceTraits UNKNOWN = new ServiceTraits(false, List.of());
+    public record ServiceTraits(boolean stateless, List<String> unread, List<ListedSend> probes) {
+        public static final ServiceTraits UNKNOWN = new ServiceTraits(false, List.of(), List.of());
     }
+
     /**
      * The times for which a script waits, in seconds.
      *
@@ -43,16 +46,22 @@ public record Script(List<ListedSend> setup, Perturbation perturbation, Waits wa
         /** The delay of a repeated serial run. It changes the seconds and the minutes of every time. */
         public static final int SHIFT_SECONDS = 61;
 
+        /** Returns the 1-based number of a further repetition, which has a seed of its own, or else 0. */
+        public int variation() {
+            return Math.max(0, shift - SHIFT_SECONDS);
+        }
+
+        /** Returns the waits of a repetition; see {@link #variation}. */
+        public Waits repeated(int variation) {
+            return new Waits(start, pace, SHIFT_SECONDS + variation, healing);
+        }
+
         public Waits withStart(int seconds) {
             return new Waits(seconds, pace, shift, healing);
         }
 
         public Waits withPace(int seconds) {
             return new Waits(start, seconds, shift, healing);
-        }
-
-        public Waits withShift(int seconds) {
-            return new Waits(start, pace, seconds, healing);
         }
 
         public Waits withHealing(int seconds) {
@@ -137,6 +146,9 @@ public record Script(List<ListedSend> setup, Perturbation perturbation, Waits wa
             withoutOne(restart.later()).forEach(
                     later -> smaller.add(with(new Perturbation.Restart(restart.send(), restart.stop(), later))));
         }
+        withoutOne(traits.probes).forEach(probes -> smaller
+                .add(new Script(setup, perturbation, waits,
+                        new ServiceTraits(traits.stateless, traits.unread, probes))));
         withoutOne(setup).forEach(fewer -> smaller.add(withSetup(fewer)));
         return smaller;
     }

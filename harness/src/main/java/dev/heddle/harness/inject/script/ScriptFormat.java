@@ -34,23 +34,16 @@ final class ScriptFormat {
     }
 
     Script read() {
-        Script.ServiceTraits traits = readTraits();
+        boolean stateless = take(Keyword.STATE).isPresent();
+        List<String> reads = takeAll(Keyword.UNREAD).stream().map(line -> Escapes.unescape(line.text())).toList();
         int start = take(Keyword.WAIT).map(ScriptLine::seconds).orElse(0);
         int pace = take(Keyword.PACE).map(ScriptLine::seconds).orElse(Script.Waits.SHORTEST.pace());
         Deque<ListedSend> setup = new ArrayDeque<>(readSends());
         Perturbation perturbation = readPerturbation(setup);
+        List<ListedSend> probes = takeAll(Keyword.PROBE).stream().map(ScriptFormat::sendIn).toList();
         int healing = expect(Keyword.CHECK).seconds();
         Script.Waits waits = new Script.Waits(start, Math.max(1, pace), 0, healing);
-        return new Script(List.copyOf(setup), perturbation, waits, traits);
-    }
-
-    private Script.ServiceTraits readTraits() {
-        boolean stateless = take(Keyword.STATE).isPresent();
-        List<String> reads = new ArrayList<>();
-        while (isNext(Keyword.UNREAD)) {
-            reads.add(Escapes.unescape(unread.remove().text()));
-        }
-        return new Script.ServiceTraits(stateless, reads);
+        return new Script(List.copyOf(setup), perturbation, waits, new Script.ServiceTraits(stateless, reads, probes));
     }
 
     private List<ListedSend> readSends() {
@@ -68,7 +61,7 @@ final class ScriptFormat {
         if (isNext(Keyword.EXTRA)) {
             return new Repetition(sendIn(unread.remove()));
         }
-        if (isNext(Keyword.CHECK) || unread.isEmpty()) {
+        if (isNext(Keyword.PROBE) || isNext(Keyword.CHECK) || unread.isEmpty()) {
             return Perturbation.NONE;
         }
         if (setup.isEmpty()) {
@@ -84,7 +77,8 @@ final class ScriptFormat {
         }
         if (isNext(Keyword.RESTART)) {
             boolean losesPower = !unread.remove().part("power").isEmpty();
-            return new Restart(last, losesPower ? Restart.Stop.POWER_LOSS : Restart.Stop.KILL, readSends());
+            Restart.Stop stop = losesPower ? Restart.Stop.POWER_LOSS : Restart.Stop.KILL;
+            return new Restart(Optional.of(last), stop, readSends());
         }
         Optional<HoldPoint> hold = take(Keyword.HELD_AT)
                 .map(line -> HoldPoint.parse(line.text()).orElseThrow(() -> unknown("point", line)));
@@ -117,6 +111,14 @@ final class ScriptFormat {
         return isNext(word) ? Optional.of(unread.remove()) : Optional.empty();
     }
 
+    private List<ScriptLine> takeAll(Keyword word) {
+        List<ScriptLine> lines = new ArrayList<>();
+        while (isNext(word)) {
+            lines.add(unread.remove());
+        }
+        return lines;
+    }
+
     private ScriptLine expect(Keyword word) {
         String place = unread.isEmpty() ? "at the end" : "before '" + unread.element().line() + "'";
         return take(word)
@@ -137,6 +139,7 @@ final class ScriptFormat {
         }
         lines.addAll(sendLines(script.setup()));
         lines.addAll(linesOf(script.perturbation()));
+        script.traits().probes().forEach(probe -> lines.add(line(Keyword.PROBE, "", probe)));
         lines.add(new ScriptLine(Keyword.CHECK, "for " + script.waits().healing() + "s"));
         return lines;
     }

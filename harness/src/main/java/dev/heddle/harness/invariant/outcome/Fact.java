@@ -1,30 +1,32 @@
 package dev.heddle.harness.invariant.outcome;
 
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * One record of an outcome: a row, an event, a call, or an object in a reply.
  *
  * @param fields the values by their paths, written as in JSON: a string has quotes, and a number has none
  * @param generated the fields whose values the store assigns, such as serial columns
+ * @param parent the record that has this one in one of its lists
  */
-public record Fact(FactSource source, SortedMap<String, String> fields, Set<String> generated) {
+public record Fact(FactSource source, SortedMap<String, String> fields, Set<String> generated, Optional<Fact> parent) {
     static final String NULL = "null";
-
-    /** The depth below which a document is cut off. Objects in memory may refer to each other. */
-    private static final int MAX_DEPTH = 12;
 
     public Fact {
         fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
         generated = Set.copyOf(generated);
+    }
+
+    /** Returns a fact without a parent and without generated fields. */
+    static Fact of(FactSource source, SortedMap<String, String> fields) {
+        return new Fact(source, fields, Set.of(), Optional.empty());
     }
 
     /**
@@ -33,70 +35,28 @@ public record Fact(FactSource source, SortedMap<String, String> fields, Set<Stri
      * @param document maps, lists, strings, numbers, booleans and nulls
      */
     public static List<Fact> ofDocument(FactSource source, Object document, Set<String> generated) {
-        List<Fact> facts = new ArrayList<>();
-        addFact(source, document, generated, facts);
-        return facts;
+        return new FactReader(source, Optional.empty()).read(document, generated);
     }
 
     public static List<Fact> ofDocument(FactSource source, Object document) {
         return ofDocument(source, document, Set.of());
     }
 
-    private static void addFact(FactSource source, Object document, Set<String> generated, List<Fact> facts) {
-        SortedMap<String, String> fields = new TreeMap<>();
-        addFields(new Position(source, ""), document, fields, facts);
-        if (!fields.isEmpty()) {
-            facts.add(new Fact(source, fields, generated));
-        }
-    }
-
-    /** A path within the fact that is being read. */
-    private record Position(FactSource source, String path) {
-        Position below(String member) {
-            return new Position(source, path.isEmpty() ? member : path + "." + member);
-        }
-
-        FactSource ofElements() {
-            String prefix = source.part().isEmpty() || path.isEmpty() ? source.part() : source.part() + ".";
-            return new FactSource(source.kind(), source.name(), prefix + path + "[]");
-        }
-
-        boolean isTooDeep() {
-            return (source.part() + path).chars().filter(c -> c == '.' || c == '[').count() > MAX_DEPTH;
-        }
-    }
-
-    private static void addFields(Position at, Object value, Map<String, String> fields, List<Fact> facts) {
-        if (at.isTooDeep()) {
-            return;
-        }
-        if (value instanceof Map<?, ?> members && isKeyedByIds(members)) {
-            members.forEach((key, member) -> addFact(at.ofElements(), entry(key, member), Set.of(), facts));
-        } else if (value instanceof Map<?, ?> members) {
-            members.forEach((name, member) -> addFields(at.below(String.valueOf(name)), member, fields, facts));
-        } else if (value instanceof Collection<?> elements) {
-            elements.forEach(element -> addFact(at.ofElements(), element, Set.of(), facts));
-        } else {
-            fields.put(at.path, value instanceof String text ? '"' + text + '"' : String.valueOf(value));
-        }
-    }
-
-    /** Returns true for a map whose keys are data. As names of fields, they could not be masked. */
-    private static boolean isKeyedByIds(Map<?, ?> members) {
-        return members.keySet().stream().map(String::valueOf).anyMatch(IdsAndTimes::isIdOrTime);
-    }
-
-    private static Map<String, Object> entry(Object key, Object value) {
-        Map<String, Object> entry = new TreeMap<>();
-        entry.put("id", key);
-        entry.put("value", value);
-        return entry;
-    }
-
-    /** Returns this fact with other values. The function receives the name and the value of each field. */
-    public Fact mapValues(BinaryOperator<String> change) {
+    /** Returns this fact with other values, also in its parent. The function receives each value. */
+    public Fact mapValues(UnaryOperator<String> change) {
         SortedMap<String, String> changed = new TreeMap<>();
-        fields.forEach((name, value) -> changed.put(name, change.apply(name, value)));
-        return new Fact(source, changed, generated);
+        fields.forEach((name, value) -> changed.put(name, change.apply(value)));
+        return new Fact(source, changed, generated, parent.map(owner -> owner.mapValues(change)));
+    }
+
+    /** Returns this fact without some fields, also in its parent. */
+    public Fact without(Predicate<FieldPath> ignored) {
+        SortedMap<String, String> kept = new TreeMap<>(fields);
+        kept.keySet().removeIf(field -> ignored.test(pathOf(field)));
+        return new Fact(source, kept, generated, parent.map(owner -> owner.without(ignored)));
+    }
+
+    FieldPath pathOf(String field) {
+        return new FieldPath(source, field);
     }
 }

@@ -19,8 +19,14 @@ public record FactSource(SourceKind kind, String name, String part) implements C
         ROW("the table %s"),
         EVENT("the stored %s"),
         CALL("the call %s"),
+        /** The reply to a GET. */
         READ("the reply to %s"),
-        STATE("the state of %s");
+        /** The reply to any other request. Unlike a read, it cannot be asked for again. */
+        REPLY("the reply to %s"),
+        /** The state of an actor that the scenario has selected. */
+        SELECTED_STATE("the state of %s"),
+        /** The fields of an actor, which no client or other system can see. */
+        PRIVATE_STATE("the state of %s");
 
         private final String format;
 
@@ -31,6 +37,14 @@ public record FactSource(SourceKind kind, String name, String part) implements C
         /** Returns true for data that outlives a crash of the application. */
         public boolean isStored() {
             return this == ROW || this == EVENT;
+        }
+
+        public boolean isReply() {
+            return this == READ || this == REPLY;
+        }
+
+        public boolean isState() {
+            return this == SELECTED_STATE || this == PRIVATE_STATE;
         }
     }
 

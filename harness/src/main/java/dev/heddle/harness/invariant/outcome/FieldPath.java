@@ -17,6 +17,15 @@ public record FieldPath(FactSource source, String field) implements Comparable<F
         return source.nameOf(field);
     }
 
+    /**
+     * Returns true if a name stands for this field, or for a list or an object that contains it. The name is a part of
+     * the {@link #words} between separators, such as {@code cents} or {@code wallets.cents}.
+     */
+    public boolean hasName(String name) {
+        String path = "." + words().replace("[]", "").replace(": ", ".") + ".";
+        return path.contains("." + name.replace("[]", "").replace(": ", ".") + ".");
+    }
+
     /** Returns the last name in the path, in lower case and without separators, so that columns match JSON members. */
     public String plainName() {
         return field.substring(field.lastIndexOf('.') + 1).replace("_", "").toLowerCase(Locale.ROOT);

@@ -1,5 +1,12 @@
 package dev.heddle.harness.invariant.outcome;
 
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The forms by which ids and times are recognized. */
@@ -16,6 +23,15 @@ final class IdsAndTimes {
             + "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\p{XDigit}{32}|[0-7][0-9A-HJKMNP-TV-Z]{25}"
             + "|[0-9a-f]{24})(?![0-9A-Za-z])");
 
+    /** Matches the mark for a value that the client has drawn; see {@link Observation#markOfUniqueValue}. */
+    static final Pattern UNIQUE_VALUE = Pattern.compile("<unique \\d+>");
+
+    /** Matches the seconds, milliseconds or microseconds since 1970 of a time between 2001 and 2128. */
+    private static final Pattern EPOCH_TIME = Pattern.compile("([1-4]\\d{9})(\\.\\d+|\\d{3}|\\d{6})?");
+
+    private static final DateTimeFormatter ISO_TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm[:ss][XXX][X]", Locale.ROOT).withZone(ZoneOffset.UTC);
+
     static final Pattern DIGITS = Pattern.compile("\\d+");
 
     /** Matches a long word with a digit before a letter, such as a random key. Its digits are no numbers. */
@@ -24,8 +40,9 @@ final class IdsAndTimes {
     /** Matches a date. Its month and day are no ids. */
     private static final String DATE = "\\d{4}-\\d\\d-\\d\\d(?!\\d)";
 
-    /** Matches such a token or date as a whole, or else a number. */
-    static final Pattern TOKEN_OR_NUMBER = Pattern.compile(TOKEN + "|" + DATE + "|\\d+");
+    /** Matches each part of a text that may be masked, and each token or date as a whole. */
+    static final Pattern PART = Pattern.compile("(?<time>" + TIMESTAMP + ")|(?<random>" + RANDOM_ID + "|" + UNIQUE_VALUE
+            + ")|" + TOKEN + "|" + DATE + "|(?<number>\\d+)");
 
     /** Matches {@code id}, {@code user_id} and {@code userId}, but not {@code paid}. */
     private static final Pattern ID_NAME = Pattern.compile("(.*[._-])?(?i:ids?)|.*[a-z\\d](Ids?|ID)");
@@ -34,6 +51,29 @@ final class IdsAndTimes {
 
     static boolean isIdOrTime(String text) {
         return DIGITS.matcher(text).matches() || RANDOM_ID.matcher(text).find() || TIMESTAMP.matcher(text).find();
+    }
+
+    /** Returns the time that a whole text stands for, in full seconds. A time without a zone is taken to be in UTC. */
+    static Optional<Instant> timeOf(String text) {
+        Matcher epoch = EPOCH_TIME.matcher(text);
+        if (epoch.matches()) {
+            return Optional.of(Instant.ofEpochSecond(Long.parseLong(epoch.group(1))));
+        }
+        if (!TIMESTAMP.matcher(text).matches()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(text.endsWith("GMT")
+                    ? DateTimeFormatter.RFC_1123_DATE_TIME.parse(text, Instant::from)
+                    : ISO_TIME.parse(text.replace(' ', 'T').replaceAll("\\.\\d+|\\[.*", ""), Instant::from));
+        } catch (DateTimeException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns a value without the random ids, which differ between two searches for the same bug. */
+    static String stable(String value) {
+        return UNIQUE_VALUE.matcher(RANDOM_ID.matcher(value).replaceAll(ID)).replaceAll(ID);
     }
 
     /** Returns true if a field holds the id of its own record or of another. */

@@ -1,47 +1,83 @@
 package dev.heddle.harness.invariant.outcome;
 
-import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /**
- * The parts of an outcome that are not compared: ids, times, and whatever differs between two equal serial runs, such
- * as salts and tokens. A mask on a field still tells a value from null.
+ * The evidence by which two outcomes that are not identical count as equal. Without any, only the clock's own readings
+ * are ignored, and new ids may be renamed. All else must be learned from serial runs that differ in it too.
  *
+ * @param fields the fields that differ between equal runs, such as salts. A mask still tells a value from null.
  * @param sources the sources that differ between equal runs even in their number of facts
+ * @param movingTimes the fields whose times move with the clock, and so are compared by their distance from it
+ * @param unlinked the fields that look as if they referred to a key, but do not follow its sequence
  */
-public record Masks(SortedSet<FieldPath> fields, SortedSet<FactSource> sources) {
-    /** The masks for ids and times alone. */
-    public static final Masks BUILT_IN = new Masks(new TreeSet<>(), new TreeSet<>());
-
-    private static final String VARYING = "<varies>";
+public record Masks(SortedSet<FieldPath> fields, SortedSet<FactSource> sources, SortedSet<FieldPath> movingTimes,
+        SortedSet<FieldPath> unlinked) {
+    /** The masks before any run has been repeated. */
+    public static final Masks BUILT_IN = new Masks(new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
 
     /** Returns these masks, and those that make two runs of the same requests equal. */
     public Masks learnFrom(Observation run, Observation repetition) {
         Masks ofFields = learnFieldsFrom(run, repetition);
-        SortedSet<FactSource> unstable = new TreeSet<>(sources);
-        unstable.addAll(ofFields.difference(run, repetition).sources());
-        return new Masks(ofFields.fields, unstable);
+        return new Masks(ofFields.fields, union(sources, ofFields.difference(run, repetition).sources()),
+                ofFields.movingTimes, unlinked);
     }
 
     /** Returns these masks, and those for the fields that have other values in two runs. */
     public Masks learnFieldsFrom(Observation run, Observation other) {
-        SortedSet<FieldPath> varying = new TreeSet<>(fields);
-        varying.addAll(difference(run, other).changedValues());
-        return new Masks(varying, sources);
+        Masks masks = withTimesThatMove(run, other);
+        // One kind of difference may hide another.
+        SortedSet<FieldPath> varying = masks.difference(run, other).changedValues();
+        while (!masks.fields.containsAll(varying)) {
+            masks = masks.withFields(varying);
+            varying = masks.difference(run, other).changedValues();
+        }
+        return masks;
     }
 
-    /** Returns the names of the masks that have been learned. */
+    private Masks withTimesThatMove(Observation run, Observation other) {
+        OutcomeDiff difference = difference(run, other);
+        SortedMap<FieldPath, List<String>> old = difference.missingValues();
+        SortedSet<FieldPath> moved = difference.changedValues();
+        moved.removeIf(path -> old.getOrDefault(path, List.of()).stream().noneMatch(Masking::hasTime));
+        return new Masks(fields, sources, union(movingTimes, moved), unlinked);
+    }
+
+    public Masks withFields(Collection<FieldPath> more) {
+        return new Masks(union(fields, more), sources, movingTimes, unlinked);
+    }
+
+    /** Returns these masks, without the links between ids that do not hold once the sequences have been advanced. */
+    public Masks learnLinksFrom(Observation run, Observation advanced) {
+        Map<FieldPath, FieldPath> confirmed = new KeyLinks(advanced).links();
+        List<FieldPath> refuted = new KeyLinks(run).links().entrySet().stream()
+                .filter(link -> !link.getValue().equals(confirmed.get(link.getKey()))).map(Map.Entry::getKey).toList();
+        return new Masks(fields, sources, movingTimes, union(unlinked, refuted));
+    }
+
+    private static <T> SortedSet<T> union(SortedSet<T> some, Collection<T> more) {
+        SortedSet<T> all = new TreeSet<>(some);
+        all.addAll(more);
+        return all;
+    }
+
+    /** Returns the names of the fields and sources that are not compared at all. */
     public List<String> names() {
         Stream<String> ofFields =
                 fields.stream().filter(path -> !sources.contains(path.source())).map(FieldPath::words);
         return Stream.concat(sources.stream().map(source -> source.nameOf("*")), ofFields).toList();
+    }
+
+    public List<Leniency> leniencies() {
+        Stream<String> times = movingTimes.stream().filter(path -> !fields.contains(path)).map(FieldPath::words);
+        return Stream.concat(names().stream().map(Leniency.Rule.VARYING_FIELD::of),
+                times.map(Leniency.Rule.MOVING_TIME::of)).toList();
     }
 
     /** Returns true if something that is not masked has changed since the starting state. */
@@ -54,46 +90,24 @@ public record Masks(SortedSet<FieldPath> fields, SortedSet<FactSource> sources) 
         return difference(outcome, outcome.only(any -> false));
     }
 
-    /** Returns the facts in which an outcome differs from a reference, with their masks. */
+    /**
+     * Returns the facts in which an outcome differs from a reference, with their masks. The result has only the
+     * plainest kind of difference: in the values, or else in the times that move, or else in the links between records.
+     */
     public OutcomeDiff difference(Observation actual, Observation reference) {
-        // An id is compared only if it is old in both runs. Otherwise a small number could be masked in just one.
-        Predicate<String> isNew = id -> actual.newIds().contains(id) || reference.newIds().contains(id);
-        Predicate<String> isOld =
-                id -> actual.oldIds().contains(id) && reference.oldIds().contains(id) && !isNew.test(id);
-        Map<Fact, Integer> surplus = new LinkedHashMap<>();
-        BiConsumer<Fact, Integer> add = (fact, count) -> {
-            if (!sources.contains(fact.source()) && !Counters.isSequenceRow(fact)) {
-                surplus.merge(fact.mapValues((field, value) -> masked(fact, field, value, isOld, isNew)), count,
-                        Integer::sum);
-            }
-        };
-        actual.counts().forEach(add);
-        reference.counts().forEach((fact, count) -> add.accept(fact, -count));
-        return OutcomeDiff.of(surplus);
-    }
-
-    private String masked(Fact fact, String field, String value, Predicate<String> isOld, Predicate<String> isNew) {
-        if (value.equals(Fact.NULL)) {
-            return value;
+        if (actual.counts().equals(reference.counts())) {
+            return OutcomeDiff.NONE;
         }
-        if (fields.contains(new FieldPath(fact.source(), field))) {
-            return VARYING;
+        Masking masking = new Masking(this, actual, reference);
+        OutcomeDiff ofValues = masking.difference();
+        if (!ofValues.isEmpty()) {
+            return ofValues;
         }
-        String plain = IdsAndTimes.unquoted(value);
-        if (IdsAndTimes.holdsId(fact, field) && IdsAndTimes.DIGITS.matcher(plain).matches()) {
-            return isOld.test(plain) ? value : IdsAndTimes.ID;
+        SortedSet<FieldPath> agreeing = new TreeSet<>(movingTimes);
+        agreeing.removeIf(masking::hasDistantTimes);
+        if (!agreeing.equals(movingTimes)) {
+            return new Masking(new Masks(fields, sources, agreeing, unlinked), actual, reference).difference();
         }
-        return IdsAndTimes.isString(value) ? maskedText(value, isOld, isNew) : value;
-    }
-
-    private static String maskedText(String text, Predicate<String> isOld, Predicate<String> isNew) {
-        String withoutTimes = IdsAndTimes.TIMESTAMP.matcher(text).replaceAll(IdsAndTimes.TIME);
-        Matcher random = IdsAndTimes.RANDOM_ID.matcher(withoutTimes);
-        if (random.find()) {
-            return random.replaceAll(id -> isOld.test(id.group()) ? id.group() : IdsAndTimes.ID);
-        }
-        // A text may contain the id of a new record, as in "order 7 has shipped" or "INV-0007".
-        return IdsAndTimes.TOKEN_OR_NUMBER.matcher(withoutTimes).replaceAll(
-                word -> isNew.test(word.group().replaceFirst("^0+", "")) ? IdsAndTimes.ID : word.group());
+        return new IdRenaming(masking, unlinked, reference).differenceOf(actual);
     }
 }

@@ -18,26 +18,31 @@ import java.util.stream.Collectors;
  * @param oldIds the ids in the starting state
  * @param newIds the keys of the records that have been stored since
  */
-public record Observation(Map<Fact, Integer> counts, Set<String> oldIds, Set<String> newIds) {
+public record Observation(Map<Fact, Integer> counts, Set<String> oldIds, Set<String> newIds, ClockSpan span) {
+    /** Returns the text that replaces a value which the client has drawn, so that it is treated as a new id. */
+    public static String markOfUniqueValue(int number) {
+        return "<unique " + number + ">";
+    }
+
     /** Returns the part of this observation that comes from some sources. */
     public Observation only(Predicate<FactSource> wanted) {
         Map<Fact, Integer> kept = new LinkedHashMap<>(counts);
         kept.keySet().removeIf(fact -> !wanted.test(fact.source()));
-        return new Observation(kept, oldIds, newIds);
+        return new Observation(kept, oldIds, newIds, span);
     }
 
     /** Returns this observation with each fact replaced. */
     public Observation map(UnaryOperator<Fact> change) {
         Map<Fact, Integer> changed = new LinkedHashMap<>();
         counts.forEach((fact, count) -> changed.merge(change.apply(fact), count, Integer::sum));
-        return new Observation(changed, oldIds, newIds);
+        return new Observation(changed, oldIds, newIds, span);
     }
 
     /** Returns this observation with further facts. */
     public Observation plus(List<Fact> facts) {
         Map<Fact, Integer> all = new LinkedHashMap<>(counts);
         facts.forEach(fact -> all.merge(fact, 1, Integer::sum));
-        return new Observation(all, oldIds, newIds);
+        return new Observation(all, oldIds, newIds, span);
     }
 
     /** Returns the tables, requests and other whole sources that have a fact. */
@@ -54,8 +59,13 @@ public record Observation(Map<Fact, Integer> counts, Set<String> oldIds, Set<Str
 
     /** Returns the value of a field in each added fact. */
     List<String> addedValuesIn(FieldPath path) {
+        return valuesIn(path, 1);
+    }
+
+    /** Returns the value of a field in each added fact if the sign is 1, and in each removed fact if it is -1. */
+    List<String> valuesIn(FieldPath path, int sign) {
         return counts.entrySet().stream()
-                .flatMap(entry -> Collections.nCopies(Math.max(0, entry.getValue()), entry.getKey()).stream())
+                .flatMap(entry -> Collections.nCopies(Math.max(0, sign * entry.getValue()), entry.getKey()).stream())
                 .filter(fact -> fact.source().equals(path.source()) && fact.fields().containsKey(path.field()))
                 .map(fact -> fact.fields().get(path.field())).toList();
     }

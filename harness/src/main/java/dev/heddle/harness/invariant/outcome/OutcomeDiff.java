@@ -1,11 +1,13 @@
 package dev.heddle.harness.invariant.outcome;
 
+import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.Escapes;
 import dev.heddle.harness.support.text.Excerpt;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,8 @@ import java.util.stream.Stream;
  * @param missing the facts that only the reference has
  */
 public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
+    public static final OutcomeDiff NONE = new OutcomeDiff(List.of(), List.of());
+
     private static final Comparator<Fact> ORDER =
             Comparator.comparing(Fact::source).thenComparing(fact -> fact.fields().toString());
 
@@ -61,20 +65,16 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
         return valuesOnlyIn(missing, extra);
     }
 
+    /** Returns the values that only the outcome has. */
+    public SortedMap<FieldPath, List<String>> extraValues() {
+        return valuesOnlyIn(extra, missing);
+    }
+
     /** Returns the fields in which each side has a value that the other lacks. */
     public SortedSet<FieldPath> changedValues() {
         SortedSet<FieldPath> changed = new TreeSet<>(valuesOnlyIn(extra, missing).keySet());
         changed.retainAll(missingValues().keySet());
         return changed;
-    }
-
-    /** Returns those {@link #changedValues} that are numbers. */
-    public List<FieldPath> changedAmounts() {
-        SortedMap<FieldPath, List<String>> old = missingValues();
-        return changedValues().stream()
-                .filter(path -> old.getOrDefault(path, List.of()).stream()
-                        .anyMatch(value -> value.matches("-?\\d[\\d.]*")))
-                .toList();
     }
 
     /** Returns the fields whose values differ in any way. */
@@ -101,16 +101,28 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
     /** Returns the difference without some fields. */
     public OutcomeDiff ignoring(Predicate<FieldPath> ignored) {
         Map<Fact, Integer> surplus = new LinkedHashMap<>();
-        extra.forEach(fact -> surplus.merge(without(fact, ignored), 1, Integer::sum));
-        missing.forEach(fact -> surplus.merge(without(fact, ignored), -1, Integer::sum));
+        extra.forEach(fact -> surplus.merge(fact.without(ignored), 1, Integer::sum));
+        missing.forEach(fact -> surplus.merge(fact.without(ignored), -1, Integer::sum));
         surplus.keySet().removeIf(fact -> fact.fields().isEmpty());
         return of(surplus);
     }
 
-    private static Fact without(Fact fact, Predicate<FieldPath> ignored) {
-        SortedMap<String, String> kept = new TreeMap<>(fact.fields());
-        kept.keySet().removeIf(field -> ignored.test(new FieldPath(fact.source(), field)));
-        return new Fact(fact.source(), kept, fact.generated());
+    /** Returns a short hash of all values that differ, including those that the {@link #clauses} cut off. */
+    public String digest() {
+        long hash = 0;
+        for (SortedMap<FieldPath, List<String>> side : List.of(extraValues(), missingValues())) {
+            StringBuilder text = new StringBuilder();
+            side.forEach((path, values) -> text.append(path.words())
+                    .append(values.stream().map(value -> repeatable(path, value)).sorted().toList()));
+            hash = Mix64.mix(hash, text.toString().hashCode());
+        }
+        return HexFormat.of().toHexDigits((int) hash);
+    }
+
+    /** Returns the part of a value that is the same with every seed, and that may be saved. */
+    private static String repeatable(FieldPath path, String value) {
+        boolean isSecret = Secrets.isSecret(path.field(), IdsAndTimes.unquoted(value));
+        return isSecret || Masking.hasTime(value) ? "" : IdsAndTimes.stable(value);
     }
 
     /** Returns a clause for each difference, such as {@code wallets.cents is 25, not 50}. Secrets are masked. */
@@ -159,11 +171,14 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
     }
 
     private static String added(Fact fact) {
+        if (fact.fields().containsKey(ReadFacts.STATUS)) {
+            return fact.source().name() + " gets " + fact.fields().get(ReadFacts.STATUS);
+        }
         return switch (fact.source().kind()) {
             case CALL -> "there is an extra call " + fact.source().name() + " " + shown(fact);
             case EVENT -> "there is an extra " + fact.source().name() + " " + shown(fact);
             case ROW -> fact.source().nameOf("") + " has the extra row " + shown(fact);
-            case READ, STATE -> fact.source().words() + " also has " + shown(fact);
+            default -> fact.source().words() + " also has " + shown(fact);
         };
     }
 
@@ -172,7 +187,7 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
             case CALL -> "the call " + fact.source().name() + " " + shown(fact) + " is missing";
             case EVENT -> "the " + fact.source().name() + " " + shown(fact) + " is missing";
             case ROW -> fact.source().nameOf("") + " lacks the row " + shown(fact);
-            case READ, STATE -> fact.source().words() + " lacks " + shown(fact);
+            default -> fact.source().words() + " lacks " + shown(fact);
         };
     }
 
@@ -181,12 +196,16 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
             return shown(fact, "");
         }
         List<String> telling = fact.fields().entrySet().stream()
-                .filter(entry -> !entry.getValue().matches("\"?<\\w+>\"?|" + Fact.NULL)).map(Map.Entry::getKey)
+                .filter(entry -> isTelling(entry.getValue())).map(Map.Entry::getKey)
                 .map(field -> field + "=" + shown(fact, field)).toList();
         if (telling.isEmpty()) {
             return "with " + Excerpt.ofList(List.copyOf(fact.fields().keySet()), MAX_FIELDS);
         }
         return "{" + Excerpt.ofList(telling, MAX_FIELDS) + "}";
+    }
+
+    private static boolean isTelling(String value) {
+        return !value.matches("\"?<\\w+>\"?|" + Fact.NULL) && !Masking.hasTime(value);
     }
 
     private static String shown(Fact fact, String field) {
@@ -198,7 +217,6 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
             return Secrets.MASKED;
         }
         // A new id differs from run to run, but a report must be the same for every run of the bug.
-        String stable = IdsAndTimes.RANDOM_ID.matcher(value).replaceAll(IdsAndTimes.ID);
-        return Escapes.escape(Excerpt.of(stable, MAX_VALUE_LENGTH));
+        return Escapes.escape(Excerpt.of(IdsAndTimes.stable(value), MAX_VALUE_LENGTH));
     }
 }

@@ -4,7 +4,6 @@ import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** The facts of replies. */
@@ -15,21 +14,19 @@ public final class ReadFacts {
     private ReadFacts() {}
 
     /** Returns the fact that a request has got no reply. */
-    public static List<Fact> ofMissingReply(String request) {
+    public static List<Fact> ofMissingReply(FactSource request) {
         return List.of(status(request, "no reply"));
     }
 
-    private static Fact status(String request, String status) {
-        return new Fact(new FactSource(FactSource.SourceKind.READ, request, STATUS),
-                new TreeMap<>(Map.of(STATUS, status)), Set.of());
+    private static Fact status(FactSource request, String status) {
+        return Fact.of(new FactSource(request.kind(), request.name(), STATUS), new TreeMap<>(Map.of(STATUS, status)));
     }
 
     /** Returns the facts of an HTTP reply. The body of an error says nothing about the data, and is left out. */
-    public static List<Fact> ofHttp(String request, int status, Object body) {
-        FactSource source = new FactSource(FactSource.SourceKind.READ, request);
+    public static List<Fact> ofHttp(FactSource request, int status, Object body) {
         List<Fact> facts = new ArrayList<>(List.of(status(request, Integer.toString(status))));
-        if (status < HttpURLConnection.HTTP_BAD_REQUEST) {
-            facts.addAll(Fact.ofDocument(source, body));
+        if (status < HttpURLConnection.HTTP_BAD_REQUEST && !"".equals(body)) {
+            facts.addAll(Fact.ofDocument(request, body));
         }
         return facts;
     }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.invariant.outcome;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,7 +18,13 @@ public final class StartingState {
     /** The elements of the lists that reads showed in this state, if they are known. */
     private final Map<Fact, Integer> listed = new LinkedHashMap<>();
 
-    public StartingState(List<Fact> facts) {
+    private final Instant execution;
+    private final Instant time;
+
+    /** @param execution the wall-clock time at which the execution began */
+    public StartingState(List<Fact> facts, Instant execution, Instant now) {
+        this.execution = execution;
+        time = now;
         for (Fact fact : facts) {
             counts.merge(fact, 1, Integer::sum);
             fact.fields().forEach((field, value) -> addIds(fact, field, IdsAndTimes.unquoted(value)));
@@ -43,7 +50,7 @@ public final class StartingState {
      * @param kept the facts of the same sources as this state
      * @param others the replies to reads and the states of actors
      */
-    public Observation observe(List<Fact> kept, List<Fact> others) {
+    public Observation observe(List<Fact> kept, List<Fact> others, Instant now) {
         Map<Fact, Integer> changes = new LinkedHashMap<>();
         kept.forEach(fact -> changes.merge(fact, 1, Integer::sum));
         counts.forEach((fact, count) -> changes.merge(fact, -count, Integer::sum));
@@ -53,7 +60,7 @@ public final class StartingState {
         others.forEach(fact -> changes.merge(fact, 1, Integer::sum));
         listed.forEach((fact, count) -> changes.merge(fact, -count, Integer::sum));
         changes.values().removeIf(count -> count == 0);
-        return new Observation(changes, ids, newIds);
+        return new Observation(changes, ids, newIds, new ClockSpan(execution, time, now));
     }
 
     private List<String> newKeysOf(Fact fact) {

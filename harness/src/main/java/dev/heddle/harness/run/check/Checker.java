@@ -132,7 +132,7 @@ public final class Checker {
         }
         boolean mustSucceed = script.perturbation() instanceof Perturbation.Overlap
                 || script.perturbation() instanceof Perturbation.Restart;
-        if (mustSucceed && transcript.get().compared().stream().noneMatch(Exchange::succeeded)) {
+        if (mustSucceed && transcript.get().compared().stream().allMatch(Exchange::isFutile)) {
             return Optional.of("it " + transcript.get().compared().get(0).result());
         }
         return transcript.map(decided::get).flatMap(Comparison::obstacle)

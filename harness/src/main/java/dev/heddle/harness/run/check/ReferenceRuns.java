@@ -12,6 +12,7 @@ import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.ScriptPlayer;
 import dev.heddle.harness.run.script.ScriptRunner;
 import dev.heddle.harness.run.script.Transcript;
+import dev.heddle.harness.support.random.Mix64;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +54,10 @@ record ReferenceRuns(Coordinator coordinator, Map<Script, Transcript> fresh) {
     Transcript afterFreshStart(Script script) {
         if (!fresh.containsKey(script)) {
             ScriptRunner second = new ScriptRunner(coordinator.forReferences());
-            second.play(coordinator.world().seed(), script, StepListener.NONE);
+            // A later clock does not change all random numbers, such as those of a database.
+            long seed = coordinator.world().seed();
+            int variation = script.waits().variation();
+            second.play(variation == 0 ? seed : Mix64.mix(seed, variation), script, StepListener.NONE);
             fresh.put(script, second.transcript().orElse(Transcript.UNFINISHED));
         }
         return fresh.get(script);

@@ -11,14 +11,14 @@ import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.run.compare.ComparedRun.Headline;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The rule for a request with one fault: in the end it is done, or else it has not been acknowledged and has done
  * nothing. Outboxes, sagas and audit logs have a third outcome on purpose, so this rule only warns, unless
- * the service never works again.
+ * the service or one of its actors never answers again.
  */
 final class Atomicity extends SerialOrders {
     /** The time after which a service that has not recovered from a fault is taken to be broken for good. */
@@ -48,7 +48,7 @@ final class Atomicity extends SerialOrders {
 
     @Override
     public boolean isMetBy(References references) {
-        return references.runs().values().stream().anyMatch(serial -> lastDifference(serial, references).isEmpty());
+        return firstMatch(references.all(), references).isPresent() && lastingError(references).isEmpty();
     }
 
     private String effect(References references) {
@@ -62,15 +62,17 @@ final class Atomicity extends SerialOrders {
                 : "but nothing is stored";
     }
 
-    /** Returns a read that has failed ever since the fault, although it succeeds in each serial run. */
+    /** Returns a read or a probe that has failed ever since the fault, although it succeeds in each serial run. */
     private Optional<Exchange> lastingError(References references) {
-        if (failed.fault().restartsNode() || run.transcript().last().seconds() < BROKEN_SECONDS) {
+        // A service that stores nothing loses all in a crash, by design.
+        if (failed.fault().restartsNode() && references.all().stream().noneMatch(serial -> serial.run().hasStored())) {
             return Optional.empty();
         }
-        return run.transcript().last().reads().stream()
-                .filter(read -> run.transcript().observations().stream().allMatch(sample -> sample.fails(read.send())))
-                .filter(read -> references.runs().values().stream()
-                        .noneMatch(serial -> serial.last().fails(read.send())))
+        Transcript.Sample last = run.transcript().last();
+        Stream<Exchange> reads = last.reads().stream()
+                .filter(read -> run.transcript().observations().stream().allMatch(sample -> sample.fails(read.send())));
+        return Stream.concat(reads, last.probes().stream().filter(Exchange::isBroken))
+                .filter(read -> references.all().stream().noneMatch(serial -> serial.run().last().fails(read.send())))
                 .findFirst();
     }
 
@@ -79,21 +81,29 @@ final class Atomicity extends SerialOrders {
         String call = failed.call().withoutRequest(failed.call().occurrence()).words();
         Optional<Exchange> broken = lastingError(references);
         if (broken.isPresent()) {
-            String detail = broken.get().send().name() + " " + broken.get().result() + " for the next "
-                    + run.transcript().last().seconds() + " seconds after '" + call + "' fails once ("
-                    + failed.fault().words() + ") during " + failed.send().name();
-            return new Finding(new Violation(SelfCheck.NO_SERVER_ERROR.id(), List.of(), "long after a fault", detail),
-                    Finding.Weight.FAILURE, run.kindOf(broken.get().send()));
+            return outage(broken.get(), call);
         }
-        List<String> sentences = new ArrayList<>();
-        references.runs().forEach((order, serial) -> sentences.add("Compared with "
-                + (slotsOf(order).isEmpty() ? "no request" : "the request without the fault") + ": "
-                + ComparedRun.words(lastDifference(serial, references)) + "."));
+        List<String> sentences = references.plain().stream().map(serial -> "Compared with "
+                + (serial.slots().isEmpty() ? "no request" : "the request without the fault") + ": "
+                + ComparedRun.words(lastDifference(serial, references)) + ".").toList();
 
         String claim = failed.send().name() + " " + exchange.result() + " when '" + call + "' fails ("
                 + failed.fault().words() + "), " + effect(references);
-        Transcript done = references.runOf(references().get(references().size() - 1));
+        Reference done = references.plain().get(references.plain().size() - 1);
         return run.finding(new Headline(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), run.kindOf(failed.send()),
                 lastDifference(done, references), sentences);
+    }
+
+    /** Describes a request that no longer works. That is a failure unless the time was too short to be sure. */
+    private Finding outage(Exchange broken, String call) {
+        long seconds = run.transcript().last().seconds();
+        boolean isRead = run.isRead(broken.send());
+        String duration = isRead ? " for the next " + seconds + " seconds" : " even " + seconds + " seconds";
+        String detail = broken.send().name() + " " + broken.result() + duration + " after '" + call + "' fails once ("
+                + failed.fault().words() + ") during " + failed.send().name();
+        SelfCheck check = run.semanticsOf(broken.send()).isHttp() ? SelfCheck.NO_SERVER_ERROR : SelfCheck.ATOMICITY;
+        Finding.Weight weight = seconds < BROKEN_SECONDS ? Finding.Weight.WARNING : Finding.Weight.FAILURE;
+        return new Finding(new Violation(check.id(), List.of(), "long after a fault", detail), weight,
+                run.kindOf(broken.send()));
     }
 }

@@ -8,12 +8,16 @@ import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
 import dev.heddle.harness.support.text.Quantity;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A run of a script that is to be judged. */
 record ComparedRun(Script script, Transcript transcript, RequestList list) {
@@ -21,6 +25,21 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
 
     ListedRequest.Semantics semanticsOf(ListedSend send) {
         return list.get(send.command()).semantics();
+    }
+
+    boolean isRead(ListedSend send) {
+        return semanticsOf(send) == ListedRequest.Semantics.READ;
+    }
+
+    static List<Fact> repliesOf(Stream<Exchange> exchanges) {
+        return exchanges.flatMap(exchange -> exchange.details().replyFacts().stream()).toList();
+    }
+
+    /** Returns the facts in the replies to the probes of a run that another run could send too. */
+    static List<Fact> probeReplies(Transcript own, Transcript other) {
+        List<ListedSend> unsent = other.last().probes().stream()
+                .filter(probe -> probe.fate() == Exchange.Fate.NOT_SENT).map(Exchange::send).toList();
+        return repliesOf(own.last().probes().stream().filter(probe -> !unsent.contains(probe.send())));
     }
 
     /** Returns a request without its values. Requests of one kind run the same code, and so have the same bugs. */
@@ -43,10 +62,11 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
         return omitted > 0 ? shown + "; and " + Quantity.of(omitted, "more difference") : shown;
     }
 
-    /** Returns the part of a difference that is closest to its cause. A read mostly repeats what is stored. */
+    /** Returns the part of a difference that is closest to its cause. A reply mostly repeats what is stored. */
     static OutcomeDiff core(OutcomeDiff difference) {
-        OutcomeDiff withoutReads = difference.ignoring(path -> path.source().kind() == FactSource.SourceKind.READ);
-        return withoutReads.isEmpty() ? difference : withoutReads;
+        boolean reachesOthers = difference.sources().stream()
+                .anyMatch(source -> source.kind().isStored() || source.kind() == FactSource.SourceKind.CALL);
+        return reachesOthers ? difference.ignoring(path -> path.source().kind().isReply()) : difference;
     }
 
     /**
@@ -59,10 +79,18 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
         OutcomeDiff core = core(difference);
         List<String> places = core.sources().stream().map(FactSource::name).distinct().toList();
         String firstClause = core.clauses().stream().findFirst().map(": "::concat).orElse("");
-        Violation violation = new Violation(claim.check.id(), List.of(),
-                kind, claim.text + firstClause);
-        return new Finding(violation.with(Evidence.ofDifferences(places, sentences)), claim.weight,
-                String.join("; ", core.clauses()));
+        Violation violation = new Violation(claim.check.id(), List.of(), kind, claim.text + firstClause);
+        // The clauses are for the reader of a list of accepted failures. The digest covers what they leave out.
+        String exactly = difference.isEmpty() ? statuses() : words(difference) + " (" + difference.digest() + ")";
+        return new Finding(violation.with(Evidence.ofDifferences(places, sentences)), claim.weight, exactly);
+    }
+
+    /** Returns the ways in which the compared requests have ended, whatever their order. */
+    private String statuses() {
+        return compared().stream()
+                .map(exchange -> kindOf(exchange.send()) + " "
+                        + (exchange.status() > 0 ? exchange.status() : exchange.fate().name().toLowerCase(Locale.ROOT)))
+                .sorted().collect(Collectors.joining(", "));
     }
 
     /** @param text the beginning of the violation's description, which the first difference completes */

@@ -9,6 +9,7 @@ import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.outcome.Counters;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.FieldPath;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
@@ -17,13 +18,10 @@ import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -34,6 +32,11 @@ import java.util.stream.Stream;
  * may share these between comparisons.
  */
 public final class Comparison {
+    /**
+     * The further serial runs for a service that chooses at random. Two requests that each take a branch one time in
+     * ten take it in none of these runs with a probability below 1%.
+     */
+    private static final int MAX_VARIATIONS = 24;
 
     private final Expectation expectation;
     private final List<ListedSend> setup;
@@ -62,7 +65,7 @@ public final class Comparison {
         if (needed.isEmpty() || anyReferenceFailed() || expectation.isMetBy(references())) {
             return Optional.empty();
         }
-        needed.addAll(expectation.references().stream().map(Comparison::repetitionOf).toList());
+        needed.addAll(expectation.comparedReferences().stream().map(Comparison::repetitionOf).toList());
         needed.addAll(expectation.retimedReferences());
         closestOrder().ifPresent(order -> {
             needed.add(renumbered(order, Numbering.SEQUENCES_ADVANCED));
@@ -70,11 +73,26 @@ public final class Comparison {
                 needed.add(renumbered(order, Numbering.COUNTERS_ADVANCED));
             }
         });
+        needed.addAll(variations());
         return needed.stream().filter(reference -> !runs.containsKey(reference)).findFirst();
     }
 
     private static Script repetitionOf(Script reference) {
-        return reference.with(reference.waits().withShift(Script.Waits.SHIFT_SECONDS));
+        return reference.with(reference.waits().repeated(0));
+    }
+
+    /** Returns the further repetitions of the references, in turn, if the service chooses at random. */
+    private List<Script> variations() {
+        List<Script> choosing = expectation.comparedReferences().stream()
+                .filter(reference -> completeRun(reference).filter(this::choosesAtRandom).isPresent()).toList();
+        return IntStream.rangeClosed(1, choosing.isEmpty() ? 0 : MAX_VARIATIONS).mapToObj(number -> {
+            Script reference = choosing.get(number % choosing.size());
+            return reference.with(reference.waits().repeated(number));
+        }).toList();
+    }
+
+    private boolean choosesAtRandom(Transcript run) {
+        return run.exchanges().anyMatch(exchange -> exchange.details().work().choosesAtRandom());
     }
 
     private static Script renumbered(Script order, Numbering numbering) {
@@ -107,27 +125,36 @@ public final class Comparison {
 
     /** Returns the references that have run, with the masks that their repetitions have revealed. */
     private References references() {
-        Map<Script, Transcript> complete = new LinkedHashMap<>();
         Masks masks = given;
-        for (Script reference : expectation.references()) {
-            completeRun(reference).ifPresent(run -> complete.put(reference, run));
-            Optional<Transcript> repetition = completeRun(repetitionOf(reference));
-            if (complete.containsKey(reference) && repetition.isPresent()) {
-                masks = masks.learnFrom(
-                        expectation.outcomeOf(complete.get(reference)), expectation.outcomeOf(repetition.get()));
+        List<Script> variations = variations();
+        List<Script> otherChoices = new ArrayList<>();
+        for (Reference reference : completed(expectation.comparedReferences())) {
+            List<Script> repetitions = new ArrayList<>(List.of(repetitionOf(reference.script())));
+            variations.stream().filter(script -> script.perturbation().equals(reference.script().perturbation()))
+                    .forEach(repetitions::add);
+            for (Reference repetition : completed(repetitions)) {
+                masks = masks.learnFrom(expectation.outcomeOf(reference.run()),
+                        expectation.outcomeOf(repetition.run()));
+            }
+            if (choosesAtRandom(reference.run())) {
+                otherChoices.addAll(repetitions);
             }
         }
-        Map<Script, Transcript> retimed = new LinkedHashMap<>();
-        expectation.retimedReferences()
-                .forEach(reference -> completeRun(reference).ifPresent(run -> retimed.put(reference, run)));
-        return new References(complete, retimed, withSerialNumbers(withDurations(masks, retimed)));
+        List<Reference> retimed = completed(expectation.retimedReferences());
+        return new References(completed(expectation.references()), retimed, completed(otherChoices),
+                withSerialNumbers(withDurations(masks, retimed)));
+    }
+
+    private List<Reference> completed(List<Script> scripts) {
+        return scripts.stream().flatMap(script -> completeRun(script).map(run -> new Reference(script, run)).stream())
+                .toList();
     }
 
     /** Adds masks for the fields that depend on the time between two requests, such as the length of a rental. */
-    private Masks withDurations(Masks masks, Map<Script, Transcript> retimed) {
+    private Masks withDurations(Masks masks, List<Reference> retimed) {
         Masks all = masks;
-        for (Script order : retimed.keySet()) {
-            all = learnFromVariant(all, order.with(new InOrder(SerialOrders.slotsOf(order))), order);
+        for (Reference order : retimed) {
+            all = learnFromVariant(all, order.script().with(new InOrder(order.slots())), order.script());
         }
         return all;
     }
@@ -141,7 +168,9 @@ public final class Comparison {
             return masks;
         }
         Script order = closestOrder().get();
-        Masks ofSequences = withRenumberedFields(masks, order, Numbering.SEQUENCES_ADVANCED);
+        Masks linked = completeRun(renumbered(order, Numbering.SEQUENCES_ADVANCED)).map(advanced -> masks
+                .learnLinksFrom(expectation.outcomeOf(runOf(order)), expectation.outcomeOf(advanced))).orElse(masks);
+        Masks ofSequences = withRenumberedFields(linked, order, Numbering.SEQUENCES_ADVANCED);
         return usesCounter(order) ? withRenumberedFields(ofSequences, order, Numbering.COUNTERS_ADVANCED) : ofSequences;
     }
 
@@ -156,11 +185,9 @@ public final class Comparison {
     private Masks withRenumberedFields(Masks masks, Script order, Numbering numbering) {
         Observation actual = expectation.outcomeOf(trial);
         Observation serial = expectation.outcomeOf(runOf(order));
-        SortedSet<FieldPath> fields = new TreeSet<>(masks.fields());
         // A sequence never gives a number twice, unlike max(id) + 1.
-        learnFromVariant(masks, order, renumbered(order, numbering)).fields().stream()
-                .filter(field -> actual.duplicatesIn(field) <= serial.duplicatesIn(field)).forEach(fields::add);
-        return new Masks(fields, masks.sources());
+        return masks.withFields(learnFromVariant(masks, order, renumbered(order, numbering)).fields().stream()
+                .filter(field -> actual.duplicatesIn(field) <= serial.duplicatesIn(field)).toList());
     }
 
     /** Adds masks for the fields that differ in a variant of a serial order, if both have the same statuses. */
@@ -177,11 +204,11 @@ public final class Comparison {
                 expectation.outcomeOf(runOf(variant)).only(isData));
     }
 
-    /** Returns true if the trial has tested nothing, because its requests fail even one after another. */
+    /** Returns true if the trial has tested nothing, because its requests always fail, and write nothing. */
     public boolean isVacuous() {
         Stream<Transcript> serial = expectation.references().stream().flatMap(script -> completeRun(script).stream());
         return expectation instanceof Isolation && Stream.concat(Stream.of(trial), serial)
-                .flatMap(run -> run.compared().stream()).noneMatch(Exchange::succeeded);
+                .flatMap(run -> run.compared().stream()).allMatch(Exchange::isFutile);
     }
 
     /** Returns true if a request gets a server error even as the first of a serial order, so no overlap is to blame. */
@@ -208,7 +235,7 @@ public final class Comparison {
         if (anyReferenceFailed()) {
             return Optional.of("a serial run of the same requests did not complete");
         }
-        return expectation.references().stream()
+        return expectation.comparedReferences().stream()
                 .flatMap(reference -> disagreement(runOf(reference).compared(),
                         runOf(repetitionOf(reference)).compared()).stream())
                 .findFirst();
@@ -232,17 +259,27 @@ public final class Comparison {
         return Optional.of(expectation.findingGiven(references()));
     }
 
-    /** Returns the names of the reads whose replies differ from those of some reference. */
+    /** Returns the names of the requests whose replies differ from those of some reference. */
     public List<String> differingReads() {
         References known = references();
-        return known.runs().values().stream()
-                .map(run -> known.masks().difference(expectation.outcomeOf(trial), expectation.outcomeOf(run)))
+        return known.plain().stream().map(reference -> expectation.outcomeOf(reference.run()))
+                .map(expected -> known.masks().difference(expectation.outcomeOf(trial), expected))
                 .flatMap(difference -> difference.sources().stream())
-                .filter(source -> source.kind() == FactSource.SourceKind.READ).map(FactSource::name).distinct()
+                .filter(source -> source.kind().isReply()).map(FactSource::name).distinct()
                 .toList();
     }
 
     public Masks masks() {
         return references().masks();
+    }
+
+    /** Returns the masks and the other exceptions under which the outcome has been compared. */
+    public List<Leniency> leniencies() {
+        References known = references();
+        List<Leniency> all = new ArrayList<>(known.masks().leniencies());
+        if (!expectation.references().isEmpty() && expectation.isMetBy(known)) {
+            all.addAll(expectation.leniencies(known));
+        }
+        return all;
     }
 }

@@ -3,6 +3,7 @@ package dev.heddle.harness.run.compare;
 import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.List;
@@ -25,6 +26,11 @@ interface Expectation {
     /** Returns the serial runs that the outcome may be compared with, the likeliest first. */
     List<Script> references();
 
+    /** Returns the references whose outcomes the trial may have. Any others only supply evidence. */
+    default List<Script> comparedReferences() {
+        return references();
+    }
+
     /** Returns references that differ from the others only in their timing. They are tried last, and only once. */
     default List<Script> retimedReferences() {
         return List.of();
@@ -35,6 +41,9 @@ interface Expectation {
 
     /** Returns true if the references so far explain the outcome. */
     boolean isMetBy(References references);
+
+    /** Returns the exceptions to this rule that the outcome has needed, besides the masks. The rule must be met. */
+    List<Leniency> leniencies(References references);
 
     /** Describes the outcome, which none of all the references explains. */
     Finding findingGiven(References references);

@@ -9,8 +9,7 @@ import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.Finding.Weight;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.outcome.FactSource;
-import dev.heddle.harness.invariant.outcome.FieldPath;
-import dev.heddle.harness.invariant.outcome.Observation;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
 import dev.heddle.harness.run.compare.ComparedRun.Headline;
 import dev.heddle.harness.run.script.Exchange;
@@ -19,10 +18,11 @@ import dev.heddle.harness.support.text.RequestKinds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,7 +80,9 @@ final class Isolation extends SerialOrders {
 
     private boolean orderMatters() {
         ListedRequest.Links links = run.list().get(slots.get(0).send().command()).links();
-        boolean differ = !slots.get(0).send().equals(slots.get(1).send());
+        // The first of two equal requests may be the one that is refused.
+        boolean differ = !slots.get(0).send().equals(slots.get(1).send())
+                || (!run.compared().get(0).succeeded() && run.compared().get(1).succeeded());
         return differ || links.captures() || links.hasUniqueValues();
     }
 
@@ -89,64 +91,68 @@ final class Isolation extends SerialOrders {
         return !exchangeOf(slot).succeeded() || !run.semanticsOf(slot.send()).isHttp();
     }
 
-    private Exchange exchangeOf(Slot slot) {
+    @Override
+    protected Exchange exchangeOf(Slot slot) {
         return run.compared().get(slots.indexOf(slot));
     }
 
     /** Actors have no status codes. A kind of reply that a command never gets in a serial order counts as a refusal. */
-    private boolean isRefused(Exchange exchange, References references) {
+    private boolean isRefused(Slot slot, References references) {
+        Exchange exchange = exchangeOf(slot);
         if (!exchange.succeeded() || run.semanticsOf(exchange.send()).isHttp()) {
             return !exchange.succeeded();
         }
-        boolean knowsAllOrders = references.runs().size() == references().size();
-        return knowsAllOrders && references.runs().values().stream().flatMap(serial -> serial.compared().stream())
-                .filter(serial -> serial.send().command().equals(exchange.send().command()))
+        boolean knowsAllOrders = references.plain().size() == references().size();
+        return knowsAllOrders && serialExchangesLike(slot, references)
                 .noneMatch(serial -> RequestKinds.of(serial.reply()).equals(RequestKinds.of(exchange.reply())));
     }
 
+    /** Returns true if a request is refused, and not in the way in which every serial order refuses it. */
+    private boolean mayBeLeftOut(Slot slot, References references) {
+        Exchange exchange = exchangeOf(slot);
+        boolean isAlwaysRefused =
+                !exchange.succeeded() && serialExchangesLike(slot, references).allMatch(exchange::endsLike);
+        return isRefused(slot, references) && !isAlwaysRefused;
+    }
+
+    private static Stream<Exchange> serialExchangesLike(Slot slot, References references) {
+        return references.all().stream().flatMap(serial -> serial.run().compared().stream())
+                .filter(serial -> serial.send().command().equals(slot.send().command()));
+    }
+
+    /** A read in the middle of a write may see anything, so its reply is not compared. */
     @Override
-    protected boolean comparesReplyTo(Exchange exchange, References references) {
-        return !isRefused(exchange, references);
+    protected List<Slot> comparedReplies(Reference reference, References references) {
+        if (needsDoubleDeletion(reference)) {
+            return List.of();
+        }
+        return slots.stream().filter(slot -> !run.isRead(slot.send()) && !isRefused(slot, references))
+                .filter(slot -> reference.exchangeOf(slot).filter(Exchange::succeeded).isPresent()).toList();
     }
 
     /** Returns the references in which each request that succeeded in the trial succeeds too. */
-    private List<Transcript> admissible(References references) {
-        return Stream.concat(references.runs().entrySet().stream(), references.retimed().entrySet().stream())
-                .filter(order -> slots.stream().allMatch(slot -> admits(order, slot, references)))
-                .map(Map.Entry::getValue).toList();
+    private List<Reference> admissible(References references) {
+        return references.all().stream()
+                .filter(order -> slots.stream().allMatch(slot -> admits(order, slot, references))).toList();
     }
 
-    private boolean admits(Map.Entry<Script, Transcript> order, Slot slot, References references) {
-        if (isRefused(exchangeOf(slot), references)) {
-            return true;
+    private boolean admits(Reference order, Slot slot, References references) {
+        Optional<Exchange> serial = order.exchangeOf(slot);
+        if (serial.isEmpty()) {
+            return mayBeLeftOut(slot, references);
         }
-        int position = slotsOf(order.getKey()).indexOf(slot);
-        if (position < 0) {
-            return false;
-        }
-        // A read in the middle of a write may see anything.
-        return order.getValue().compared().get(position).succeeded() || isRead(slot)
-                || mayBothSucceed(order.getValue(), references);
+        return serial.get().succeeded() || isRefused(slot, references) || run.isRead(slot.send())
+                || needsDoubleDeletion(order);
     }
 
-    /**
-     * Returns true if the requests are equal, and doing them once is as good as twice. That holds for a deletion or a
-     * subscription, but not for a withdrawal.
-     */
-    private boolean mayBothSucceed(Transcript serial, References references) {
-        if (slots.get(1).copy() == 0) {
-            return false;
-        }
-        boolean isDuplicate = slots.get(1).valueSet() == 0;
-        if (isDuplicate || run.semanticsOf(slots.get(0).send()) != ListedRequest.Semantics.WRITE) {
-            return true;
-        }
-        Observation stored = serial.last().outcome().only(source -> source.kind().isStored());
-        return references.masks().change(stored).changedAmounts().stream().allMatch(FieldPath::countsWrites);
-    }
-
-    private boolean isRead(Slot slot) {
-        return run.semanticsOf(slot.send()) == ListedRequest.Semantics.READ;
+    /** Returns true if two deletions have both succeeded, although in a serial order the second finds nothing. */
+    private boolean needsDoubleDeletion(Reference order) {
+        List<Exchange> serial = order.run().compared();
+        boolean secondIsRefused = serial.size() == slots.size() && serial.get(0).succeeded()
+                && serial.get(1).fate() == Exchange.Fate.REFUSED;
+        return secondIsRefused && run.compared().stream().allMatch(
+                exchange -> exchange.succeeded()
+                        && run.semanticsOf(exchange.send()) == ListedRequest.Semantics.DELETION);
     }
 
     @Override
@@ -156,25 +162,52 @@ final class Isolation extends SerialOrders {
                         || (moment <= serialLag(references) + BACKLOG_MOMENTS && isBacklog(moment - 1, references)));
     }
 
+    @Override
+    public List<Leniency> leniencies(References references) {
+        Reference order = firstMatch(admissible(references), references).orElseThrow();
+        String pair = slots.get(0).send().name() + " with " + slots.get(1).send().name();
+        List<Leniency> needed = new ArrayList<>();
+        references.ruleFor(order).ifPresent(rule -> needed.add(rule.of(pair)));
+        slots.stream().filter(slot -> order.exchangeOf(slot).isEmpty())
+                .forEach(slot -> needed.add(Leniency.Rule.REFUSAL.of(slot.send().name())));
+        if (needsDoubleDeletion(order)) {
+            needed.add(Leniency.Rule.DOUBLE_DELETION.of(pair));
+        }
+        if (healedAt(references).orElseThrow() > serialLag(references)) {
+            needed.add(Leniency.Rule.BACKLOG.of(pair));
+        }
+        return needed;
+    }
+
     /** Returns a request that has got no reply, although it gets one in each serial run. */
     private Optional<Exchange> unanswered(References references) {
         Predicate<Exchange> hangs = exchange -> exchange.fate() == Exchange.Fate.UNANSWERED;
-        boolean hangsSerially = Stream.concat(references.runs().values().stream(),
-                references.retimed().values().stream()).flatMap(serial -> serial.compared().stream()).anyMatch(hangs);
-        return hangsSerially ? Optional.empty() : run.compared().stream().filter(hangs).findFirst();
+        return slots.stream().filter(slot -> serialExchangesLike(slot, references).noneMatch(hangs))
+                .map(this::exchangeOf).filter(hangs).findFirst();
     }
 
     /** Returns true if more than reads differ at a moment. If that heals soon, some background job had work left. */
     private boolean isBacklog(int moment, References references) {
-        return smallestDifferenceAt(moment, admissible(references), references).sources().stream()
-                .anyMatch(source -> source.kind() != FactSource.SourceKind.READ);
+        return differenceAt(moment, closestAt(moment, admissible(references), references), references).sources()
+                .stream().anyMatch(source -> source.kind() != FactSource.SourceKind.READ);
+    }
+
+    /** Returns the candidate that is most like the trial at a moment, above all in what others can see. */
+    private Reference closestAt(int moment, List<Reference> candidates, References references) {
+        Comparator<OutcomeDiff> smallestFirst = Comparator.comparing((OutcomeDiff difference) -> !difference.isEmpty())
+                .thenComparing(difference -> !new Visibility(difference, run.transcript()).isInternal())
+                .thenComparingInt(OutcomeDiff::size);
+        return Collections.min(candidates,
+                Comparator.comparing(order -> differenceAt(moment, order, references), smallestFirst));
     }
 
     /** Returns the index of the moment from which on the outcome is that of a serial order, if there is one. */
     private OptionalInt healedAt(References references) {
-        List<Transcript> orders = admissible(references);
+        List<Reference> orders = admissible(references);
+        IntPredicate isSerialAt =
+                moment -> orders.stream().anyMatch(order -> differenceAt(moment, order, references).isEmpty());
         int healed = moments(references);
-        while (healed > 0 && !orders.isEmpty() && smallestDifferenceAt(healed - 1, orders, references).isEmpty()) {
+        while (healed > 0 && isSerialAt.test(healed - 1)) {
             healed--;
         }
         return healed == moments(references) ? OptionalInt.empty() : OptionalInt.of(healed);
@@ -190,52 +223,70 @@ final class Isolation extends SerialOrders {
     }
 
     private static boolean anyChangesAfter(int moment, References references) {
-        return references.runs().values().stream().map(Transcript::observations).anyMatch(samples -> !references
+        return references.plain().stream().map(serial -> serial.run().observations()).anyMatch(samples -> !references
                 .masks().difference(samples.get(moment).outcome(), samples.get(moment + 1).outcome()).isEmpty());
     }
 
     @Override
     public Finding findingGiven(References references) {
-        OptionalInt healed = healedAt(references);
-        int moment = Math.max(0, healed.orElse(moments(references)) - 1);
-        List<Transcript> orders = admissible(references);
-        OutcomeDiff difference = smallestDifferenceAt(
-                moment, orders.isEmpty() ? List.copyOf(references.runs().values()) : orders, references);
-        List<String> sentences = references.runs().keySet().stream()
+        int moment = Math.max(0, healedAt(references).orElse(moments(references)) - 1);
+        List<Reference> orders = admissible(references);
+        Reference closest = closestAt(moment, orders.isEmpty() ? references.plain() : orders, references);
+        OutcomeDiff difference = differenceAt(moment, closest, references);
+        List<String> sentences = references.plain().stream()
                 .filter(order -> slots.stream()
-                        .allMatch(slot -> slotsOf(order).contains(slot) || isRefused(exchangeOf(slot), references)))
+                        .allMatch(slot -> order.slots().contains(slot) || mayBeLeftOut(slot, references)))
                 .map(order -> sentence(order, moment, references)).toList();
         String names =
                 slots.stream().map(slot -> run.kindOf(slot.send())).sorted().collect(Collectors.joining(" with "));
+        Verdict verdict = verdictOn(difference, moment, references);
+        return run.finding(verdict.headline, names + verdict.suffix, difference, sentences);
+    }
+
+    /** @param suffix the words that tell this kind of finding from others about the same requests */
+    private record Verdict(Headline headline, String suffix) {
+        static Verdict of(Weight weight, String claim, String suffix) {
+            return new Verdict(new Headline(SelfCheck.ISOLATION, weight, claim), suffix);
+        }
+    }
+
+    private Verdict verdictOn(OutcomeDiff difference, int moment, References references) {
         Optional<Exchange> unanswered = unanswered(references);
         if (unanswered.isPresent()) {
-            String claim = "when " + overlapping() + ", " + unanswered.get().send().name() + " gets no reply";
-            return run.finding(new Headline(SelfCheck.ISOLATION, Weight.WARNING, claim), names + " without a reply",
-                    difference, sentences);
+            String claim = "when " + overlapping() + ", " + unanswered.get().send().name()
+                    + " gets no reply, although it gets one in every serial order";
+            return Verdict.of(Weight.FAILURE, claim, " without a reply");
         }
-        if (healed.isPresent()) {
-            List<Transcript.Sample> samples = run.transcript().observations();
+        if (admissible(references).isEmpty()) {
+            boolean bothSucceed = run.compared().stream().allMatch(Exchange::succeeded);
+            String success = bothSucceed ? " and both succeed, which they do" : " and one succeeds, which it does";
+            return Verdict.of(Weight.FAILURE, overlapping() + success + " in no serial order", "");
+        }
+        List<Transcript.Sample> samples = run.transcript().observations();
+        if (healedAt(references).isPresent()) {
             String claim = "for " + samples.get(moment).seconds() + " to " + samples.get(moment + 1).seconds()
                     + " seconds after " + overlapping() + ", the outcome is that of no serial order";
-            return run.finding(new Headline(SelfCheck.ISOLATION, Weight.WARNING, claim), names + " for a while",
-                    difference, sentences);
+            return Verdict.of(Weight.WARNING, claim, " for a while");
         }
-        if (mayStillHeal(difference) && !orders.isEmpty()) {
+        if (mayStillHeal(difference)) {
             String claim = "for at least " + run.transcript().last().seconds() + " seconds after " + overlapping()
                     + ", the reads are those of no serial order";
-            return run.finding(new Headline(SelfCheck.ISOLATION, Weight.WARNING, claim), names + " for a while",
-                    difference, sentences);
+            return Verdict.of(Weight.WARNING, claim, " for a while");
         }
-        Optional<Exchange> refused = slots.stream().filter(slot -> !isRead(slot)).map(this::exchangeOf)
-                .filter(exchange -> isRefused(exchange, references)).findFirst();
+        Visibility visibility = new Visibility(difference, run.transcript());
+        if (visibility.isInternal()) {
+            String claim = overlapping() + ", and the replies are those of a serial order, but " + visibility.words();
+            return Verdict.of(Weight.WARNING, claim, " internally");
+        }
+        Optional<Exchange> refused = slots.stream()
+                .filter(slot -> !run.isRead(slot.send()) && mayBeLeftOut(slot, references)).map(this::exchangeOf)
+                .findFirst();
         if (refused.isPresent()) {
             String claim = "when " + overlapping() + ", " + refused.get().send().name() + " "
                     + refused.get().result() + ", but is left half done";
-            return run.finding(new Headline(SelfCheck.ATOMICITY, Weight.WARNING, claim), names, difference, sentences);
+            return new Verdict(new Headline(SelfCheck.ATOMICITY, Weight.WARNING, claim), "");
         }
-        String claim = overlapping() + (orders.isEmpty() ? " and both succeed, which they do in no serial order"
-                : ", and the outcome is that of no serial order");
-        return run.finding(new Headline(SelfCheck.ISOLATION, Weight.FAILURE, claim), names, difference, sentences);
+        return Verdict.of(Weight.FAILURE, overlapping() + ", and the outcome is that of no serial order", "");
     }
 
     /** Returns true if only copies of stored data differ, and the system was too busy to wait for them to expire. */
@@ -252,18 +303,18 @@ final class Isolation extends SerialOrders {
         return first.equals(second) ? "two requests " + first + " overlap" : first + " and " + second + " overlap";
     }
 
-    private String sentence(Script order, int moment, References references) {
-        Transcript serial = references.runOf(order);
+    private String sentence(Reference order, int moment, References references) {
         List<String> clauses = new ArrayList<>();
-        for (Slot slot : slotsOf(order)) {
-            Exchange expected = serial.compared().get(slotsOf(order).indexOf(slot));
-            if (!exchangeOf(slot).endsLike(expected) && expected.status() > 0) {
-                clauses.add(letterOf(slot) + " " + exchangeOf(slot).result() + ", not " + expected.status());
+        List<Slot> replying = comparedReplies(order, references);
+        for (Slot slot : order.slots()) {
+            Exchange expected = order.exchangeOf(slot).orElseThrow();
+            if (!replying.contains(slot) && !exchangeOf(slot).endsLike(expected)) {
+                clauses.add(letterOf(slot) + " " + exchangeOf(slot).result() + ", not " + expected.replyInShort());
             }
         }
-        Optional.of(differenceAt(moment, serial, references)).filter(difference -> !difference.isEmpty())
+        Optional.of(differenceAt(moment, order, references)).filter(difference -> !difference.isEmpty())
                 .map(ComparedRun::words).ifPresent(clauses::add);
-        return "Compared with " + nameOf(slotsOf(order)) + ": "
+        return "Compared with " + nameOf(order.slots()) + ": "
                 + (clauses.isEmpty() ? "a request that succeeded is left out" : String.join("; ", clauses)) + ".";
     }
 

@@ -1,6 +1,5 @@
 package dev.heddle.harness.run.compare;
 
-import dev.heddle.harness.inject.command.ListedRequest;
 import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
@@ -48,19 +47,18 @@ final class NoEffect extends SerialOrders {
 
     @Override
     public boolean isMetBy(References references) {
-        return !references.runs().isEmpty() && difference(references).isEmpty();
+        return references.all().stream().anyMatch(reference -> difference(reference, references).isEmpty());
     }
 
-    private OutcomeDiff difference(References references) {
-        return lastDifference(references.runs().values().iterator().next(), references)
-                .ignoring(path -> !isRefused() && path.countsWrites());
+    private OutcomeDiff difference(Reference reference, References references) {
+        return lastDifference(reference, references).ignoring(path -> !isRefused() && path.countsWrites());
     }
 
     @Override
     public Finding findingGiven(References references) {
         String name = exchange().send().name();
         String kind = run.kindOf(exchange().send());
-        OutcomeDiff difference = difference(references);
+        OutcomeDiff difference = difference(references.plain().get(0), references);
         List<String> sentences = List.of("Compared with a run without it: " + ComparedRun.words(difference) + ".");
         if (isRefused()) {
             String claim = name + " " + exchange().result() + ", but is left half done";
@@ -68,7 +66,7 @@ final class NoEffect extends SerialOrders {
                     new Headline(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), kind + " refused", difference,
                     sentences);
         }
-        boolean isRead = run.semanticsOf(exchange().send()) == ListedRequest.Semantics.READ;
+        boolean isRead = run.isRead(exchange().send());
         String claim = (isRead ? name : "repeating " + name) + " changes what is read";
         return run.finding(
                 new Headline(SelfCheck.IDEMPOTENCE, Finding.Weight.WARNING, claim), kind, difference, sentences);

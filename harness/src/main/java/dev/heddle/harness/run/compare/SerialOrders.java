@@ -3,15 +3,15 @@ package dev.heddle.harness.run.compare;
 import dev.heddle.harness.inject.script.Perturbation.InOrder;
 import dev.heddle.harness.inject.script.Perturbation.Slot;
 import dev.heddle.harness.inject.script.Script;
-import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,9 +29,14 @@ abstract class SerialOrders implements Expectation {
         return true;
     }
 
-    /** Returns true if a request's reply is part of the outcome. Only messages to actors have such replies. */
-    protected boolean comparesReplyTo(Exchange exchange, References references) {
-        return false;
+    /** Returns the requests whose replies are compared with those in a reference. */
+    protected List<Slot> comparedReplies(Reference reference, References references) {
+        return List.of();
+    }
+
+    /** Returns the exchange that a request of the perturbation has had in the trial. */
+    protected Exchange exchangeOf(Slot slot) {
+        return run.compared().get(0);
     }
 
     /** Returns the reference that sends the given requests in order. */
@@ -45,27 +50,28 @@ abstract class SerialOrders implements Expectation {
 
     @Override
     public Observation outcomeOf(Transcript transcript) {
-        return transcript.last().outcome().plus(repliesOf(transcript, any -> true));
-    }
-
-    private List<Fact> repliesOf(Transcript transcript, Predicate<Exchange> wanted) {
-        return transcript.compared().stream().filter(exchange -> !run.semanticsOf(exchange.send()).isHttp())
-                .filter(wanted).flatMap(exchange -> exchange.details().replyFacts().stream()).toList();
+        Stream<Exchange> writes = transcript.compared().stream().filter(exchange -> !run.isRead(exchange.send()));
+        return transcript.last().outcome().plus(ComparedRun.repliesOf(writes))
+                .plus(ComparedRun.repliesOf(transcript.last().probes().stream()));
     }
 
     /** Returns the number of moments at which the trial and all references were observed. */
     protected final int moments(References references) {
-        return Stream.concat(references.runs().values().stream(), references.retimed().values().stream())
-                .mapToInt(reference -> reference.observations().size())
+        return references.all().stream().mapToInt(reference -> reference.run().observations().size())
                 .reduce(run.transcript().observations().size(), Math::min);
     }
 
     /** Returns the difference between the trial and a reference at the moment with the given index. */
-    protected final OutcomeDiff differenceAt(int moment, Transcript reference, References references) {
+    protected final OutcomeDiff differenceAt(int moment, Reference reference, References references) {
+        List<Slot> replying = comparedReplies(reference, references);
         Observation actual = run.transcript().observations().get(moment).outcome()
-                .plus(repliesOf(run.transcript(), exchange -> comparesReplyTo(exchange, references)));
-        Observation expected = reference.observations().get(moment).outcome()
-                .plus(repliesOf(reference, exchange -> comparesReplyTo(exchange, references)));
+                .plus(ComparedRun.repliesOf(replying.stream().map(this::exchangeOf)));
+        Observation expected = reference.run().observations().get(moment).outcome()
+                .plus(ComparedRun.repliesOf(replying.stream().flatMap(slot -> reference.exchangeOf(slot).stream())));
+        if (moment == moments(references) - 1) {
+            actual = actual.plus(ComparedRun.probeReplies(run.transcript(), reference.run()));
+            expected = expected.plus(ComparedRun.probeReplies(reference.run(), run.transcript()));
+        }
         // A read cannot be sent if the reply that supplies its id has failed.
         Set<FactSource> inBoth = new HashSet<>(actual.sources());
         inBoth.retainAll(expected.sources());
@@ -74,14 +80,19 @@ abstract class SerialOrders implements Expectation {
         return references.masks().difference(actual.only(compared), expected.only(compared));
     }
 
-    protected final OutcomeDiff lastDifference(Transcript reference, References references) {
+    protected final OutcomeDiff lastDifference(Reference reference, References references) {
         return differenceAt(moments(references) - 1, reference, references);
     }
 
-    /** Returns the smallest of the differences from some references, at the moment with the given index. */
-    protected final OutcomeDiff smallestDifferenceAt(int moment, List<Transcript> candidates, References references) {
-        return candidates.stream().map(reference -> differenceAt(moment, reference, references))
-                .min(Comparator.comparingInt(OutcomeDiff::size).thenComparing(difference -> !difference.isEmpty()))
-                .orElseThrow();
+    /** Returns the first of some references that has the trial's last outcome. */
+    protected final Optional<Reference> firstMatch(List<Reference> candidates, References references) {
+        return candidates.stream().filter(reference -> lastDifference(reference, references).isEmpty()).findFirst();
+    }
+
+    @Override
+    public List<Leniency> leniencies(References references) {
+        String request = run.compared().get(0).send().name();
+        return firstMatch(references.all(), references).flatMap(references::ruleFor).map(rule -> rule.of(request))
+                .stream().toList();
     }
 }

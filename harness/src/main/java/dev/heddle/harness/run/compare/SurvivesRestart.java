@@ -9,18 +9,21 @@ import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.FieldPath;
+import dev.heddle.harness.invariant.outcome.Leniency;
+import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
 import dev.heddle.harness.invariant.outcome.ReadFacts;
 import dev.heddle.harness.run.compare.ComparedRun.Headline;
-import dev.heddle.harness.run.script.CallRecord;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -36,26 +39,37 @@ final class SurvivesRestart implements Expectation {
     private final ComparedRun run;
     private final Script withoutCrash;
     private final Script withoutRequests;
+    private final Script onlyCrash;
 
     SurvivesRestart(ComparedRun run, Restart restart) {
         this.run = run;
         withoutCrash = run.script().with(new Restart(restart.send(), Restart.Stop.NONE, restart.later()));
-        withoutRequests = run.script().withSetup(List.of()).with(Perturbation.NONE)
-                .with(run.script().waits().withHealing(0));
+        Script idle = run.script().withSetup(List.of());
+        withoutRequests = idle.with(Perturbation.NONE).with(idle.waits().withHealing(0));
+        onlyCrash = idle.with(new Restart(Optional.empty(), restart.stop(), List.of()));
     }
 
-    /** A way in which the run after the restart differs from the reference. */
-    private record Loss(OutcomeDiff difference, String claim, boolean isFailure) {}
+    /**
+     * A way in which the run after the restart differs from the reference.
+     *
+     * @param kind the words that tell this kind of loss from the others
+     */
+    private record Loss(OutcomeDiff difference, String claim, String kind, Weight weight) {}
 
     @Override
     public List<Script> references() {
-        return List.of(withoutCrash, withoutRequests);
+        return List.of(withoutCrash, withoutRequests, onlyCrash);
+    }
+
+    @Override
+    public List<Script> comparedReferences() {
+        return List.of(withoutCrash);
     }
 
     @Override
     public Observation outcomeOf(Transcript transcript) {
         // Masks are needed for the reads at both moments.
-        return readsAt(0, transcript).plus(List.copyOf(lastReads(transcript).counts().keySet()));
+        return readsAt(0, transcript).plus(List.copyOf(lastReplies(transcript, transcript).counts().keySet()));
     }
 
     private static Observation readsAt(int moment, Transcript transcript) {
@@ -63,72 +77,138 @@ final class SurvivesRestart implements Expectation {
                 .only(source -> source.kind() == FactSource.SourceKind.READ);
     }
 
-    /** Returns the last reads, and the replies of actors to the later commands. */
-    private Observation lastReads(Transcript transcript) {
-        List<Fact> replies = transcript.compared().stream().skip(1)
-                .filter(exchange -> !run.semanticsOf(exchange.send()).isHttp())
-                .flatMap(exchange -> exchange.details().replyFacts().stream()).toList();
-        return readsAt(transcript.observations().size() - 1, transcript).plus(replies);
+    /** Returns the replies to the later requests, the last reads, and the probes that another run has sent too. */
+    private Observation lastReplies(Transcript transcript, Transcript other) {
+        List<Exchange> later = transcript.compared().stream().skip(1).filter(sent -> !run.isRead(sent.send())).toList();
+        return readsAt(transcript.observations().size() - 1, transcript).plus(ComparedRun.repliesOf(later.stream()))
+                .plus(ComparedRun.probeReplies(transcript, other));
     }
 
     @Override
     public boolean isMetBy(References references) {
-        return references.runs().containsKey(withoutCrash) && loss(references).isEmpty();
+        return firstMatch(references).isPresent();
     }
 
-    private Optional<Loss> loss(References references) {
-        Transcript reference = references.runOf(withoutCrash);
+    private Optional<Reference> firstMatch(References references) {
+        return references.all().stream()
+                .filter(reference -> reference.script().perturbation().equals(withoutCrash.perturbation()))
+                .filter(reference -> loss(reference.run(), references).isEmpty()).findFirst();
+    }
+
+    @Override
+    public List<Leniency> leniencies(References references) {
+        Reference match = firstMatch(references).orElseThrow();
+        Stream<Leniency> ofFields = changedByStart(readsAt(0, run.transcript()), readsAt(0, match.run()), references)
+                .stream().map(path -> Leniency.Rule.CHANGED_BY_START.of(path.words()));
+        Optional<Leniency> ofChoice =
+                references.ruleFor(match).map(rule -> rule.of(run.compared().get(0).send().name()));
+        return Stream.concat(ofFields, ofChoice.stream()).toList();
+    }
+
+    private Optional<Loss> loss(Transcript reference, References references) {
         OutcomeDiff afterRestart = ofWrites(readsAt(0, run.transcript()), readsAt(0, reference), references);
         if (!afterRestart.isEmpty()) {
-            return Optional.of(lossOf(afterRestart, 0, references));
+            return Optional.of(lossOf(afterRestart, 0, reference, references));
         }
         for (int i = 1; i < run.compared().size(); i++) {
             Exchange actual = run.compared().get(i);
             if (reference.compared().get(i).succeeded() && !actual.succeeded()) {
-                String claim = "after a crash and a restart, " + actual.send().name() + " " + actual.result()
-                        + ", but it succeeds without them";
-                boolean isBroken = actual.fate() != Exchange.Fate.REFUSED && isAnythingStored(reference);
-                return Optional.of(new Loss(new OutcomeDiff(List.of(), List.of()), claim, isBroken));
+                return Optional.of(lossOf(actual, reference));
             }
         }
-        OutcomeDiff atEnd = ofWrites(lastReads(run.transcript()), lastReads(reference), references);
-        return atEnd.isEmpty() ? Optional.empty() : Optional.of(lossOf(atEnd, 1, references));
+        OutcomeDiff atEnd = ofWrites(
+                lastReplies(run.transcript(), reference), lastReplies(reference, run.transcript()), references);
+        if (!atEnd.isEmpty()) {
+            return Optional.of(lossOf(atEnd, 1, reference, references));
+        }
+        return unseenLoss(reference, references);
     }
 
-    /** Returns the difference, without the values that no request has changed, such as the time of the last start. */
+    /** Returns the difference, without the values that any start changes, such as the number of starts. */
     private OutcomeDiff ofWrites(Observation actual, Observation expected, References references) {
-        OutcomeDiff difference = references.masks().difference(actual, expected);
-        if (!references.runs().containsKey(withoutRequests)) {
-            return difference;
-        }
-        Observation initial = readsAt(0, references.runOf(withoutRequests));
-        Set<FieldPath> incidental = new TreeSet<>(difference.changedValues());
-        incidental.removeAll(references.masks().difference(expected, initial).fields());
-        incidental.removeIf(path -> path.field().equals(ReadFacts.STATUS));
-        return difference.ignoring(incidental::contains);
+        return references.masks().difference(actual, expected)
+                .ignoring(changedByStart(actual, expected, references)::contains);
     }
 
-    private Loss lossOf(OutcomeDiff difference, int moment, References references) {
-        if (wasStored(difference, moment, references)) {
-            return new Loss(difference, "a crash and a restart undo an acknowledged request", true);
+    /** Returns the differing fields that still have their initial values in the reference, but not after any start. */
+    private Set<FieldPath> changedByStart(Observation actual, Observation expected, References references) {
+        Optional<Observation> initial = references.runOf(withoutRequests).map(this::firstReplies);
+        Optional<Observation> restarted = references.runOf(onlyCrash).map(this::firstReplies);
+        if (initial.isEmpty() || restarted.isEmpty()) {
+            return Set.of();
         }
-        return new Loss(difference, "a crash loses state that is never stored", false);
+        Masks masks = references.masks();
+        Set<FieldPath> fields = new TreeSet<>(masks.difference(actual, expected).changedValues());
+        fields.retainAll(masks.difference(restarted.get(), initial.get()).changedValues());
+        fields.removeAll(masks.difference(expected, initial.get()).fields());
+        fields.removeIf(path -> path.field().equals(ReadFacts.STATUS));
+        return fields;
     }
 
-    /** Returns true if the run without the crash has stored what the reads now lack. */
-    private boolean wasStored(OutcomeDiff difference, int moment, References references) {
-        Transcript reference = references.runOf(withoutCrash);
+    private Observation firstReplies(Transcript idle) {
+        return readsAt(0, idle).plus(ComparedRun.probeReplies(idle, idle));
+    }
+
+    private Loss lossOf(OutcomeDiff difference, int moment, Transcript reference, References references) {
+        if (wasStored(difference, moment, reference, references.masks())) {
+            return new Loss(difference, "a crash and a restart undo an acknowledged request", "state", Weight.FAILURE);
+        }
+        return new Loss(difference, "a crash loses state that is never stored", "state kept in memory", Weight.WARNING);
+    }
+
+    /** Returns the loss that a later request shows by failing. A refusal may be the rightful loss of a session. */
+    private Loss lossOf(Exchange failed, Transcript reference) {
+        String claim = "after a crash and a restart, " + failed.send().name() + " " + failed.result()
+                + ", but it succeeds without them";
+        boolean isBroken = failed.fate() != Exchange.Fate.REFUSED && reference.hasStored();
+        if (isBroken || !missingRecords(reference).isEmpty()) {
+            return new Loss(OutcomeDiff.NONE, claim, "later request", Weight.FAILURE);
+        }
+        return new Loss(OutcomeDiff.NONE, claim, "later request kept in memory", Weight.WARNING);
+    }
+
+    /** Returns the loss of records that no reply shows. They may be written with best effort, as statistics are. */
+    private Optional<Loss> unseenLoss(Transcript reference, References references) {
+        Predicate<FactSource> isShort = missingRecords(reference)::contains;
+        OutcomeDiff difference = references.masks()
+                .difference(storedAt(0, run.transcript()).only(isShort), storedAt(0, reference).only(isShort));
+        String claim = "a crash loses what " + run.compared().get(0).send().name() + " stores after its reply";
+        return Optional.of(new Loss(difference, claim, "unread state", Weight.WARNING))
+                .filter(any -> !difference.isEmpty());
+    }
+
+    /** Returns the tables and events to which the last request adds something only if no crash follows. */
+    private Set<FactSource> missingRecords(Transcript reference) {
+        Map<FactSource, Integer> lacking = new HashMap<>();
+        storedAt(0, reference).counts().forEach((fact, count) -> lacking.merge(fact.source(), count, Integer::sum));
+        storedAt(0, run.transcript()).counts()
+                .forEach((fact, count) -> lacking.merge(fact.source(), -count, Integer::sum));
+        // A job that runs every second adds fewer rows in any run with a restart, whatever the requests are.
+        lacking.values().removeIf(count -> count <= 0);
+        lacking.keySet().removeIf(source -> !isWrittenForRequest(source, reference));
+        return lacking.keySet();
+    }
+
+    private static boolean isWrittenForRequest(FactSource source, Transcript reference) {
+        return reference.compared().get(0).details().calls().stream()
+                .anyMatch(call -> call.isOfRequest() && call.changesPeer()
+                        && (source.kind() == FactSource.SourceKind.EVENT || call.statement().contains(source.name())));
+    }
+
+    /** Returns true if the replies should show stored data, and not just what the service keeps in memory. */
+    private boolean wasStored(OutcomeDiff difference, int moment, Transcript reference, Masks masks) {
         Observation stored = storedAt(moment, reference);
         // Events and files cannot be searched for a value, because the service computes its state from them.
         boolean hasEvents = stored.sources().stream().anyMatch(source -> source.kind() == FactSource.SourceKind.EVENT);
-        if ((hasEvents && !isFromPlainMemory(difference, moment, reference)) || writesFiles(reference)) {
+        if ((hasEvents && !isFromPlainMemory(difference, moment, reference)) || reference.writesFiles()) {
             return true;
         }
-        if (!references.masks().difference(storedAt(moment, run.transcript()), stored).missing().isEmpty()) {
+        if (!masks.difference(storedAt(moment, run.transcript()), stored).missing().isEmpty()) {
             return true;
         }
-        return difference.missingValues().entrySet().stream().anyMatch(
-                lost -> lost.getValue().stream().anyMatch(value -> isAmong(stored, lost.getKey(), value)));
+        // Either the stored value is not read, or the write has not replaced the stored value, which now returns.
+        return Stream.of(difference.missingValues(), difference.extraValues()).flatMap(side -> side.entrySet().stream())
+                .anyMatch(field -> field.getValue().stream().anyMatch(value -> isAmong(stored, field.getKey(), value)));
     }
 
     /** Returns true if the differing reads ask no actor and make no call, as with the counters of a web server. */
@@ -156,23 +236,13 @@ final class SurvivesRestart implements Expectation {
         return false;
     }
 
-    private boolean isAnythingStored(Transcript reference) {
-        return writesFiles(reference) || !storedAt(0, reference).counts().isEmpty();
-    }
-
-    private static boolean writesFiles(Transcript transcript) {
-        return Stream.concat(transcript.setup().stream(), transcript.compared().stream())
-                .flatMap(exchange -> exchange.details().calls().stream()).anyMatch(CallRecord::writesFile);
-    }
-
     @Override
     public Finding findingGiven(References references) {
-        Loss loss = loss(references).orElseThrow();
+        Loss loss = loss(references.runOf(withoutCrash).orElseThrow(), references).orElseThrow();
         List<String> sentences = loss.difference.isEmpty() ? List.of()
                 : List.of("Compared with a run without the crash: " + ComparedRun.words(loss.difference) + ".");
-        Headline claim =
-                new Headline(SelfCheck.SURVIVES_RESTART, loss.isFailure ? Weight.FAILURE : Weight.WARNING, loss.claim);
-        String kind = loss.difference.isEmpty() ? "later request" : "state";
-        return run.finding(claim, loss.isFailure ? kind : kind + " kept in memory", loss.difference, sentences);
+        return run.finding(
+                new Headline(SelfCheck.SURVIVES_RESTART, loss.weight, loss.claim), loss.kind, loss.difference,
+                sentences);
     }
 }

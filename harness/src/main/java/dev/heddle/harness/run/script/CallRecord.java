@@ -22,6 +22,7 @@ public record CallRecord(CallId id, CallSite site, String statement, boolean wri
 
     private static final Pattern QUERY = Pattern.compile("(?i)\\b(from|table)[\\s(]++(?!\"?(pg_|information_schema))");
     private static final Pattern WRITE = Pattern.compile("insert|update|delete|merge");
+    private static final Pattern RANDOM = Pattern.compile("(?i)\\brand(om)?\\s*\\(");
     private static final Pattern HOUSEKEEPING = Pattern.compile("login|show|set|begin|start|select|empty statement");
 
     /** Returns the record of a call that has completed. */
@@ -54,6 +55,10 @@ public record CallRecord(CallId id, CallSite site, String statement, boolean wri
     /** Returns true for a statement that inserts, updates or deletes. */
     public boolean writesRows() {
         return WRITE.matcher(id.route().purpose()).lookingAt() && !statement.isEmpty();
+    }
+
+    boolean choosesAtRandom() {
+        return RANDOM.matcher(statement).find();
     }
 
     /** Returns true for a call with which a driver opens, configures or tests its connection. */

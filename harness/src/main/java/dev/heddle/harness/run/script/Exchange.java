@@ -34,20 +34,41 @@ public record Exchange(ListedSend send, Fate fate, int status, String reply, Det
     /**
      * The contents of a reply, and the work that led to it.
      *
+     * @param replyFacts the facts in the reply, or the fact that an expected reply is missing
      * @param edits the bodies that change one field each of what the request has edited
      * @param replyNanos the simulated time of the reply, or of the request if it has none
      */
-    public record Details(List<Fact> replyFacts, List<CallRecord> calls, List<HoldPoint> points, List<String> edits,
-            long replyNanos) {
-        static final Details NONE = new Details(List.of(), List.of(), List.of(), List.of(), 0);
+    public record Details(List<Fact> replyFacts, Work work, List<String> edits, long replyNanos) {
+        static final Details NONE = new Details(List.of(), new Work(List.of(), List.of(), false), List.of(), 0);
+
+        public List<CallRecord> calls() {
+            return work.calls;
+        }
+
+        public List<HoldPoint> points() {
+            return work.points;
+        }
     }
+
+    /** @param choosesAtRandom true if the application or its SQL has drawn a number meanwhile, other than an id */
+    public record Work(List<CallRecord> calls, List<HoldPoint> points, boolean choosesAtRandom) {}
 
     /** Returns true unless the client has a reason to believe that the request had no effect. */
     public boolean succeeded() {
         return fate == Fate.ACKNOWLEDGED || fate == Fate.ONE_WAY;
     }
 
-    boolean isBroken() {
+    /** Returns true if the request has neither succeeded, nor made a call that changes something. */
+    public boolean isFutile() {
+        return !succeeded() && !changesPeer();
+    }
+
+    public boolean changesPeer() {
+        return details.calls().stream().anyMatch(call -> call.isOfRequest() && call.changesPeer());
+    }
+
+    /** Returns true if the request has got a server error, or no reply. */
+    public boolean isBroken() {
         return fate == Fate.FAILED || fate == Fate.UNANSWERED;
     }
 
@@ -58,10 +79,15 @@ public record Exchange(ListedSend send, Fate fate, int status, String reply, Det
 
     /** Returns a phrase such as {@code gets 409}. */
     public String result() {
+        return fate == Fate.NOT_SENT ? "is not sent, because an earlier reply lacks a value that it needs"
+                : "gets " + replyInShort();
+    }
+
+    /** Returns the status, or else the beginning of the reply. */
+    public String replyInShort() {
         return switch (fate) {
-            case UNANSWERED, ONE_WAY -> "gets no reply";
-            case NOT_SENT -> "is not sent, because an earlier reply lacks a value that it needs";
-            default -> "gets " + (status > 0 ? Integer.toString(status) : Excerpt.of(reply, MAX_REPLY_LENGTH));
+            case UNANSWERED, ONE_WAY, NOT_SENT -> "no reply";
+            default -> status > 0 ? Integer.toString(status) : Excerpt.of(reply, MAX_REPLY_LENGTH);
         };
     }
 }

@@ -10,7 +10,6 @@ import dev.heddle.harness.inject.script.Perturbation.Slot;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.Observation;
-import dev.heddle.harness.invariant.outcome.ReadFacts;
 import dev.heddle.harness.invariant.outcome.StartingState;
 import dev.heddle.harness.run.routine.Routine;
 import dev.heddle.harness.run.routine.RoutineClock;
@@ -22,6 +21,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Pending;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,7 @@ public final class ScriptClient {
         catalog = workload.catalog();
         session = world.listSession().orElseThrow();
         world.port().calls().listen(call -> followed.forEach(request -> request.see(call)), false);
+        world.port().calls().countRandomChoices();
     }
 
     /** One request on its way. It is not sent if it needs a value that no reply has supplied. */
@@ -92,6 +94,10 @@ public final class ScriptClient {
 
         Optional<SentRequest> sent() {
             return sent;
+        }
+
+        ListedSend listedSend() {
+            return slot.send();
         }
 
         /** Returns a routine that sends the request, and does not wait. */
@@ -248,7 +254,16 @@ public final class ScriptClient {
 
     /** Returns the state that later observations are compared with. */
     public StartingState startingState() {
-        return new StartingState(session.keptFacts());
+        return new StartingState(session.keptFacts(), session.beginning(), now());
+    }
+
+    private Instant now() {
+        return session.beginning().plusNanos(clock.nowNanos() - World.EPOCH_NANOS);
+    }
+
+    /** See {@link ListSession#ignoredFields}. */
+    public Set<String> ignoredFields() {
+        return session.ignoredFields();
     }
 
     /** Returns a routine that reads what the lists hold in a starting state, so that only their changes count. */
@@ -269,9 +284,9 @@ public final class ScriptClient {
             List<ListedRequest> reads = list.requests().stream().filter(ListedRequest::isRead).filter(
                     read -> !unread.contains(read.name()) && session.canSend(read.name())).limit(maxReads).toList();
             return Routine.of(Routine.forEach(reads, read -> read(read, replies::add)), Routine.run(() -> {
-                replies.forEach(reply -> others.addAll(factsOfRead(reply)));
-                Observation outcome = session.withoutUniqueValues(start.observe(kept, others));
-                result.accept(new Transcript.Sample(seconds, outcome, replies));
+                replies.forEach(reply -> others.addAll(reply.details().replyFacts()));
+                Observation outcome = session.withMarkedUniqueValues(start.observe(kept, others, now()));
+                result.accept(new Transcript.Sample(seconds, outcome, replies, List.of()));
             }));
         });
     }
@@ -286,10 +301,13 @@ public final class ScriptClient {
         return Routine.of(attempt.complete(), Routine.run(() -> result.accept(attempt.finish())));
     }
 
-    private static List<Fact> factsOfRead(Exchange read) {
-        return read.fate() == Exchange.Fate.UNANSWERED
-                ? ReadFacts.ofMissingReply(read.send().name())
-                : read.details().replyFacts();
+    /** Returns a routine that sends a probe and lets it settle, unless the list no longer has that request. */
+    Routine probe(ListedSend send, Duration pace, Consumer<Exchange> result) {
+        if (list.find(send.command()).isEmpty()) {
+            return Routine.NOTHING;
+        }
+        Attempt attempt = attempt(Slot.of(send), Workload.PROBER);
+        return Routine.of(attempt.complete(), clock.pause(pace), Routine.run(() -> result.accept(attempt.finish())));
     }
 
     /** Saves the data and the variables. See {@link ListSession#checkpoint}. */

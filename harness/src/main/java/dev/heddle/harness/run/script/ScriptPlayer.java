@@ -122,7 +122,7 @@ public final class ScriptPlayer {
         Routine performed = Routine.later(() -> {
             client.leaveOutReads(script.traits().unread());
             PerturbationRun run = new PerturbationRun(script, start.get());
-            return Routine.of(run.of(script.perturbation()),
+            return Routine.of(run.of(script.perturbation()), run.probe(script.traits().probes()),
                     Routine.run(() -> result.accept(run.transcript(setup))));
         });
         return Routine.of(clock.pause(Duration.ofSeconds(script.waits().shift())), client.renewLogins(), performed);
@@ -163,6 +163,15 @@ public final class ScriptPlayer {
                         conclude(List.of(Slot.of(repetition.send())), List.of(attempt)));
             }
             return restart((Restart) perturbation);
+        }
+
+        /** Returns a routine that sends the probes, and adds them to the last observation. */
+        Routine probe(List<ListedSend> sends) {
+            List<Exchange> probes = new ArrayList<>();
+            return Routine.of(Routine.forEach(sends, send -> client.probe(send, pace, probes::add)), Routine.run(() -> {
+                Transcript.Sample last = samples.remove(samples.size() - 1);
+                samples.add(new Transcript.Sample(last.seconds(), last.outcome(), last.reads(), probes));
+            }));
         }
 
         private List<Attempt> attempts(List<Slot> slots) {
@@ -308,23 +317,30 @@ public final class ScriptPlayer {
         /** The reads of a stateless service are not worth repeating unless its data has changed. */
         private Routine observeAgain(long seconds) {
             Transcript.Sample last = samples.get(samples.size() - 1);
+            Transcript.Sample unchanged = new Transcript.Sample(seconds, last.outcome(), last.reads(), List.of());
             return stateless && !last.hasBrokenRead() && !client.hasDataChanged()
-                    ? Routine.run(() -> samples.add(new Transcript.Sample(seconds, last.outcome(), last.reads())))
+                    ? Routine.run(() -> samples.add(unchanged))
                     : client.observe(start, seconds, samples::add);
         }
 
         private Routine restart(Restart restart) {
-            Attempt attempt = attempts(List.of(Slot.of(restart.send()))).get(0);
             Routine outage = Routine.later(() -> {
-                attempt.capture();
-                client.remember(restart.send());
-                compared.add(attempt.finish());
                 long deadlineNanos = clock.nowNanos() + DOWNTIME.plusSeconds(waits.healing()).toNanos();
                 return Routine.of(stopAndStart(restart.stop()), clock.pauseUntil(deadlineNanos));
             });
-            return Routine.of(attempt.complete(), outage, client.logInAgain(),
-                    client.observe(start, waits.healing(), samples::add), setUp(restart.later(), waits, compared::add),
-                    client.observe(start, waits.healing(), samples::add));
+            Optional<Attempt> write = restart.send().map(send -> attempts(List.of(Slot.of(send))).get(0));
+            // The record of the write includes the calls that it makes after its reply.
+            return Routine.of(write.map(this::sendBeforeRestart).orElse(Routine.NOTHING), outage,
+                    Routine.run(() -> write.map(Attempt::finish).ifPresent(compared::add)),
+                    client.logInAgain(), client.observe(start, waits.healing(), samples::add),
+                    setUp(restart.later(), waits, compared::add), client.observe(start, waits.healing(), samples::add));
+        }
+
+        private Routine sendBeforeRestart(Attempt attempt) {
+            return Routine.of(attempt.complete(), Routine.run(() -> {
+                attempt.capture();
+                client.remember(attempt.listedSend());
+            }));
         }
 
         private Routine stopAndStart(Restart.Stop stop) {

@@ -6,6 +6,8 @@ import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.outcome.Fact;
+import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.ReadFacts;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.world.ListSession;
@@ -33,6 +35,7 @@ final class SentRequest {
     private final ListedRequest listed;
     private final int operation;
     private final ClientRequest cause;
+    private final long earlierChoices;
     private final List<Call> calls = new ArrayList<>();
     private final List<HoldPoint> points = new ArrayList<>();
 
@@ -52,6 +55,7 @@ final class SentRequest {
         clientEventsRead = world.clients().size();
         operation = world.clients().get(clientEventsRead - 1).operation();
         cause = world.port().calls().latestRequest();
+        earlierChoices = world.port().calls().randomChoices();
         replyNanos = world.nowNanos();
     }
 
@@ -159,13 +163,23 @@ final class SentRequest {
 
     /** Returns the record of this request so far. */
     Exchange exchange(ListSession session) {
-        List<Fact> facts = reply().map(got -> session.factsOf(send.command(), got)).orElse(List.of());
         List<String> edits = fate() == Exchange.Fate.ACKNOWLEDGED ? session.singleFieldEdits(operation) : List.of();
-        Exchange.Details details = new Exchange.Details(facts,
-                calls.stream().map(call -> CallRecord.of(call, world)).toList(), List.copyOf(points), edits,
-                replyNanos);
+        List<CallRecord> records = calls.stream().map(call -> CallRecord.of(call, world)).toList();
+        boolean choosesAtRandom = world.port().calls().randomChoices() > earlierChoices
+                || records.stream().anyMatch(CallRecord::choosesAtRandom);
+        Exchange.Details details = new Exchange.Details(replyFacts(session),
+                new Exchange.Work(records, List.copyOf(points), choosesAtRandom), edits, replyNanos);
         return new Exchange(send, fate(), reply().map(Reply::status).orElse(Reply.NO_STATUS),
                 reply().map(Reply::text).map(Secrets::mask).orElse(""), details);
+    }
+
+    private List<Fact> replyFacts(ListSession session) {
+        FactSource.SourceKind kind = listed.isRead() ? FactSource.SourceKind.READ : FactSource.SourceKind.REPLY;
+        FactSource source = new FactSource(kind, listed.name());
+        if (fate() == Exchange.Fate.UNANSWERED) {
+            return ReadFacts.ofMissingReply(source);
+        }
+        return reply().map(got -> session.factsOf(source, got)).orElse(List.of());
     }
 
     Exchange.Fate fate() {

@@ -2,8 +2,10 @@ package dev.heddle.harness.run.script;
 
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.outcome.Observation;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The record of one run of a script, as plain data.
@@ -31,17 +33,37 @@ public record Transcript(List<Exchange> setup, List<Exchange> compared, List<Sam
      *
      * @param seconds the time since the last reply
      * @param reads the requests that were sent to observe it
+     * @param probes the script's {@linkplain Script.ServiceTraits#probes probes}, if this is the last moment
      */
-    public record Sample(long seconds, Observation outcome, List<Exchange> reads) {
+    public record Sample(long seconds, Observation outcome, List<Exchange> reads, List<Exchange> probes) {
 
-        /** Returns true if the given read has got a server error, or no reply. */
+        /** Returns true if the given read or probe has got a server error, or no reply. */
         public boolean fails(ListedSend read) {
-            return reads.stream().anyMatch(exchange -> exchange.send().equals(read) && exchange.isBroken());
+            return Stream.concat(reads.stream(), probes.stream())
+                    .anyMatch(exchange -> exchange.send().equals(read) && exchange.isBroken());
         }
 
         public boolean hasBrokenRead() {
             return reads.stream().anyMatch(Exchange::isBroken);
         }
+    }
+
+    /** Returns all requests after the setup. */
+    public Stream<Exchange> exchanges() {
+        Stream<Exchange> observing = observations.stream()
+                .flatMap(sample -> Stream.concat(sample.reads.stream(), sample.probes.stream()));
+        return Stream.concat(compared.stream(), observing);
+    }
+
+    public boolean writesFiles() {
+        return Stream.concat(setup.stream(), compared.stream())
+                .flatMap(exchange -> exchange.details().calls().stream()).anyMatch(CallRecord::writesFile);
+    }
+
+    /** Returns true if the requests have written a file, a row or an event. */
+    public boolean hasStored() {
+        return writesFiles() || observations.stream().flatMap(sample -> sample.outcome.sources().stream())
+                .anyMatch(source -> source.kind().isStored());
     }
 
     public boolean isComplete() {

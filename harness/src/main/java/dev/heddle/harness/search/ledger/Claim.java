@@ -62,12 +62,15 @@ public sealed interface Claim extends Comparable<Claim> {
     }
 
     /** The system restarts after a listed write, and its outcome is compared with that of a run without the restart. */
-    record Restarted() implements Claim {
+    record Restarted(String write) implements Claim {
         @Override
         public String subject() {
-            return "restart";
+            return "restart after " + write;
         }
     }
+
+    /** The outcome shows some effect of a listed request that writes, so that a comparison can see it go wrong. */
+    record EffectVisible(String subject) implements Claim {}
 
     /** All trials in a batch of comparisons have run, including those that follow from the planned ones. */
     record ComparisonBatch(long number) implements Claim {

@@ -1,6 +1,6 @@
 package dev.heddle.harness.search.ledger;
 
-import dev.heddle.harness.support.secret.Secrets;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -10,30 +10,25 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The record of the trials that a search has planned and run. Ledgers are immutable, and their sum does not depend on
  * the order, so workers and shards can add theirs up.
  *
- * @param maskedFields the fields that differ between equal serial runs, and so are not compared
- * @param uncompared a phrase for each effect of a listed request that no comparison could see
+ * @param leniencies the cases in which comparisons with serial runs have accepted a difference, or not looked for one
  */
-public record Ledger(SortedMap<Claim, LedgerEntry> entries, Set<String> maskedFields, Set<String> uncompared) {
+public record Ledger(SortedMap<Claim, LedgerEntry> entries, Set<Leniency> leniencies) {
     public static final Ledger EMPTY = of(Map.of());
 
     public Ledger {
         entries = Collections.unmodifiableSortedMap(entries);
-        maskedFields = sortedWithoutSecrets(maskedFields);
-        uncompared = sortedWithoutSecrets(uncompared);
-    }
-
-    private static Set<String> sortedWithoutSecrets(Set<String> texts) {
-        return Collections.unmodifiableSet(new TreeSet<>(texts.stream().map(Secrets::mask).toList()));
+        leniencies = Collections.unmodifiableSet(new TreeSet<>(leniencies));
     }
 
     public static Ledger of(Map<? extends Claim, LedgerEntry> entries) {
-        return new Ledger(new TreeMap<>(entries), Set.of(), Set.of());
+        return new Ledger(new TreeMap<>(entries), Set.of());
     }
 
     public static Ledger of(Claim claim, LedgerEntry entry) {
@@ -44,18 +39,13 @@ public record Ledger(SortedMap<Claim, LedgerEntry> entries, Set<String> maskedFi
         return of(claim, LedgerEntry.of(status, ""));
     }
 
-    public static Ledger ofMaskedFields(Collection<String> names) {
-        return new Ledger(new TreeMap<>(), Set.copyOf(names), Set.of());
-    }
-
-    public static Ledger ofUncompared(Collection<String> phrases) {
-        return new Ledger(new TreeMap<>(), Set.of(), Set.copyOf(phrases));
+    public static Ledger ofLeniencies(Collection<Leniency> leniencies) {
+        return new Ledger(new TreeMap<>(), Set.copyOf(leniencies));
     }
 
     public static Ledger sum(Collection<Ledger> ledgers) {
         SortedMap<Claim, LedgerEntry> entries = new TreeMap<>();
-        Set<String> maskedFields = new TreeSet<>();
-        Set<String> uncompared = new TreeSet<>();
+        Set<Leniency> leniencies = new TreeSet<>();
         for (Ledger ledger : ledgers) {
             if (entries.isEmpty()) {
                 // This takes no comparisons, and the first ledger is mostly the large one.
@@ -63,10 +53,9 @@ public record Ledger(SortedMap<Claim, LedgerEntry> entries, Set<String> maskedFi
             } else {
                 ledger.entries.forEach((claim, entry) -> entries.merge(claim, entry, LedgerEntry::plus));
             }
-            maskedFields.addAll(ledger.maskedFields);
-            uncompared.addAll(ledger.uncompared);
+            leniencies.addAll(ledger.leniencies);
         }
-        return new Ledger(entries, maskedFields, uncompared);
+        return new Ledger(entries, leniencies);
     }
 
     public Ledger plus(Ledger other) {
@@ -91,6 +80,18 @@ public record Ledger(SortedMap<Claim, LedgerEntry> entries, Set<String> maskedFi
     public <C extends Claim> Stream<C> required(Class<C> type) {
         return entries.entrySet().stream().filter(entry -> entry.getValue().isRequired()).map(Map.Entry::getKey)
                 .filter(type::isInstance).map(type::cast);
+    }
+
+    /** Returns the subjects of the leniencies, for each rule that has any. */
+    public SortedMap<Leniency.Rule, List<String>> lenienciesByRule() {
+        return leniencies.stream().collect(Collectors.groupingBy(
+                Leniency::rule, TreeMap::new, Collectors.mapping(Leniency::subject, Collectors.toList())));
+    }
+
+    /** Returns a phrase for each effect of a listed request that no comparison could see. */
+    public List<String> uncompared() {
+        return claims(Claim.EffectVisible.class).flatMap(claim -> entry(claim).obstacle()
+                .map(reason -> "the effect of " + claim.subject() + ", which " + reason).stream()).toList();
     }
 
     /** Returns the cells of all planners, in order. Each planner has rows of its own, as it has its own checks. */

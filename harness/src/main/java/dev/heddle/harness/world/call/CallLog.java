@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -49,6 +50,8 @@ public final class CallLog {
     private Optional<Consumer<Call>> counter = Optional.empty();
     private Function<String, Optional<String>> knownKinds = text -> Optional.empty();
     private boolean tracesTriggers;
+    private boolean countsChoices;
+    private long randomChoices;
     private ClientRequest latest = ClientRequest.NONE;
     private List<CallId.Route> alwaysKept = List.of();
 
@@ -93,6 +96,23 @@ public final class CallLog {
         counter = Optional.of(calls);
     }
 
+    /** Makes the rest of the execution count the application's {@link #randomChoices}. */
+    public void countRandomChoices() {
+        countsChoices = true;
+    }
+
+    /** Records that a random number is drawn. The test, which is slow, tells if the application chooses with it. */
+    public void recordDraw(BooleanSupplier isChoice) {
+        if (countsChoices && isChoice.getAsBoolean()) {
+            randomChoices++;
+        }
+    }
+
+    /** Returns a number that grows whenever the application makes a random choice. */
+    public long randomChoices() {
+        return randomChoices;
+    }
+
     public void stopListening() {
         listener = Optional.empty();
         tracesTriggers = false;
@@ -107,6 +127,7 @@ public final class CallLog {
     public void reset(List<Node> nodes) {
         stopListening();
         counter = Optional.empty();
+        countsChoices = false;
         faults.clear();
         numbers.clear();
         numbered.clear();

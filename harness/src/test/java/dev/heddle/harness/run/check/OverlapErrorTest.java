@@ -25,7 +25,8 @@ class OverlapErrorTest {
     }
 
     private static Exchange exchange(ListedSend send, boolean fails) {
-        Exchange.Details details = new Exchange.Details(List.of(), List.of(), List.of(), List.of(), 0);
+        Exchange.Details details =
+                new Exchange.Details(List.of(), new Exchange.Work(List.of(), List.of(), false), List.of(), 0);
         return fails ? new Exchange(send, Exchange.Fate.FAILED, 500, "", details)
                 : new Exchange(send, Exchange.Fate.ACKNOWLEDGED, 200, "", details);
     }

@@ -2,6 +2,7 @@ package dev.heddle.harness.run.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.command.ListedRequest;
@@ -15,13 +16,16 @@ import dev.heddle.harness.inject.script.Perturbation.Restart;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.Finding.Weight;
+import dev.heddle.harness.invariant.outcome.ClockSpan;
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.FactSource.SourceKind;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +34,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,11 +44,13 @@ class ComparisonTest {
 
     private static final ListedSend WRITE = new ListedSend("n1", "POST /x");
     private static final ListedSend READ = new ListedSend("n1", "GET /x");
-    private static final RequestList LIST = new RequestList(
-            List.of(listed(WRITE, ListedRequest.Semantics.WRITE), listed(READ, ListedRequest.Semantics.READ)));
+    private static final ListedSend DELETE = new ListedSend("n1", "DELETE /x");
+    private static final RequestList LIST = new RequestList(List.of(listed(WRITE, ListedRequest.Semantics.WRITE),
+            listed(READ, ListedRequest.Semantics.READ), listed(DELETE, ListedRequest.Semantics.DELETION)));
+    private static final ClockSpan SPAN = new ClockSpan(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
     private static final int HEALING_SECONDS = 640;
     private static final Script OVERLAP = script(new Overlap(WRITE, Optional.empty(), WRITE, false));
-    private static final Script RESTART = script(new Restart(WRITE, Restart.Stop.KILL, List.of()));
+    private static final Script RESTART = script(new Restart(Optional.of(WRITE), Restart.Stop.KILL, List.of()));
 
     private static ListedRequest listed(ListedSend send, ListedRequest.Semantics semantics) {
         return new ListedRequest(send.name(), send.name(), semantics, List.of("n1"), ListedRequest.Links.NONE);
@@ -59,22 +66,30 @@ class ComparisonTest {
     }
 
     private static Exchange exchange(ListedSend send, int status, List<HoldPoint> points) {
+        return exchange(send, status, List.of(), new Exchange.Work(List.of(), points, false));
+    }
+
+    private static Exchange exchange(ListedSend send, int status, List<Fact> reply, Exchange.Work work) {
         Exchange.Fate fate = switch (status) {
             case 200 -> Exchange.Fate.ACKNOWLEDGED;
             case 500 -> Exchange.Fate.FAILED;
             default -> Exchange.Fate.REFUSED;
         };
-        return new Exchange(send, fate, status, "", new Exchange.Details(List.of(), List.of(), points, List.of(), 0));
+        return new Exchange(send, fate, status, "", new Exchange.Details(reply, work, List.of(), 0));
     }
 
     private static Transcript run(Transcript.Sample sample, int... statuses) {
         List<Exchange> writes = IntStream.of(statuses).mapToObj(status -> exchange(WRITE, status, List.of())).toList();
+        return run(sample, writes);
+    }
+
+    private static Transcript run(Transcript.Sample sample, List<Exchange> writes) {
         return new Transcript(List.of(), writes, List.of(sample, sample), Transcript.Progress.COMPLETE);
     }
 
     private static Transcript.Sample sample(long seconds, Map<Fact, Integer> changes, HoldPoint... pointsOfRead) {
-        return new Transcript.Sample(seconds, new Observation(changes, Set.of(), Set.of()),
-                List.of(exchange(READ, 200, List.of(pointsOfRead))));
+        return new Transcript.Sample(seconds, new Observation(changes, Set.of(), Set.of(), SPAN),
+                List.of(exchange(READ, 200, List.of(pointsOfRead))), List.of());
     }
 
     private static Comparison compare(Script script, Transcript trial, Function<Script, Transcript> references) {
@@ -148,8 +163,97 @@ class ComparisonTest {
     }
 
     @Test
-    void twoEqualSubscriptionsMayBothSucceed() {
-        assertEquals(Optional.empty(), weightIfBothSucceed(Map.of(fact(SourceKind.ROW, "topic", "news"), 1)));
+    void twoEqualRequestsMustNotBothSucceedEvenIfTheRowsAreRight() {
+        assertEquals(Optional.of(Weight.FAILURE), weightIfBothSucceed(Map.of(fact(SourceKind.ROW, "used", true), 1)));
+    }
+
+    @Test
+    void twoDeletionsMayBothSucceedAndThatIsCounted() {
+        IntFunction<Transcript> ending = status -> run(sample(HEALING_SECONDS, Map.of()),
+                List.of(exchange(DELETE, 200, List.of()), exchange(DELETE, status, List.of())));
+
+        Comparison comparison = compare(script(new Overlap(DELETE, Optional.empty(), DELETE, false)), ending.apply(200),
+                serial -> ending.apply(404));
+
+        assertEquals(Optional.empty(), comparison.finding());
+        assertEquals(List.of(Leniency.Rule.DOUBLE_DELETION.of("DELETE /x with DELETE /x")), comparison.leniencies());
+    }
+
+    @Test
+    void aRequestThatIsAlwaysRefusedCannotBeLeftOut() {
+        IntFunction<Transcript> counting = attempts -> run(
+                sample(HEALING_SECONDS, Map.of(fact(SourceKind.ROW, "failed_logins", attempts), 1)), 401, 401);
+
+        Comparison comparison = compare(
+                OVERLAP, counting.apply(1), serial -> counting.apply(SerialOrders.slotsOf(serial).size()));
+
+        assertEquals(Optional.of(Weight.FAILURE), comparison.finding().map(Finding::weight));
+    }
+
+    private static Transcript replying(boolean choosesAtRandom, Object... numbers) {
+        FactSource reply = new FactSource(SourceKind.REPLY, WRITE.name());
+        Exchange.Work work = new Exchange.Work(List.of(), List.of(), choosesAtRandom);
+        return run(sample(HEALING_SECONDS, Map.of()), Stream.of(numbers)
+                .map(number -> exchange(WRITE, 200, Fact.ofDocument(reply, Map.of("number", number)), work)).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1, false", "2, 2, true"})
+    void theRepliesToWritesAreCompared(int first, int second, boolean fails) {
+        assertEquals(fails,
+                compare(OVERLAP, replying(false, first, second), serial -> replying(false, 1, 2)).finding()
+                        .isPresent());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, false", "1000, true"})
+    void anOutcomeFailsOnlyIfNoRandomChoiceHasIt(int variationWithOtherChoice, boolean fails) {
+        Comparison comparison = compare(OVERLAP, replying(true, "ann", "bob"), serial -> replying(
+                true, "ann", serial.waits().variation() == variationWithOtherChoice ? "bob" : "ann"));
+
+        assertEquals(fails, comparison.finding().isPresent());
+    }
+
+    private static Finding findingIfOnlyTheTrialHas(Fact... extra) {
+        Map<Fact, Integer> serial = Map.of(fact(SourceKind.EVENT, "cents", 500), 1);
+        Map<Fact, Integer> trial = new HashMap<>(serial);
+        Stream.of(extra).forEach(fact -> trial.merge(fact, 1, Integer::sum));
+        return compare(OVERLAP, run(sample(HEALING_SECONDS, trial), 200, 200),
+                order -> run(sample(HEALING_SECONDS, serial), 200, 200)).finding().orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PRIVATE_STATE, WARNING", "SELECTED_STATE, FAILURE", "EVENT, FAILURE", "CALL, FAILURE"})
+    void onlyWhatOthersCanSeeFails(SourceKind kind, Weight weight) {
+        assertEquals(weight, findingIfOnlyTheTrialHas(fact(kind, "cents", 500)).weight());
+    }
+
+    @Test
+    void aChargeWithItsRefundOnlyWarns() {
+        assertEquals(Weight.WARNING, findingIfOnlyTheTrialHas(
+                fact(SourceKind.EVENT, "cents", 500), fact(SourceKind.EVENT, "cents", -500)).weight());
+    }
+
+    @Test
+    void twoFailuresThatDifferOnlyInAReplyHaveDifferentSignatures() {
+        Fact row = fact(SourceKind.ROW, "cents", 1);
+        Finding accepted = findingIfOnlyTheTrialHas(row);
+        Finding other = findingIfOnlyTheTrialHas(row, fact(SourceKind.REPLY, "price", 0));
+
+        assertEquals(accepted.violation().signature(), other.violation().signature());
+        assertNotEquals(accepted.signature(), other.signature());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    void aLostWriteCountsEvenIfItRestoresTheInitialValueUnlessAnyStartChangesThat(int afterIdleStart, boolean isLost) {
+        IntFunction<Transcript> showing =
+                items -> run(sample(HEALING_SECONDS, Map.of(fact(SourceKind.READ, "items", items), 1)), 200);
+
+        Comparison comparison = compare(RESTART, showing.apply(3), serial -> showing
+                .apply(serial.perturbation() instanceof Restart idle && idle.send().isEmpty() ? afterIdleStart : 0));
+
+        assertEquals(isLost, comparison.finding().isPresent());
     }
 
     @Test
@@ -175,7 +279,7 @@ class ComparisonTest {
                 Map.of(fact(SourceKind.EVENT, "amount", 12), 1, fact(SourceKind.READ, "total", total), 1),
                 pointsOfRead), 200);
         return compare(RESTART, showing.apply(0),
-                serial -> showing.apply(serial.perturbation() instanceof Restart ? 12 : 0))
+                serial -> showing.apply(serial.perturbation().sends().isEmpty() ? 0 : 12))
                 .finding().map(Finding::weight);
     }
 

@@ -39,9 +39,9 @@ class LedgerTest {
     @Test
     void claimsOfDifferentTypesWithOneSubjectStayApart() {
         Ledger ledger = Ledger.of(new Claim.Served("restart"), TrialStatus.PASSED)
-                .plus(Ledger.of(new Claim.Restarted(), LedgerEntry.requiredIn(0)));
-        assertFalse(ledger.isDecided(new Claim.Restarted()));
-        assertEquals(List.of(new Claim.Restarted()), ledger.required(Claim.class).toList());
+                .plus(Ledger.of(new Claim.Restarted("POST /a"), LedgerEntry.requiredIn(0)));
+        assertFalse(ledger.isDecided(new Claim.Restarted("POST /a")));
+        assertEquals(List.of(new Claim.Restarted("POST /a")), ledger.required(Claim.class).toList());
     }
 
     @Test

@@ -2,9 +2,9 @@ package dev.heddle.api.kafka;
 
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
-import dev.heddle.system.outcome.JsonDocuments;
 import dev.heddle.system.outcome.OutcomeSource;
 import dev.heddle.system.outcome.StoredPayloads;
+import dev.heddle.system.outcome.TextDocuments;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ record TopicContents(KafkaBrokers brokers) implements OutcomeSource {
     private static List<Fact> factsOf(String topic, KafkaRecord record) {
         Map<String, Object> document = new TreeMap<>();
         document.put("key", record.key());
-        document.put("value", record.value() == null ? null : JsonDocuments.of(record.value()));
+        document.put("value", record.value() == null ? null : TextDocuments.of(record.value()));
         return Fact.ofDocument(new FactSource(FactSource.SourceKind.CALL, "produce to " + topic), document);
     }
 

@@ -1,6 +1,7 @@
 package dev.heddle.cli.report;
 
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.ledger.Matrix;
@@ -83,7 +84,8 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .put("violations", reportsSeveral() ? violations(result.failures()) : List.of())
                 .put("warnings", violations(result.warnings()))
                 .put("knownDefects", tally().statistics().discardedByDefect())
-                .put("masks", tally().ledger().maskedFields())
+                .put("masks", tally().ledger().lenienciesByRule().getOrDefault(Leniency.Rule.VARYING_FIELD, List.of()))
+                .put("leniencies", leniencies())
                 .put("signatures", tally().statistics().signatures())
                 .put("blocked", tally().statistics().texts(Remark.Topic.BLOCKED_CALL))
                 .put("notCovered", result.notCovered())
@@ -99,6 +101,12 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
     }
 
     /** Returns true if the search has gone on after its first failure. */
+    private Json leniencies() {
+        Json byRule = new Json();
+        tally().ledger().lenienciesByRule().forEach((rule, subjects) -> byRule.put(rule.id(), subjects));
+        return byRule;
+    }
+
     private boolean reportsSeveral() {
         return result.setup().budget().keepGoing()
                 || result.failures().stream().anyMatch(failing -> !failing.endsSearch());

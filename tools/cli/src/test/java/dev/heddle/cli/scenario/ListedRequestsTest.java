@@ -50,6 +50,7 @@ class ListedRequestsTest {
             counter     | isolation              | GET /count: count is 1, not 2
             shop        | isolation              | warehouse: left is -1, not 0
             seats       | isolation              | also has {guest="ann"}
+            hanging     | isolation              | gets no reply
             stored      | survives-restart       | GET /count: count is 0, not 1
             stuckWorker | no-recurring-exception | FileAlreadyExistsException
             """)
@@ -79,7 +80,7 @@ class ListedRequestsTest {
     @Test
     void aPassNamesItsComparisons() {
         CliRun run = fuzz("stored", "");
-        assertTrue(run.out().contains("of overlapping requests and a restart were compared"), run::toString);
+        assertTrue(run.out().contains("of overlapping requests and 1 restart were compared"), run::toString);
     }
 
     @Test
@@ -93,7 +94,7 @@ class ListedRequestsTest {
 
     @ParameterizedTest
     @CsvSource({"forgetful, '', survives-restart", "charging, --bug mistake, atomicity",
-        "countsReads, '', idempotence", "hanging, '', isolation"})
+        "countsReads, '', idempotence"})
     void behaviorThatMayBeIntendedGetsAWarning(String scenario, String bug, String check) {
         CliRun run = fuzz(scenario, "--json " + bug);
         assertEquals(ExitCode.OK, run.exit(), run::toString);
@@ -139,7 +140,7 @@ class ListedRequestsTest {
 
     @Test
     void aFailureThatEndsTheComparisonsSaysWhatIsLeft() {
-        String left = "the restart, which the search did not compare with serial runs";
+        String left = "1 restart, which the search did not compare with serial runs";
         CliRun run = fuzz("startsOnce", "--no-minimize");
         assertTrue(run.out().replaceAll("\\s+", " ").contains(left), run::toString);
         assertTrue(fuzz("startsOnce", "--no-minimize --json").json().get("notCovered").toString().contains(left));

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The trials that make one call of a listed request fail. They are a row of the sweep's matrix. */
@@ -34,11 +35,10 @@ record CallTrials(Matrix.Row row, List<Script> scripts) {
     static List<CallTrials> allOf(ListSurvey survey, Predicate<String> enabledMoves) {
         List<CallTrials> all = new ArrayList<>();
         Set<CallSite> known = new HashSet<>();
-        for (int index = 0; index < survey.size(); index++) {
-            Exchange exchange = survey.exchange(index);
-            if (!exchange.succeeded()) {
-                continue;
-            }
+        List<ListSurvey.Success> successes =
+                IntStream.range(0, survey.size()).mapToObj(survey::successOf).flatMap(Optional::stream).toList();
+        for (ListSurvey.Success success : successes) {
+            Exchange exchange = success.exchange();
             for (CallRecord call : exchange.details().calls()) {
                 CallSite site = call.isOfRequest() ? call.site() : call.site().general();
                 if (!deservesRow(call) || known.contains(site)) {
@@ -46,7 +46,7 @@ record CallTrials(Matrix.Row row, List<Script> scripts) {
                 }
                 known.add(site);
                 Matrix.Stage stage = call.isOfRequest() ? Matrix.Stage.REQUEST : Matrix.Stage.POLL;
-                List<ListedSend> setup = survey.before(index);
+                List<ListedSend> setup = survey.before(success.state());
                 all.add(new CallTrials(new Matrix.Row(stage, FIRST_POSITION + all.size(), site, ""),
                         faultsAt(call, exchange.send(), enabledMoves).stream().map(fault -> survey.script(setup, fault))
                                 .toList()));

@@ -8,7 +8,9 @@ import dev.heddle.harness.inject.script.Perturbation.Overlap;
 import dev.heddle.harness.inject.script.Perturbation.Restart;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.SelfCheck;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.run.script.CallRecord;
+import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.search.ledger.Claim;
 import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.search.ledger.LedgerEntry;
@@ -20,7 +22,6 @@ import dev.heddle.harness.search.trial.Batch;
 import dev.heddle.harness.search.trial.Planner;
 import dev.heddle.harness.search.trial.Priority;
 import dev.heddle.harness.search.trial.SearchPhase;
-import dev.heddle.harness.support.text.Quantity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -62,8 +63,8 @@ final class ComparisonPlanner implements Planner {
     private final List<CallTrials> calls;
     private final List<List<TrialGroup>> batches = new ArrayList<>();
 
-    /** The pairs that are left out because they are like others. */
-    private final List<Claim> omitted = new ArrayList<>();
+    /** The pairs and the requests that are not overlapped. */
+    private final List<Leniency> omitted = new ArrayList<>();
 
     /** The number of first batches that a default search waits for. They include all that a pass needs. */
     private int awaitedBatches;
@@ -96,9 +97,14 @@ final class ComparisonPlanner implements Planner {
 
         // Edits come first, because lost updates are the most common finding.
         addBatches(writers().filter(index -> !firstStates.isEmpty() && hasEdits(index)).mapToObj(derived::edits));
-        addBatches(firstStates.stream()
-                .map(pair -> pair.group(pair.isCheap() ? Selection.ALL : Selection.LIKELIEST).requiring(pair.claim())));
-        addBatches(restarts.stream().limit(1).map(first -> first.requiring(new Claim.Restarted())));
+        // The number of pairs grows quadratically. If they are expensive, most of them must wait for the restarts.
+        List<TrialGroup> pairs = firstStates.stream()
+                .map(pair -> pair.group(pair.isCheap() ? Selection.ALL : Selection.LIKELIEST).requiring(pair.claim()))
+                .toList();
+        int earlyPairs = survey.reset() == DataReset.START ? restarts.size() : pairs.size();
+        addBatches(pairs.stream().limit(earlyPairs));
+        addBatches(restarts.stream());
+        addBatches(pairs.stream().skip(earlyPairs));
         addBatches(writers().filter(index -> !firstStates.isEmpty() && mayHaveLimit(index)).mapToObj(derived::atLimit));
         addBatches(calls.stream().filter(call -> call.row().causedByRequest()).map(CallTrials::likeliest));
         addBatches(firstStates.stream().filter(pair -> !pair.isCheap()).map(pair -> pair.group(Selection.REST)));
@@ -108,7 +114,6 @@ final class ComparisonPlanner implements Planner {
                 .flatMap(groups -> groups));
         awaitedBatches = batches.size();
 
-        addBatches(restarts.stream().skip(1));
         IntStream.rangeClosed(0, MAX_FAULT_RANK)
                 .forEach(rank -> addBatches(calls.stream().flatMap(call -> call.others(rank))));
     }
@@ -123,16 +128,9 @@ final class ComparisonPlanner implements Planner {
                     .forEach(claim -> parts.add(Ledger.of(claim, required)));
         }
         parts.add(Ledger.of(new Claim.SerialRuns(), TrialStatus.PASSED));
-        parts.add(Ledger.ofMaskedFields(survey.masks().names()));
-        parts.add(Ledger.ofUncompared(survey.unchecked()));
-        if (!omitted.isEmpty()) {
-            parts.add(Ledger.ofUncompared(List.of(Quantity.of(omitted.size(), "further pair")
-                    + " of requests that are like others, such as " + omitted.get(0).subject())));
-        }
-        if (!survey.unchecked().isEmpty() && survey.effects().values().stream().allMatch(Set::isEmpty)) {
-            parts.add(
-                    Ledger.of(new Claim.SerialRuns(), LedgerEntry.obstructedBy("no request has an effect that shows in"
-                            + " a row, a read or a call; add a GET that reads what the requests change")));
+        parts.add(Ledger.ofLeniencies(omitted));
+        if (!scope.checks.isEmpty()) {
+            parts.add(survey.writes().evidence());
         }
         return Ledger.sum(parts);
     }
@@ -167,7 +165,13 @@ final class ComparisonPlanner implements Planner {
         return IntStream.range(0, survey.size()).filter(index -> survey.exchange(index).succeeded());
     }
 
-    /** Returns the requests that are seen to change something. */
+    /** Returns the requests that succeed in some state, or that write although they are refused. */
+    private IntStream overlappable() {
+        return IntStream.range(0, survey.size()).filter(index -> survey.exchange(index).succeeded()
+                || (survey.exchange(index).fate() == Exchange.Fate.REFUSED && footprints.isWriter(index)));
+    }
+
+    /** Returns the successful requests that may change something. */
     private IntStream writers() {
         return succeeding().filter(index -> footprints.isWriter(index) || hasEdits(index));
     }
@@ -185,7 +189,7 @@ final class ComparisonPlanner implements Planner {
 
     /** Returns the requests that are worth overlapping with one. */
     IntStream partnersOf(int index) {
-        return succeeding().filter(other -> footprints.conflict(index, other))
+        return overlappable().filter(other -> footprints.conflict(index, other))
                 .filter(other -> mayLeaveTrace(index, other) && mayLeaveTrace(other, index));
     }
 
@@ -203,6 +207,8 @@ final class ComparisonPlanner implements Planner {
 
     /** Plans each pair in the state before its earlier request, and before its later one. */
     private void planPairs(List<PairTrials> firstStates, List<PairTrials> otherStates) {
+        IntStream.range(0, survey.size()).filter(index -> overlappable().noneMatch(other -> other == index))
+                .forEach(index -> omitted.add(Leniency.Rule.ALWAYS_REFUSED.of(request(index).name())));
         Map<Set<String>, Integer> ofKinds = new HashMap<>();
         for (int[] indexes : conflicts()) {
             List<PairTrials> states = statesOf(indexes[0], indexes[1]);
@@ -212,7 +218,7 @@ final class ComparisonPlanner implements Planner {
             Set<String> kinds = new HashSet<>(List.of(kindAndEffect(indexes[0]), kindAndEffect(indexes[1])));
             int alike = ofKinds.merge(kinds, 1, Integer::sum);
             if (alike > MAX_PAIRS_OF_KINDS) {
-                omitted.add(states.get(0).claim());
+                omitted.add(Leniency.Rule.SIMILAR_PAIR.of(states.get(0).claim().subject()));
                 continue;
             }
             firstStates.add(states.get(0));
@@ -220,14 +226,16 @@ final class ComparisonPlanner implements Planner {
         }
     }
 
-    /** With GraphQL or RPC, all requests are of one kind, and only their effects tell them apart. */
+    /** With GraphQL or RPC, all requests are of one kind, and only their effects and replies tell them apart. */
     private String kindAndEffect(int index) {
-        return request(index).kind() + " " + survey.effects().getOrDefault(index, Set.of());
+        List<String> shapeOfReply = survey.exchange(index).details().replyFacts().stream()
+                .map(fact -> fact.source().part() + fact.fields().keySet()).distinct().toList();
+        return request(index).kind() + " " + survey.effectsOf(index) + shapeOfReply;
     }
 
     /** Returns the pairs of indexes. Those that are close in the list come first, as they most likely share data. */
     private List<int[]> conflicts() {
-        return succeeding().boxed()
+        return overlappable().boxed()
                 .flatMap(earlier -> partnersOf(earlier).filter(later -> later >= earlier)
                         .mapToObj(later -> new int[] {earlier, later}))
                 .sorted(Comparator.comparingInt(indexes -> indexes[1] - indexes[0])).toList();
@@ -236,7 +244,13 @@ final class ComparisonPlanner implements Planner {
     private List<PairTrials> statesOf(int earlier, int later) {
         ListedSend first = survey.exchange(earlier).send();
         ListedSend second = survey.exchange(later).send();
-        List<PairTrials> states = new ArrayList<>(List.of(pair(survey.before(earlier), first, second, false)));
+        // A request that does nothing at its own place is also overlapped in a state in which it succeeds.
+        List<PairTrials> states = new ArrayList<>();
+        List<PairTrials> elsewhere = Stream.of(earlier, later).distinct()
+                .flatMap(index -> survey.successElsewhere(index).stream()).filter(success -> success.state() != earlier)
+                .map(success -> pair(survey.before(success.state()), first, second, false)).toList();
+        states.add(pair(survey.before(earlier), first, second, false));
+        states.addAll(earlier == later ? 0 : 1, elsewhere);
         if (earlier != later) {
             states.add(pair(survey.before(later), first, second, false));
         } else {
@@ -283,10 +297,11 @@ final class ComparisonPlanner implements Planner {
 
     private TrialGroup restartAfter(int index, Restart.Stop stop, int seconds) {
         List<ListedSend> all = survey.before(survey.size());
-        Script script = survey.script(
-                survey.before(index), new Restart(all.get(index), stop, all.subList(index + 1, all.size())));
+        Restart restart = new Restart(Optional.of(all.get(index)), stop, all.subList(index + 1, all.size()));
+        Script script = survey.script(survey.before(index), restart);
         Script trial = script.with(script.waits().withHealing(seconds));
-        return new TrialGroup(BATCH_RUNS, ListTrial.ComparedScript.of(trial, new Claim.Restarted()));
+        Claim claim = new Claim.Restarted(request(index).name());
+        return new TrialGroup(BATCH_RUNS, ListTrial.ComparedScript.of(trial, claim)).requiring(claim);
     }
 
     private void addBatches(Stream<TrialGroup> groups) {

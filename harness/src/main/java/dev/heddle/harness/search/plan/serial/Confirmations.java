@@ -135,7 +135,7 @@ final class Confirmations {
             }
             findings.forEach(finding -> context.reporter().report(finding, TrialWords.of(script)));
             context.reporter().keepEvidence();
-            comparison.ifPresent(context::recordMasks);
+            comparison.ifPresent(context::recordLeniencies);
             // Only an overlap or a restart can be excused from being compared, and not a single call.
             Claim subject = trial.claim().filter(any -> !trial.hasFault()).orElse(new Claim.SerialRuns());
             comparison.flatMap(Comparison::obstacle).ifPresent(reason -> context.cannotCompare(subject, reason));

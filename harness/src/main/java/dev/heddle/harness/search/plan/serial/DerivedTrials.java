@@ -12,7 +12,6 @@ import dev.heddle.harness.support.text.RequestKinds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -66,7 +65,7 @@ record DerivedTrials(ComparisonPlanner plan) {
             }
         }
         // If the request itself only sets the values that are there, an edit must take its place in the other pairs.
-        if (!edits.isEmpty() && Objects.requireNonNull(plan.survey.effects().get(index)).isEmpty()) {
+        if (!edits.isEmpty() && plan.survey.effectsOf(index).isEmpty()) {
             trials.addAll(overlapWithPartners(setup, edits.get(0)));
         }
         return trials;

@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
 
 /** The tables, actors and other data that each listed request uses, from which its conflicts with others follow. */
 final class Footprints {
+    /** The name for the data that a request may keep in memory, where no read shows it. */
+    private static final String HIDDEN = "(memory)";
+
     private final ListSurvey survey;
     private final List<Footprint> all = new ArrayList<>();
 
@@ -42,9 +45,14 @@ final class Footprints {
     }
 
     private Footprint footprintOf(int index) {
-        Exchange exchange = survey.exchange(index);
+        Exchange exchange =
+                survey.successElsewhere(index).map(ListSurvey.Success::exchange).orElse(survey.exchange(index));
         Set<String> written = new HashSet<>();
-        for (FactSource source : survey.effects().getOrDefault(index, Set.of())) {
+        if (survey.writes().effects().containsKey(index)
+                && survey.reads().fromMemory().contains(exchange.send().name())) {
+            written.add(HIDDEN);
+        }
+        for (FactSource source : survey.effectsOf(index)) {
             // Without state in memory, a read only repeats the rows.
             boolean isCopy = survey.reset() == DataReset.ROWS && source.kind() == FactSource.SourceKind.READ;
             if (!isCopy || survey.reads().fromMemory().contains(source.name())) {
@@ -74,11 +82,19 @@ final class Footprints {
     }
 
     boolean isWriter(int index) {
-        return !all.get(index).written.isEmpty();
+        return !all.get(index).written.isEmpty() || survey.successElsewhere(index).isPresent();
+    }
+
+    /** Returns true for a request that writes in another state, and whose calls do not tell what. */
+    private boolean isUnknown(int index) {
+        return isWriter(index) && all.get(index).written.isEmpty();
     }
 
     /** Returns true if the order of two requests can matter. */
     boolean conflict(int one, int other) {
+        if ((isUnknown(one) && isWriter(other)) || (isUnknown(other) && isWriter(one))) {
+            return true;
+        }
         return all.get(one).affects(all.get(other)) || all.get(other).affects(all.get(one));
     }
 

@@ -55,8 +55,8 @@ record ListContext(TrialContext trials) {
         reporter().record(Ledger.of(claim, LedgerEntry.obstructedBy(reason)));
     }
 
-    void recordMasks(Comparison comparison) {
-        reporter().record(Ledger.ofMaskedFields(comparison.masks().names()));
+    void recordLeniencies(Comparison comparison) {
+        reporter().record(Ledger.ofLeniencies(comparison.leniencies()));
     }
 
     /** Drops the remarks that the system has made since its evidence was last kept. */

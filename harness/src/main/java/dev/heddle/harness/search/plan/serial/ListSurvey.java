@@ -7,9 +7,11 @@ import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
+import dev.heddle.harness.search.ledger.Ledger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -19,18 +21,30 @@ import java.util.stream.Stream;
  * The behavior of a scenario's listed requests in serial runs, as plain data that workers share.
  *
  * @param run the plain serial run, at the pace of all trials
- * @param effects the sources that each write changes, by its index in the list
- * @param unchecked a sentence for each request whose effect or reply no comparison could see
  */
-record ListSurvey(SerialRun run, Masks masks, Resetting resetting, Reads reads, Map<Integer, Set<FactSource>> effects,
-        List<String> unchecked) {
+record ListSurvey(SerialRun run, Masks masks, Resetting resetting, Reads reads, Writes writes) {
 
     /**
-     * The names of the reads that do more than query.
+     * The requests that show the state, as far as they do more than query.
      *
-     * @param fromMemory those whose replies may come from a cache or an actor
+     * @param writing the names of the GETs that write
+     * @param fromMemory the names of the requests whose replies may come from a cache or an actor, or whose effects may
+     *     be hidden there
+     * @param probes see {@link Script.ServiceTraits#probes}
      */
-    record Reads(List<String> writing, Set<String> fromMemory) {}
+    record Reads(List<String> writing, Set<String> fromMemory, List<ListedSend> probes) {}
+
+    /**
+     * The effects of the requests, by their indexes in the list.
+     *
+     * @param effects the sources that each request changes
+     * @param elsewhere the successes of the requests that do nothing at their own place in the list
+     * @param evidence the ledger's entries on whether the effects are visible
+     */
+    record Writes(Map<Integer, Set<FactSource>> effects, Map<Integer, Success> elsewhere, Ledger evidence) {}
+
+    /** @param state the number of listed requests after which the request has succeeded */
+    record Success(int state, Exchange exchange) {}
 
     /** @param loginAge the age up to which a login is known to stay valid */
     record Resetting(DataReset reset, Duration loginAge) {}
@@ -48,6 +62,20 @@ record ListSurvey(SerialRun run, Masks masks, Resetting resetting, Reads reads, 
         return run.exchanges().get(index);
     }
 
+    Set<FactSource> effectsOf(int index) {
+        return writes.effects.getOrDefault(index, Set.of());
+    }
+
+    Optional<Success> successElsewhere(int index) {
+        return Optional.ofNullable(writes.elsewhere.get(index));
+    }
+
+    /** Returns the state in which a request does its work, if there is one. */
+    Optional<Success> successOf(int index) {
+        return successElsewhere(index)
+                .or(() -> Optional.of(new Success(index, exchange(index))).filter(own -> own.exchange.succeeded()));
+    }
+
     int size() {
         return run.exchanges().size();
     }
@@ -57,7 +85,9 @@ record ListSurvey(SerialRun run, Masks masks, Resetting resetting, Reads reads, 
         boolean stateless = reset() == DataReset.ROWS && !isAboutMemory(perturbation);
         List<String> unread =
                 Stream.concat(reads.writing.stream(), reads.fromMemory.stream().filter(any -> stateless)).toList();
-        return new Script(setup, perturbation, run.script().waits(), new Script.ServiceTraits(stateless, unread));
+        List<ListedSend> probes = stateless ? List.of() : reads.probes;
+        Script.ServiceTraits traits = new Script.ServiceTraits(stateless, unread, probes);
+        return new Script(setup, perturbation, run.script().waits(), traits);
     }
 
     private boolean isAboutMemory(Perturbation perturbation) {
@@ -70,7 +100,7 @@ record ListSurvey(SerialRun run, Masks masks, Resetting resetting, Reads reads, 
 
     /** Returns true for a read that is answered from memory, and for a request that changes the reply to one. */
     private boolean involvesMemory(ListedSend send) {
-        return reads.fromMemory.contains(send.name()) || effects.getOrDefault(indexOf(send), Set.of()).stream()
+        return reads.fromMemory.contains(send.name()) || effectsOf(indexOf(send)).stream()
                 .anyMatch(source -> reads.fromMemory.contains(source.name()));
     }
 

@@ -1,11 +1,10 @@
 package dev.heddle.harness.search.plan.serial;
 
-import dev.heddle.harness.inject.command.ListedRequest;
 import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.SelfCheck;
-import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.run.compare.Comparison;
 import dev.heddle.harness.run.routine.Routine;
@@ -27,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -51,6 +49,7 @@ public final class ListSurveyor {
 
     private List<String> writingReads = List.of();
     private Duration loginAge = Duration.ZERO;
+    private Set<String> ignoredFields = Set.of();
 
     private enum PassKind {
         FIRST,
@@ -107,12 +106,19 @@ public final class ListSurveyor {
         }
         Masks masks = Masks.BUILT_IN;
         for (int write : first.settled.keySet()) {
-            masks = masks.learnFrom(first.after(write), second.after(write));
+            ListedSend send = first.exchanges.get(write).send();
+            masks = masks.learnFrom(first.withReply(write, send), second.withReply(write, send));
         }
         SerialRun paced = atPace(plain, paceFor(masks));
-        ListSurvey.Reads reads = new ListSurvey.Reads(writingReads, first.readsFromMemory(masks));
-        ListSurvey.Resetting resetting = new ListSurvey.Resetting(trustedReset(masks), loginAge);
-        return Optional.of(new ListSurvey(paced, masks, resetting, reads, effects(masks), unchecked(plain, masks)));
+        WriteSurveyor writes = new WriteSurveyor(context, paced, first, masks);
+        Set<String> fromMemory = new TreeSet<>(first.readsFromMemory(masks));
+        fromMemory.addAll(writes.hiddenInMemory());
+        ListSurvey.Reads reads = new ListSurvey.Reads(writingReads, fromMemory, writes.probes());
+        ListSurvey.Resetting resetting = new ListSurvey.Resetting(trustedReset(masks, fromMemory), loginAge);
+        context.reporter().record(Ledger.ofLeniencies(leniencies(masks)));
+        ListSurvey survey = new ListSurvey(paced, masks, resetting, reads, writes.survey());
+        survey.writes().elsewhere().values().forEach(success -> record(success.exchange()));
+        return Optional.of(survey);
     }
 
     /** Reports the plain run, which was the last execution. Returns true if it has sent all requests. */
@@ -159,7 +165,10 @@ public final class ListSurveyor {
                 return pass(new ObservedPass(player).following(first), sends, AT_ONCE, PassKind.WITH_NEW_VALUES);
             }), Routine.later(
                     () -> first.repeatAfterRestoring(sends, again -> passes.put(PassKind.AFTER_RESTORING, again))),
-                    Routine.run(() -> loginAge = player.client().provenLoginAge()));
+                    Routine.run(() -> {
+                        loginAge = player.client().provenLoginAge();
+                        ignoredFields = player.client().ignoredFields();
+                    }));
         });
         if (context.reporter().wantsMore()) {
             run(plain.waits().withStart(plain.waits().start() + Script.Waits.SHIFT_SECONDS),
@@ -215,9 +224,8 @@ public final class ListSurveyor {
         return slower.successes() >= plain.successes() ? slower : plain;
     }
 
-    private DataReset trustedReset(Masks masks) {
+    private DataReset trustedReset(Masks masks, Set<String> fromMemory) {
         ObservedPass first = finished(PassKind.FIRST);
-        Set<String> fromMemory = first.readsFromMemory(masks);
         BiPredicate<PassKind, Set<String>> repeats =
                 (kind, ignored) -> passes.containsKey(kind) && first.isRepeatedBy(finished(kind), masks, ignored);
         boolean restores = repeats.test(PassKind.AFTER_RESTORING, fromMemory);
@@ -230,38 +238,13 @@ public final class ListSurveyor {
         return restores ? DataReset.ROWS : DataReset.START;
     }
 
-    private Map<Integer, Set<FactSource>> effects(Masks masks) {
-        ObservedPass first = finished(PassKind.FIRST);
-        Map<Integer, Set<FactSource>> effects = new TreeMap<>();
-        first.settled
-                .forEach((index, after) -> effects.put(index, masks.difference(after.outcome(), first.before(index))
-                        .sources().stream().map(FactSource::whole).collect(Collectors.toCollection(TreeSet::new))));
-        return effects;
-    }
-
-    private List<String> unchecked(SerialRun plain, Masks masks) {
-        ObservedPass first = finished(PassKind.FIRST);
-        List<String> sentences = new ArrayList<>();
-        writingReads.forEach(read -> sentences.add("the reply to " + read + ", which writes"));
+    private List<Leniency> leniencies(Masks masks) {
+        List<Leniency> all = new ArrayList<>(masks.leniencies());
+        ignoredFields.forEach(field -> all.add(Leniency.Rule.IGNORED_FIELD.of(field)));
+        writingReads.forEach(read -> all.add(Leniency.Rule.WRITING_READ.of(read)));
         if (context.list().requests().stream().allMatch(request -> request.semantics().isHttp() && !request.isRead())) {
-            sentences.add("what the service shows of its data, because the list has no GET");
+            all.add(Leniency.Rule.NO_READS.of("add a GET for what the requests change"));
         }
-        effects(masks).forEach((index, changed) -> {
-            Exchange write = plain.exchanges().get(index);
-            ListedRequest request = context.request(write.send());
-            // A login or a query may rightly change nothing.
-            boolean shouldChange = write.succeeded() && request.semantics().isHttp() && !isLogin(request)
-                    && !request.isRead();
-            if (changed.isEmpty() && shouldChange) {
-                boolean isMasked = !first.after(index).counts().equals(first.before(index).counts());
-                sentences.add("the effect of " + request.name()
-                        + (isMasked ? ", which is masked" : ", which no row, read or call shows"));
-            }
-        });
-        return sentences;
-    }
-
-    private boolean isLogin(ListedRequest request) {
-        return context.list().requests().stream().anyMatch(other -> other.links().logins().contains(request.name()));
+        return all;
     }
 }

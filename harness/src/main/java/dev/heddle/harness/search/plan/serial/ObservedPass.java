@@ -1,6 +1,7 @@
 package dev.heddle.harness.search.plan.serial;
 
 import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.StartingState;
@@ -109,7 +110,19 @@ final class ObservedPass {
         return settledSample(index).outcome();
     }
 
-    /** Returns true if another pass has had the same outcome after each write, apart from the named reads. */
+    /** Like {@link #after}, with the reply to that write. */
+    Observation withReply(int index, ListedSend write) {
+        return after(index).plus(exchanges.stream().filter(exchange -> exchange.send().equals(write))
+                .flatMap(exchange -> exchange.details().replyFacts().stream()).toList());
+    }
+
+    /** Returns the tables, reads and other sources that the write with the given index has changed. */
+    Set<FactSource> effectsOf(int index, Masks masks) {
+        return masks.difference(after(index), before(index)).sources().stream().map(FactSource::whole)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns true if another pass has had the same outcome after each write, apart from the named requests. */
     boolean isRepeatedBy(ObservedPass other, Masks masks, Set<String> ignored) {
         List<Exchange> writes = settled.keySet().stream().map(exchanges::get).toList();
         List<Exchange> repeated = other.exchanges.stream()
@@ -121,7 +134,8 @@ final class ObservedPass {
         boolean beginsAlike = other.initial.stream()
                 .allMatch(sample -> masks.difference(initial.get(0).outcome(), sample.outcome()).isEmpty());
         return beginsAlike && settled.keySet().stream()
-                .flatMap(index -> masks.difference(after(index), other.after(index)).sources().stream())
+                .flatMap(index -> masks.difference(withReply(index, exchanges.get(index).send()),
+                        other.withReply(index, exchanges.get(index).send())).sources().stream())
                 .allMatch(source -> ignored.contains(source.name()));
     }
 

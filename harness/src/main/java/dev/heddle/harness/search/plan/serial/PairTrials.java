@@ -103,13 +103,12 @@ record PairTrials(ComparisonPlanner plan, List<ListedSend> setup, Overlap pair) 
     private List<HoldPoint> points(Exchange.Details held, ListedSend other) {
         List<CallRecord> calls = held.calls().stream().filter(CallRecord::isOfRequest).toList();
         int otherIndex = plan.survey.indexOf(other);
-        // Most races lie between a statement that the other request affects, and a later change.
+        Predicate<CallRecord> matters =
+                call -> call.changesPeer() || plan.footprints.isAffected(call.statement(), otherIndex);
+        // A race lies between two statements that the other request affects. The second may only fill in the reply.
         Predicate<HoldPoint> opensWindow = point -> point instanceof HoldPoint.AtCall at && at.isReply()
-                && calls.stream().dropWhile(call -> !call.id().equals(at.call())).skip(1)
-                        .anyMatch(CallRecord::changesPeer)
-                && calls.stream().filter(call -> call.id().equals(at.call()))
-                        .anyMatch(
-                                call -> call.changesPeer() || plan.footprints.isAffected(call.statement(), otherIndex));
+                && calls.stream().filter(call -> call.id().equals(at.call())).anyMatch(matters)
+                && calls.stream().dropWhile(call -> !call.id().equals(at.call())).skip(1).anyMatch(matters);
         if (plan.survey.script(setup, pair).stateless()) {
             // Without state in memory, any other point is equivalent to one of these, or to a serial order.
             return held.points().stream().filter(opensWindow).limit(MAX_POINTS).toList();

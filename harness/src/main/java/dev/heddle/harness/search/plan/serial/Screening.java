@@ -99,7 +99,7 @@ final class Screening implements Inquiry {
 
     private Attempt<ListTrial> judge(Comparison comparison, Transcript transcript) {
         Checker checker = batch.context().checker();
-        batch.context().recordMasks(comparison);
+        batch.context().recordLeniencies(comparison);
         Optional<Finding> difference = comparison.finding().filter(checker::isEnabled);
         if (difference.isPresent()) {
             return suspect(difference.get(), comparison.differingReads(), true);

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.plan.serial;
 
+import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Script;
 
@@ -15,7 +16,7 @@ final class TrialWords {
         } else if (perturbation instanceof Perturbation.FailedCall failed) {
             return "'" + failed.fault().words() + "' at " + failed.call().words();
         } else if (perturbation instanceof Perturbation.Restart restart) {
-            return "a restart after " + restart.send().name();
+            return "a restart after " + restart.send().map(ListedSend::name).orElse("no request");
         } else if (perturbation instanceof Perturbation.Repetition repetition) {
             return "one more " + repetition.send().name();
         }

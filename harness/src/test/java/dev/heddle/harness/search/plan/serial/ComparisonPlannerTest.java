@@ -13,6 +13,7 @@ import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.run.Limits;
 import dev.heddle.harness.run.Outcome;
@@ -21,6 +22,7 @@ import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
 import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.search.strategy.SweepLimits;
 import dev.heddle.harness.search.trial.Priority;
@@ -43,6 +45,7 @@ class ComparisonPlannerTest {
     private final List<ListedRequest> requests = new ArrayList<>();
     private final List<Exchange> exchanges = new ArrayList<>();
     private final Map<Integer, Set<FactSource>> effects = new HashMap<>();
+    private final Map<Integer, ListSurvey.Success> elsewhere = new HashMap<>();
 
     private Set<SelfCheck> checks = Set.copyOf(SelfCheck.OF_OUTCOMES);
     private SweepLimits limits = SweepLimits.defaultFor(Limits.DEFAULT, Integer.MAX_VALUE);
@@ -64,7 +67,7 @@ class ComparisonPlannerTest {
         moves.put(CallFault.CRASH_AFTER, List.of("crash"));
         CallRecord call = new CallRecord(id, new CallSite(id, consequence, "", 0), sql, false, moves);
         exchanges.add(new Exchange(new ListedSend("n1", name), Exchange.Fate.ACKNOWLEDGED, 200, "",
-                new Exchange.Details(List.of(), List.of(call), List.of(), List.of(), 0)));
+                new Exchange.Details(List.of(), new Exchange.Work(List.of(call), List.of(), false), List.of(), 0)));
     }
 
     private ComparisonPlanner planner() {
@@ -81,8 +84,9 @@ class ComparisonPlannerTest {
         };
         Script serial = Script.serial(exchanges.stream().map(Exchange::send).toList(), Script.Waits.SHORTEST);
         ListSurvey survey = new ListSurvey(new SerialRun(serial, new Outcome.Passed(), exchanges), Masks.BUILT_IN,
-                new ListSurvey.Resetting(DataReset.ROWS, Duration.ZERO), new ListSurvey.Reads(List.of(), Set.of()),
-                effects, List.of());
+                new ListSurvey.Resetting(DataReset.ROWS, Duration.ZERO),
+                new ListSurvey.Reads(List.of(), Set.of(), List.of()),
+                new ListSurvey.Writes(effects, elsewhere, Ledger.EMPTY));
         FuzzSettings settings =
                 new FuzzSettings(workload, 1, -1, Set.of(Crash.KIND), Map.of(), FuzzSettings.ROLLOUT_GAP, limits);
         return new ComparisonPlanner(survey, settings, new ComparisonPlanner.Scope(checks, 0, false));
@@ -103,10 +107,10 @@ class ComparisonPlannerTest {
     }
 
     @Test
-    void aPassNeedsOneRestartAndOneFaultAtEachCall() {
+    void aPassNeedsARestartAndOneFaultAtEachCall() {
         write("pay", "wallets");
         read("balance", "wallets");
-        assertEquals(List.of("restart"), required(Claim.Restarted.class));
+        assertEquals(List.of("restart after pay"), required(Claim.Restarted.class));
         assertEquals(List.of("n1 -> db: update wallets for pay", "n1 -> db: select from wallets for balance"),
                 required(Claim.CallFails.class));
     }
@@ -145,16 +149,34 @@ class ComparisonPlannerTest {
     }
 
     @Test
-    void aSearchWaitsForTheFirstRestartButNotForTheOthers() {
+    void aPassNeedsARestartAfterEachWrite() {
         write("pay", "wallets");
         write("rename", "users");
-        ComparisonPlanner planner = planner();
-        long awaited = planner.plannedTrials().required(Claim.ComparisonBatch.class).count();
+        assertEquals(List.of("restart after pay", "restart after rename"), required(Claim.Restarted.class));
+    }
 
-        assertEquals(Priority.AWAITED, planner.priority(awaited - 1));
-        assertEquals(Priority.OPTIONAL, planner.priority(awaited));
-        ListTrial.ComparedScript later =
-                (ListTrial.ComparedScript) planner.batch(awaited).orElseThrow().trials().get(0);
-        assertEquals("a restart after pay", TrialWords.of(later.script()));
+    /** Makes the last request one that is refused before it has made a call. Returns its success. */
+    private Exchange refuseLast() {
+        Exchange success = exchanges.remove(exchanges.size() - 1);
+        effects.put(exchanges.size(), Set.of());
+        exchanges.add(new Exchange(success.send(), Exchange.Fate.REFUSED, 409, "",
+                new Exchange.Details(List.of(), new Exchange.Work(List.of(), List.of(), false), List.of(), 0)));
+        return success;
+    }
+
+    @Test
+    void aRefusedRequestIsPairedIfItSucceedsInAnotherState() {
+        write("ann leaves", "doctors");
+        write("bob leaves", "doctors");
+        elsewhere.put(1, new ListSurvey.Success(0, refuseLast()));
+        assertEquals(List.of("ann leaves with ann leaves", "ann leaves with bob leaves", "bob leaves with bob leaves"),
+                required(Claim.Overlapped.class));
+    }
+
+    @Test
+    void aRequestThatIsAlwaysRefusedIsCounted() {
+        write("pay", "wallets");
+        refuseLast();
+        assertEquals(Set.of(Leniency.Rule.ALWAYS_REFUSED.of("pay")), planner().plannedTrials().leniencies());
     }
 }

@@ -1,0 +1,22 @@
+package dev.heddle.harness.run.compare;
+
+import dev.heddle.harness.inject.script.Perturbation.Slot;
+import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.run.script.Transcript;
+import java.util.List;
+import java.util.Optional;
+
+/** A serial run that has completed, and that an outcome may be compared with. */
+record Reference(Script script, Transcript run) {
+    /** Returns the requests of a serial order. */
+    List<Slot> slots() {
+        return SerialOrders.slotsOf(script);
+    }
+
+    /** Returns the exchange of a request, unless this order leaves it out. */
+    Optional<Exchange> exchangeOf(Slot slot) {
+        int position = slots().indexOf(slot);
+        return position < 0 ? Optional.empty() : Optional.of(run.compared().get(position));
+    }
+}

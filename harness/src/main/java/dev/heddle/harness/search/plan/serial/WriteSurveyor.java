@@ -1,0 +1,236 @@
+package dev.heddle.harness.search.plan.serial;
+
+import dev.heddle.harness.inject.command.ListedRequest;
+import dev.heddle.harness.inject.command.ListedRequest.Semantics;
+import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.Leniency;
+import dev.heddle.harness.invariant.outcome.Masks;
+import dev.heddle.harness.invariant.outcome.Observation;
+import dev.heddle.harness.invariant.outcome.ReadFacts;
+import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.Ledger;
+import dev.heddle.harness.search.ledger.LedgerEntry;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The part of a survey that finds out what each request changes. If the observed pass shows no effect, further serial
+ * runs move the request to other places in the list, or leave it out.
+ */
+final class WriteSurveyor {
+    /** The most probes after a trial. */
+    private static final int MAX_PROBES = 12;
+
+    private final ListContext context;
+    private final SerialRun plain;
+    private final ObservedPass observed;
+    private final Masks masks;
+    private final SortedMap<Integer, Set<FactSource>> effects = new TreeMap<>();
+
+    WriteSurveyor(ListContext context, SerialRun plain, ObservedPass observed, Masks masks) {
+        this.context = context;
+        this.plain = plain;
+        this.observed = observed;
+        this.masks = masks;
+        observed.settled.keySet().forEach(index -> effects.put(index, observed.effectsOf(index, masks)));
+    }
+
+    ListSurvey.Writes survey() {
+        return new ListSurvey.Writes(effects, successesElsewhere(), evidence());
+    }
+
+    private Exchange exchange(int index) {
+        return plain.exchanges().get(index);
+    }
+
+    private ListedRequest request(int index) {
+        return context.request(exchange(index).send());
+    }
+
+    private Set<FactSource> effectsOf(int index) {
+        return effects.getOrDefault(index, Set.of());
+    }
+
+    /** Returns the requests other than GETs and logins that show no effect. */
+    private Stream<Integer> withoutEffect() {
+        return effects.keySet().stream()
+                .filter(index -> effectsOf(index).isEmpty() && !request(index).isRead() && !isLogin(index));
+    }
+
+    private boolean isLogin(int index) {
+        return context.list().requests().stream()
+                .anyMatch(other -> other.links().logins().contains(request(index).name()));
+    }
+
+    /** Returns the names of the requests that succeed without any visible effect, and without using a table. */
+    List<String> hiddenInMemory() {
+        return withoutEffect().filter(this::isHidden).map(index -> request(index).name()).toList();
+    }
+
+    private boolean isHidden(int index) {
+        return exchange(index).succeeded() && ObservedPass.queriesOf(exchange(index)) == 0
+                && !writesRows(exchange(index));
+    }
+
+    private static boolean writesRows(Exchange exchange) {
+        return exchange.details().calls().stream().anyMatch(call -> call.isOfRequest() && call.writesRows());
+    }
+
+    /**
+     * Returns the requests whose replies may show state that no GET does. Those without an effect come first, and the
+     * later ones before the earlier, since a list mostly asks for something after it has changed it.
+     */
+    List<ListedSend> probes() {
+        Stream<Integer> overHttp = withoutEffect().filter(this::isHidden)
+                .filter(index -> request(index).semantics() == Semantics.WRITE && !replyValues(index).isEmpty());
+        Stream<Integer> asks = effects.keySet().stream().filter(index -> request(index).semantics() == Semantics.ASK);
+        Comparator<Integer> queriesFirst = Comparator.comparing(index -> !effectsOf(index).isEmpty());
+        return Stream.concat(overHttp, asks).sorted(queriesFirst.thenComparing(Comparator.reverseOrder()))
+                .limit(MAX_PROBES).map(index -> exchange(index).send()).toList();
+    }
+
+    /** Returns the values in the body of a reply that are compared as they are. */
+    private List<String> replyValues(int index) {
+        Observation reply = replyAsOutcome(exchange(index)).only(source -> !source.part().equals(ReadFacts.STATUS));
+        return masks.change(reply).extraValues().values().stream().flatMap(List::stream)
+                .filter(value -> !value.matches("\"?<\\w+>\"?")).toList();
+    }
+
+    private Observation replyAsOutcome(Exchange exchange) {
+        return observed.after(effects.lastKey()).only(any -> false).plus(exchange.details().replyFacts());
+    }
+
+    /** Finds the states in which the requests that do nothing at their own place succeed, or write. */
+    private Map<Integer, ListSurvey.Success> successesElsewhere() {
+        List<Integer> idle = new ArrayList<>(withoutEffect().filter(this::mayWorkElsewhere).toList());
+        Map<Integer, ListSurvey.Success> successes = new TreeMap<>();
+        // A success changes the state, so each run can show only one.
+        Optional<ListSurvey.Success> next = firstSuccessOf(idle);
+        while (next.isPresent()) {
+            int index = plain.script().setup().indexOf(next.get().exchange().send());
+            successes.put(index, next.get());
+            idle.remove(Integer.valueOf(index));
+            next = firstSuccessOf(idle);
+        }
+        return successes;
+    }
+
+    /** Some services refuse with the status 200. Those requests query a table, and write only if they succeed. */
+    private boolean mayWorkElsewhere(int index) {
+        Exchange exchange = exchange(index);
+        return exchange.fate() == Exchange.Fate.REFUSED
+                || (exchange.succeeded() && ObservedPass.queriesOf(exchange) > 0 && !writesRows(exchange));
+    }
+
+    /** Sends some requests at the start, and after each request that may change the state, until one has an effect. */
+    private Optional<ListSurvey.Success> firstSuccessOf(List<Integer> idle) {
+        if (idle.isEmpty()) {
+            return Optional.empty();
+        }
+        List<ListedSend> sends = new ArrayList<>();
+        List<Integer> states = new ArrayList<>();
+        for (int state = 0; state <= plain.exchanges().size(); state++) {
+            List<Integer> next = new ArrayList<>();
+            if (state == 0 || (effects.containsKey(state - 1) && !idle.contains(state - 1))) {
+                next.addAll(idle);
+            }
+            if (state < plain.exchanges().size() && !idle.contains(state)) {
+                next.add(state);
+            }
+            next.forEach(index -> sends.add(exchange(index).send()));
+            states.addAll(Collections.nCopies(next.size(), state));
+        }
+        List<Exchange> results = play(sends);
+        return IntStream.range(0, results.size()).filter(position -> idle.stream()
+                .anyMatch(index -> isSuccessOf(exchange(index), results.get(position))))
+                .mapToObj(position -> new ListSurvey.Success(states.get(position), results.get(position))).findFirst();
+    }
+
+    private static boolean isSuccessOf(Exchange listed, Exchange moved) {
+        return moved.send().equals(listed.send()) && moved.succeeded() && (!listed.succeeded() || writesRows(moved));
+    }
+
+    /** Returns the exchanges of a serial run, or none if it breaks. No user has promised that its order works. */
+    private List<Exchange> play(List<ListedSend> sends) {
+        if (!context.reporter().wantsMore()) {
+            return List.of();
+        }
+        context.play(plain.script().withSetup(sends));
+        context.discardRemarks();
+        return context.transcript().setup();
+    }
+
+    /** Returns an entry for each kind of request that may write, and whose effect no comparison could see. */
+    private Ledger evidence() {
+        Set<String> visibleKinds = effects.keySet().stream().filter(index -> !effectsOf(index).isEmpty())
+                .map(index -> request(index).kind()).collect(Collectors.toSet());
+        List<Integer> unseen = new ArrayList<>();
+        List<Leniency> onlyReplies = new ArrayList<>();
+        withoutEffect().filter(index -> exchange(index).succeeded() && exchange(index).details().edits().isEmpty())
+                .filter(index -> !visibleKinds.contains(request(index).kind())).forEach(index -> {
+                    if (!isQuery(index)) {
+                        unseen.add(index);
+                    } else if (isHidden(index) && request(index).semantics().isHttp()) {
+                        onlyReplies.add(Leniency.Rule.ONLY_REPLY.of(request(index).name()));
+                    }
+                });
+        unseen.removeAll(unseen.stream().flatMap(index -> shownByLeavingOut(index).stream()).toList());
+        Map<Claim, LedgerEntry> entries = new TreeMap<>();
+        unseen.forEach(index -> entries.put(
+                new Claim.EffectVisible(request(index).name()), LedgerEntry.obstructedBy(whyUnseen(index))));
+        return Ledger.of(entries).plus(Ledger.ofLeniencies(onlyReplies));
+    }
+
+    /** Returns true if a request without an effect only seems to ask for something. */
+    private boolean isQuery(int index) {
+        if (!request(index).semantics().isHttp()) {
+            return observed.after(index).sources().stream().anyMatch(source -> source.kind().isState())
+                    || hasData(replyValues(index), 1);
+        }
+        if (request(index).semantics() != Semantics.WRITE || writesRows(exchange(index))) {
+            return false;
+        }
+        return !isHidden(index) || hasData(replyValues(index), 0);
+    }
+
+    /**
+     * Returns true for a reply that is more than an acknowledgement.
+     *
+     * @param labels the number of values that only name the kind of reply
+     */
+    private static boolean hasData(List<String> values, int labels) {
+        return values.size() > labels + 1 || values.stream().anyMatch(value -> value.matches("\"?-?\\d.*"));
+    }
+
+    /** Leaves a request out. Returns it with the later requests whose replies that changes, if there are any. */
+    private List<Integer> shownByLeavingOut(int index) {
+        List<ListedSend> others = new ArrayList<>(plain.script().setup());
+        others.remove(index);
+        boolean hasLaterProbe = probes().stream().anyMatch(others.subList(index, others.size())::contains);
+        List<Exchange> results = hasLaterProbe ? play(others) : List.of();
+        List<Integer> changed = IntStream.rangeClosed(index + 1, results.size()).filter(later -> !masks
+                .difference(replyAsOutcome(results.get(later - 1)), replyAsOutcome(exchange(later))).isEmpty())
+                .filter(later -> !request(later).isRead()).boxed().toList();
+        return changed.isEmpty() ? changed : Stream.concat(Stream.of(index), changed.stream()).toList();
+    }
+
+    private String whyUnseen(int index) {
+        Predicate<FactSource> isData = source -> !source.kind().isReply();
+        boolean isMasked =
+                !observed.after(index).only(isData).counts().equals(observed.before(index).only(isData).counts());
+        return isMasked ? "is masked" : "no row, reply or call shows";
+    }
+}

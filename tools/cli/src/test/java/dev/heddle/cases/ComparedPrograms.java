@@ -1,0 +1,290 @@
+package dev.heddle.cases;
+
+import static dev.heddle.api.akka.Actors.node;
+import static dev.heddle.api.akka.Actors.ref;
+import static dev.heddle.cases.ListedServices.COUNTER;
+import static dev.heddle.cases.ListedServices.ifRead;
+import static dev.heddle.cases.ListedServices.isPost;
+import static dev.heddle.cases.ListedServices.service;
+
+import akka.actor.AbstractActor;
+import akka.actor.AbstractActorWithStash;
+import akka.actor.ActorRef;
+import com.sun.net.httpserver.HttpExchange;
+import dev.heddle.api.Fault;
+import dev.heddle.api.ProcessScenario;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
+import java.io.RandomAccessFile;
+import java.net.HttpURLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+/** Programs whose verdicts depend on an exact comparison with serial runs. The bug {@code mistake} breaks them. */
+public final class ComparedPrograms {
+    private static final String MISTAKE = "mistake";
+
+    private ComparedPrograms() {}
+
+    private static String lastWordOf(HttpExchange request) {
+        return request.getRequestURI().getPath().replaceFirst(".*/", "");
+    }
+
+    /** Counts correctly, but may tell two callers the same number. */
+    public static Scenario tickets(Setup setup) {
+        boolean readsAgain = setup.bug(MISTAKE, "the reply has the latest number");
+        return service(COUNTER, () -> {
+            AtomicInteger last = new AtomicInteger();
+            return request -> {
+                int own = isPost(request) ? last.incrementAndGet() : last.get();
+                return "{\"number\": " + (readsAgain ? last.get() : own) + "}";
+            };
+        });
+    }
+
+    /** Keeps one of two doctors on call. In the list's order, the second request is refused. */
+    public static Scenario doctors(Setup setup) {
+        boolean locksEach = setup.bug(MISTAKE, "each doctor has a lock of their own");
+        return service("requests/doctors.http", () -> {
+            Set<String> onCall = new ConcurrentSkipListSet<>(Set.of("ann", "bob"));
+            Map<String, Object> locks = Map.of("ann", new Object(), "bob", new Object());
+            AtomicInteger present = new AtomicInteger(2);
+            return request -> {
+                if (!isPost(request)) {
+                    return "{\"onCall\": \"" + onCall + "\"}";
+                }
+                synchronized (locksEach ? locks.get(lastWordOf(request)) : onCall) {
+                    if (present.get() < 2) {
+                        return HttpURLConnection.HTTP_CONFLICT;
+                    }
+                    present.decrementAndGet();
+                    onCall.remove(lastWordOf(request));
+                    return "{}";
+                }
+            };
+        });
+    }
+
+    /** Shows its items in XML, beside the time. A cleared shelf looks like a new one. */
+    public static Scenario shelf(Setup setup) {
+        boolean storesClearing = !setup.bug(MISTAKE, "the shelf is cleared only in memory");
+        Path file = Path.of("shelf");
+        return service("requests/shelf.http", () -> {
+            Files.write(file, new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            int[] items = {(int) Files.size(file)};
+            return request -> {
+                synchronized (items) {
+                    boolean adds = lastWordOf(request).equals("add");
+                    if (isPost(request)) {
+                        items[0] = adds ? items[0] + 3 : 0;
+                    }
+                    if (isPost(request) && (adds || storesClearing)) {
+                        try (RandomAccessFile stored = new RandomAccessFile(file.toFile(), "rw")) {
+                            stored.setLength(items[0]);
+                            stored.getFD().sync();
+                        }
+                    }
+                    return "<shelf><items>" + items[0] + "</items><at>" + System.currentTimeMillis() + "</at></shelf>";
+                }
+            };
+        }).tolerates(Fault.CRASH);
+    }
+
+    /** Has no GET. Only the reply to another POST shows what an increment has done. */
+    public static Scenario rpc(Setup setup) {
+        boolean readsThenWrites = setup.bug(MISTAKE, "the increment is not atomic");
+        return service("requests/rpc.http", () -> {
+            AtomicInteger count = new AtomicInteger();
+            return request -> {
+                if (lastWordOf(request).equals("count")) {
+                    return "{\"count\": " + count + "}";
+                }
+                if (readsThenWrites) {
+                    count.set(count.get() + 1);
+                } else {
+                    count.incrementAndGet();
+                }
+                return "{}";
+            };
+        });
+    }
+
+    /** Loses updates where no request can see it. */
+    public static Scenario blind() {
+        return service(COUNTER, () -> {
+            AtomicInteger count = new AtomicInteger();
+            return request -> {
+                count.set(count.get() + 1);
+                return "{\"ok\": true}";
+            };
+        });
+    }
+
+    /** Counts views inexactly, by design. */
+    public static Scenario views(Setup setup) {
+        boolean losesLikes = setup.bug(MISTAKE, "the likes are inexact too");
+        return service(COUNTER, () -> {
+            AtomicInteger views = new AtomicInteger();
+            AtomicInteger likes = new AtomicInteger();
+            return request -> {
+                if (isPost(request)) {
+                    int oldLikes = likes.get();
+                    views.set(views.get() + 1);
+                    likes.updateAndGet(current -> (losesLikes ? oldLikes : current) + 1);
+                }
+                return ifRead(request, "{\"views\": " + views + ", \"likes\": " + likes + "}");
+            };
+        });
+    }
+
+    public static Scenario viewsIgnored(Setup setup) {
+        return ((ProcessScenario) views(setup)).ignoresFields("views");
+    }
+
+    /** Gives one parcel in four to the express courier. */
+    public static Scenario couriers() {
+        return service(COUNTER, () -> {
+            Queue<String> parcels = new ConcurrentLinkedQueue<>();
+            return request -> {
+                if (isPost(request)) {
+                    parcels.add(new Random().nextInt(4) == 0 ? "\"express\"" : "\"post\"");
+                }
+                return ifRead(request, parcels.toString());
+            };
+        });
+    }
+
+    /** Has a projection that is stuck after a restart. Two quick attempts alternate with a long pause. */
+    public static Scenario projection(Setup setup) {
+        boolean forgetsView = setup.bug(MISTAKE, "the view is in memory, and its offset in a file");
+        Path marker = Path.of("offset");
+        return service(COUNTER, () -> {
+            boolean isStuck = forgetsView && Files.exists(marker);
+            Thread projection = new Thread(() -> {
+                for (int attempt = 0; isStuck; attempt++) {
+                    new IllegalStateException("no view").printStackTrace();
+                    LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(attempt % 2 == 0 ? 20 : 3));
+                }
+            });
+            projection.start();
+            return request -> {
+                if (isPost(request)) {
+                    Files.write(marker, new byte[1], StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+                }
+                return ifRead(request, "{\"written\": " + Files.exists(marker) + "}");
+            };
+        }).tolerates(Fault.CRASH);
+    }
+
+    record Lookup(ActorRef replyTo) {}
+
+    record Price(int cents) {}
+
+    record Loaded(ActorRef replyTo, int cents) {}
+
+    /** Looks up a price, and counts its misses. With the mistake, it keeps its caller in a field. */
+    public static Scenario prices(Setup setup) {
+        boolean savesCaller = setup.bug(MISTAKE, "a second caller replaces the first");
+        var store = node("store", context -> new Store());
+        var cache = node("cache", context -> new Cache(context.ref("store"), savesCaller));
+        return Scenario.of(cache, store).commandsInOrder(cache, client -> new Lookup(ref(client)));
+    }
+
+    private static final class Store extends AbstractActor {
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .match(Lookup.class, lookup -> getSender().tell(new Loaded(lookup.replyTo, 990), getSelf()))
+                    .build();
+        }
+    }
+
+    private static final class Cache extends AbstractActor {
+        private final ActorRef store;
+        private final boolean savesCaller;
+        private ActorRef caller;
+        private int cents;
+        private int misses;
+
+        Cache(ActorRef store, boolean savesCaller) {
+            this.store = store;
+            this.savesCaller = savesCaller;
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder()
+                    .match(Lookup.class, hit -> cents > 0, hit -> hit.replyTo.tell(new Price(cents), getSelf()))
+                    .match(Lookup.class, miss -> {
+                        misses++;
+                        caller = miss.replyTo;
+                        store.tell(miss, getSelf());
+                    }).match(Loaded.class, loaded -> {
+                        cents = loaded.cents;
+                        (savesCaller ? caller : loaded.replyTo).tell(new Price(cents), getSelf());
+                    }).build();
+        }
+    }
+
+    /** A remote store for one number. */
+    public interface Ledger {
+        CompletionStage<Integer> save(int total);
+    }
+
+    record Add(ActorRef replyTo) {}
+
+    record Saved(ActorRef replyTo) {}
+
+    /** Saves its total before it replies, and stashes other commands meanwhile. */
+    public static Scenario cart(Setup setup) {
+        boolean handlesFailure = !setup.bug(MISTAKE, "a failed save leaves the actor waiting");
+        var ledger = Scenario.fake(Ledger.class, () -> (Ledger) CompletableFuture::completedFuture);
+        var cart = node("cart", context -> new Cart(context.use(ledger), handlesFailure));
+        return Scenario.of(cart).tolerates(Fault.SERVICE)
+                .commandsInOrder(cart, client -> new Add(ref(client)), client -> new Lookup(ref(client)));
+    }
+
+    private static final class Cart extends AbstractActorWithStash {
+        private final Ledger ledger;
+        private final boolean handlesFailure;
+        private int total;
+
+        Cart(Ledger ledger, boolean handlesFailure) {
+            this.ledger = ledger;
+            this.handlesFailure = handlesFailure;
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder().match(Lookup.class, lookup -> lookup.replyTo.tell(new Price(total), getSelf()))
+                    .match(Add.class, this::add).build();
+        }
+
+        private void add(Add add) {
+            ActorRef self = getSelf();
+            ledger.save(total + 1).whenComplete((saved, failure) -> {
+                if (failure == null || handlesFailure) {
+                    self.tell(new Saved(add.replyTo), self);
+                }
+            });
+            getContext().become(receiveBuilder().match(Saved.class, saved -> {
+                total++;
+                saved.replyTo.tell(new Price(total), self);
+                unstashAll();
+                getContext().become(createReceive());
+            }).matchAny(other -> stash()).build());
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.heddle.cli.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.cli.CliRun;
+import dev.heddle.runner.process.ExitCode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The comparison with serial runs sees what it claims to see, and fails only what others can see. */
+@Tag("long")
+class ExactComparisonTest {
+    private static final String MISTAKE = "--bug mistake ";
+
+    @TempDir
+    private Path out;
+
+    private CliRun fuzz(String program, String options) {
+        return CliRun.fuzzCase("ComparedPrograms#" + program, out, ("--executions 8 --no-minimize " + options).strip());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            tickets      | isolation              | POST /count: number is 2, not 1
+            doctors      | isolation              | both succeed, which they do in no serial order
+            shelf        | survives-restart       | shelf.items is 3, not 0
+            rpc          | isolation              | POST /rpc/count: count is 1, not 2
+            viewsIgnored | isolation              | likes is 1, not 2
+            projection   | no-recurring-exception | no view
+            prices       | isolation              | gets no reply
+            cart         | atomicity              | gets no reply even 640 seconds after
+            """)
+    void aMistakeFailsAndItsTwinPasses(String program, String check, String detail) {
+        CliRun broken = fuzz(program, MISTAKE + "--json");
+        assertEquals(ExitCode.VIOLATION, broken.exit(), broken::toString);
+        Map<?, ?> violation = (Map<?, ?>) broken.json().get("violation");
+        assertEquals(check, violation.get("invariant"), broken::toString);
+        assertTrue(((String) violation.get("detail")).contains(detail), broken::toString);
+
+        CliRun correct = fuzz(program, "");
+        assertEquals(ExitCode.OK, correct.exit(), correct::toString);
+    }
+
+    @Test
+    void aPrivateCounterOnlyWarns() {
+        CliRun run = fuzz("prices", "");
+        assertTrue(run.out().contains("misses is 2, not 1"), run::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void aRandomChoiceIsNoFailure(int seed) {
+        CliRun run = CliRun.withTestClasses("fuzz", "dev.heddle.cases.ComparedPrograms#couriers", "--seed",
+                Integer.toString(seed), "--executions", "8", "--fail-on-warnings", "--out", out.toString());
+        assertEquals(ExitCode.OK, run.exit(), run::toString);
+    }
+
+    @Test
+    void aWriteWithoutAVisibleEffectPreventsAPass() {
+        CliRun run = fuzz("blind", "");
+        assertEquals(ExitCode.INCONCLUSIVE, run.exit(), run::toString);
+        assertTrue(run.err().contains("no comparison can see the effect of POST /count"), run::toString);
+    }
+
+    @Test
+    void aPassCountsItsLeniencies() {
+        assertTrue(
+                fuzz("viewsIgnored", "").out().contains("lenient: 1 field ignored by the scenario: GET /count: views"));
+        assertEquals(Map.of("ignored-field", List.of("GET /count: views")),
+                fuzz("viewsIgnored", "--json").json().get("leniencies"));
+    }
+
+    @Test
+    void anAcceptedFailureDoesNotCoverAnotherOfTheSameProperty() {
+        String accepting = "--accept " + out.resolve("accepted.txt") + " ";
+        fuzz("views", accepting + "--keep-going --write-accepted");
+
+        assertEquals(ExitCode.OK, fuzz("views", accepting).exit());
+        assertEquals(ExitCode.VIOLATION, fuzz("views", accepting + MISTAKE).exit());
+    }
+}
