@@ -526,6 +526,7 @@
         <module>checks/scoreboard</module>
         <module>checks/cluster-defects</module>
         <module>checks/correct-clusters</module>
+        <module>checks/mutants</module>
       </modules>
     </profile>
     <!-- Some tests read /proc, or compare the simulation with the real system, and the simulation follows Linux. -->

@@ -130,6 +130,10 @@
           <groupId>dev.heddle</groupId><artifactId>heddle-correct-clusters</artifactId><version>${project.version}</version>
           <type>pom</type><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
+        <dependency>
+          <groupId>dev.heddle</groupId><artifactId>heddle-mutants</artifactId><version>${project.version}</version>
+          <type>pom</type><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

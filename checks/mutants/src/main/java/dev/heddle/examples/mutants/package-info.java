@@ -1,0 +1,2 @@
+/** Ten correct programs, and the mutants that each lack one of their safeguards. */
+package dev.heddle.examples.mutants;
