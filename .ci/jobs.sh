@@ -14,6 +14,7 @@ slow             nightly  the slowest long tests of the product
 saved-schedules  nightly  the product's tests with the tag nightly, which mostly explain saved schedules
 pekko            nightly  the adapter's long tests on Pekko
 more-clusters    nightly  the default search of nine more correct clustered applications
+mutants          nightly  the default search of ten correct programs, and of their mutants
 kafka            nightly  the Kafka broker, and the order service
 examples         nightly  the long tests of the other examples
 libraries        nightly  the other tests in checks/: drivers, pools, caches and HTTP clients
@@ -134,6 +135,13 @@ search_correct_clusters() { # a group of checks/correct-clusters/run
 
 job_more_clusters() {
     search_correct_clusters nightly
+}
+
+job_mutants() {
+    build
+    step "the searches"
+    # The rate is that of all rows, so the script itself runs two at a time.
+    checks/mutants/run --parallel 2
 }
 
 job_slow() {
