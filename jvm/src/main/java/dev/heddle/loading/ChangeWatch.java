@@ -3,18 +3,22 @@ package dev.heddle.loading;
 import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.invariant.coverage.SourceFile;
 import dev.heddle.jvm.lines.BranchProbes;
+import dev.heddle.jvm.lines.InitializedState;
 import dev.heddle.jvm.lines.LineAnalysis;
 import dev.heddle.jvm.lines.MethodLines;
+import dev.heddle.jvm.rewriting.Scope;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A reader of the branch probes that tells whether changed lines have run. */
+/** A reader of the branch probes that tells whether changed lines have run, or lines that use their static state. */
 final class ChangeWatch {
     private final ChangedLines changes;
     private final ClassPath classPath;
@@ -26,11 +30,24 @@ final class ChangeWatch {
     /** The lines that count as changed in the source of each class file. */
     private final Map<String, Set<Integer>> changedLines = new HashMap<>();
 
+    /** The lines of each class that are changed, or that use static state which a changed line initializes. */
+    private final Map<String, Set<Integer>> watchedLines = new HashMap<>();
+
+    private final InitializedState staticState;
+
     /** @param loaded the application's classes, to which the loader keeps adding */
-    ChangeWatch(ChangedLines changes, ClassPath classPath, Collection<Class<?>> loaded) {
+    ChangeWatch(ChangedLines changes, ClassPath classPath, Scopes scopes, Collection<Class<?>> loaded) {
         this.changes = changes;
         this.classPath = classPath;
         this.loaded = loaded;
+        staticState = new InitializedState(name -> applicationClass(name, scopes), this::changedLinesOf);
+    }
+
+    private Optional<byte[]> applicationClass(String name, Scopes scopes) {
+        if (classPath.find(name + ".class") == null || scopes.of(name) != Scope.APPLICATION) {
+            return Optional.empty();
+        }
+        return Optional.of(classPath.read(name + ".class"));
     }
 
     /** Returns true if a changed line has run since the last call. */
@@ -38,7 +55,7 @@ final class ChangeWatch {
         boolean hasRun = false;
         for (Class<?> type : loaded) {
             String name = type.getName().replace('.', '/');
-            if (!type.isSynthetic() && changes.byFile().containsKey(sourceOf(name + ".class"))) {
+            if (!type.isSynthetic() && isWatched(name)) {
                 boolean[] flags = BranchProbes.of(type);
                 // Once the result is known, the loop continues only to clear the flags.
                 hasRun = hasRun || showsChangedLine(name, flags);
@@ -48,6 +65,10 @@ final class ChangeWatch {
             }
         }
         return hasRun;
+    }
+
+    private boolean isWatched(String name) {
+        return changes.byFile().containsKey(sourceOf(name + ".class")) || !watchedLinesOf(name).isEmpty();
     }
 
     private boolean showsChangedLine(String name, boolean[] flags) {
@@ -61,9 +82,25 @@ final class ChangeWatch {
         }
         LineAnalysis analysis = new LineAnalysis();
         analysis.add(name, original, flags);
-        Set<Integer> changed = changedLines.computeIfAbsent(name + ".class", this::changedLinesBeside);
+        Set<Integer> changed = watchedLinesOf(name);
         return analysis.sources((type, path) -> List.of()).stream().flatMap(file -> file.lines().entrySet().stream())
                 .anyMatch(line -> line.getValue() != SourceFile.Reach.NONE && changed.contains(line.getKey()));
+    }
+
+    private Set<Integer> watchedLinesOf(String className) {
+        return watchedLines.computeIfAbsent(className, name -> {
+            Set<Integer> lines = new HashSet<>(changedLinesOf(name));
+            lines.addAll(staticState.dependentLines(name));
+            return lines;
+        });
+    }
+
+    private Set<Integer> changedLinesOf(String className) {
+        String classFile = className + ".class";
+        if (!changes.byFile().containsKey(sourceOf(classFile))) {
+            return Set.of();
+        }
+        return changedLines.computeIfAbsent(classFile, this::changedLinesBeside);
     }
 
     /** Returns the changed lines of a class's source file, which may also have classes that are not loaded. */

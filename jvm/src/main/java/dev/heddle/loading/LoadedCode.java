@@ -203,6 +203,6 @@ final class LoadedCode implements CodeUnderTest {
 
     @Override
     public BooleanSupplier watch(ChangedLines changes) {
-        return new ChangeWatch(changes, classPath, application)::poll;
+        return new ChangeWatch(changes, classPath, scopes, application)::poll;
     }
 }

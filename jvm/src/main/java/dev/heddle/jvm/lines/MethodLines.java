@@ -36,7 +36,7 @@ public final class MethodLines {
         return Objects.toString(type.sourceFile, "");
     }
 
-    private static List<Integer> of(MethodNode method) {
+    static List<Integer> of(MethodNode method) {
         return Stream.of(method.instructions.toArray()).filter(LineNumberNode.class::isInstance)
                 .map(node -> ((LineNumberNode) node).line).toList();
     }

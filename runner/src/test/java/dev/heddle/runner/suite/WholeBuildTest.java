@@ -45,6 +45,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** A suite as a team runs it: with a time budget, known flaky tests, several workers, and in parts. */
@@ -166,6 +168,24 @@ class WholeBuildTest {
         assertEquals(1, verdicts.get(FLAKY).executions().count());
         assertEquals(Status.PASSED, verdicts.get(FLAKY).status());
         assertTrue(notes.toString().contains("are run by 1 of 4 tests"), notes::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            PAGES = new     | callsAMethod callsAMethodAgain readsACopy readsAField
+            visits = new    | usesASingleton usesASingletonAgain
+            """)
+    void aChangedInitializerSelectsTheTestsThatUseItsClass(String code, String tests) throws IOException {
+        List<String> source = Files.readAllLines(Path.of("src/test/java/dev/heddle/awkward/Initialized.java"));
+        int line = source.indexOf(source.stream().filter(one -> one.contains(code)).findFirst().orElseThrow()) + 1;
+        ChangedLines changes =
+                new ChangedLines("main", Map.of("Initialized.java", List.of(new ChangedLines.Hunk(line, 1))));
+
+        Map<String, TestVerdict> verdicts = run("Initialized", options(TIMED, AcceptedFailures.NONE).with(changes), 1);
+
+        assertEquals(List.of(tests.split(" ")),
+                verdicts.keySet().stream().filter(test -> verdicts.get(test).executions().count() > 1).sorted()
+                        .toList());
     }
 
     private List<TestSelection> expand(String name) {
