@@ -82,8 +82,8 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
      * of timely, successful replies returns to where it was. Shedding load during a fault is correct. Every scenario
      * with a load has this property, by default with a deadline of two minutes and a timeout of five seconds.
      *
-     * <p>A reply is successful unless it is an error, the HTTP status 408 or 429, or a message whose name says that the
-     * request was shed, such as {@code Busy} or {@code Rejected}.
+     * <p>A reply is successful unless it is an error, the HTTP status 408 or 429, or a kind of message that is
+     * much more frequent than without faults, such as a {@code Busy} that never occurred before.
      *
      * @param within the time after the last fault by which the system must serve its load again
      * @param timeout the time after which a reply is of no use to its client

@@ -9,7 +9,9 @@ import akka.actor.AbstractActorWithStash;
 import akka.actor.AbstractActorWithTimers;
 import akka.actor.ActorRef;
 import akka.actor.Props;
+import akka.actor.Status;
 import akka.pattern.Patterns;
+import akka.pattern.StatusReply;
 import akka.stream.Materializer;
 import akka.stream.OverflowStrategy;
 import akka.stream.javadsl.Sink;
@@ -29,8 +31,10 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -178,6 +182,20 @@ class OverloadTest {
         }
     }
 
+    /** Answers each request with the next reply of a supplier. */
+    private static final class Replying extends AbstractActor {
+        private final Supplier<Object> replies;
+
+        Replying(Supplier<Object> replies) {
+            this.replies = replies;
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder().matchAny(get -> getSender().tell(replies.get(), getSelf())).build();
+        }
+    }
+
     /** The store serves a little over three requests a second. */
     private static Scenario reading(Function<Store, Props> desk) {
         var store = Scenario.fake(Store.class, () -> () -> CompletableFuture.completedFuture("value"))
@@ -251,14 +269,62 @@ class OverloadTest {
                 .tolerates(Fault.CRASH).load(2);
     }
 
+    /** Tells Heddle what it cannot learn, if the system is busy even without faults. */
+    private static Scenario neverBusy(Scenario scenario) {
+        return scenario.check(
+                Property.recoversUnderLoad(Duration.ofMinutes(2), Duration.ofSeconds(5),
+                        reply -> !reply.equals("busy")));
+    }
+
     private static Scenario alwaysDown() {
-        return Scenario.of(node("desk", n -> new Moody(false))).clientsSend(rng -> "get").load(2);
+        return neverBusy(Scenario.of(node("desk", n -> new Moody(false))).clientsSend(rng -> "get").load(2));
     }
 
     @Test
     void findsASystemThatStaysDownAfterARestart() {
         assertEnds(OverloadTest::downAfterRestart, "recovers-under-load violated", "most others get busy",
                 "desk crashes");
+    }
+
+    /** @param reply takes the number of the desk's start and that of the request, both from 1 and across restarts */
+    private static Scenario replying(BiFunction<Integer, Integer, Object> reply) {
+        var starts = Scenario.fake(IntSupplier.class, () -> new AtomicInteger()::incrementAndGet);
+        var requests = Scenario.fake(IntSupplier.class, () -> new AtomicInteger()::incrementAndGet);
+        return Scenario.of(node("desk", n -> {
+            int start = n.use(starts).getAsInt();
+            IntSupplier request = n.use(requests);
+            return new Replying(() -> reply.apply(start, request.getAsInt()));
+        })).clientsSend(rng -> "get").tolerates(Fault.CRASH).load(4);
+    }
+
+    @Test
+    void aRefusalThatAlsoOccursWithoutFaultsIsNormal() {
+        Heddle.settings().executions(3).fuzz(() -> replying(
+                (start, request) -> request % 4 == 0 ? StatusReply.error("rejected") : StatusReply.success(request)));
+    }
+
+    @Test
+    void soIsAQuickException() {
+        Heddle.settings().executions(3).fuzz(() -> replying(
+                (start, request) -> request % 4 == 0 ? new Status.Failure(new IllegalArgumentException()) : "paid"));
+    }
+
+    @Test
+    void soIsAReplyThatTakesOverInTimeAnyway() {
+        Heddle.settings().executions(3)
+                .fuzz(() -> replying((start, request) -> request > 100 ? "unavailable" : "reserved"));
+    }
+
+    @Test
+    void aNewKindOfReplyIsNotNormalWhateverItsName() {
+        assertEnds(() -> replying((start, request) -> start == 1 ? "value" : "later"), "recovers-under-load violated",
+                "most others get later");
+    }
+
+    @Test
+    void aNormalRefusalMustNotTakeOver() {
+        assertEnds(() -> replying((start, request) -> start > 1 || request % 4 == 0 ? StatusReply.error("no") : "paid"),
+                "recovers-under-load violated");
     }
 
     @Test
@@ -298,7 +364,7 @@ class OverloadTest {
 
     @Test
     void aLoadThatIsTooHighIsNoViolation() {
-        assertEnds(() -> queueing(3).load(10), "too high even without a fault",
+        assertEnds(() -> neverBusy(queueing(3).load(10)), "too high even without a fault",
                 "most others get busy");
     }
 

@@ -186,7 +186,7 @@ final class BacklogNarrator {
                 .boxed().toList();
         List<Series> rates = new ArrayList<>();
         rates.add(series("requests", times, rateOf(traffic.requests, stepNanos)));
-        rates.add(series("successful replies in time", times, rateOf(traffic.replies, stepNanos)));
+        rates.add(series("successful replies in time", times, rateOf(traffic.replies(), stepNanos)));
         busiestRoutes().limit(1)
                 .forEach(calls -> rates.add(series("calls " + nameOf(calls), times, rateOf(calls.count(), stepNanos))));
         // A queue is sampled in the first step of a second, and so a little after its start.

@@ -33,12 +33,11 @@ final class Traffic implements StepListener {
 
     /** The terms for a scenario without a load: every reply counts, except for an error. */
     static final RecoveryGoal ANY_REPLY =
-            new RecoveryGoal(Duration.ZERO, Duration.ofDays(1), reply -> !reply.error(), false);
+            new RecoveryGoal(Duration.ZERO, Duration.ofDays(1), Optional.of(reply -> !reply.error()), false);
 
     private static final int MAX_ROUTES = 100;
 
     final Count requests = new Count();
-    final Count replies = new Count();
 
     private final RecoveryGoal goal;
     private final Map<CallId.Route, Calls> calls = new LinkedHashMap<>();
@@ -109,7 +108,6 @@ final class Traffic implements StepListener {
         Goodput served = goodput.orElseThrow();
         served.update();
         requests.total = served.sent();
-        replies.total = served.served();
         if (action instanceof Intervention && world.history().isCurrentChosen()) {
             addFault(At.plain(action.toEvent()), world);
         }
@@ -119,7 +117,6 @@ final class Traffic implements StepListener {
 
     private void sampleTotals(long nanos) {
         requests.sample(nanos);
-        replies.sample(nanos);
         for (Calls ofRoute : calls.values()) {
             ofRoute.count.sample(nanos);
             ofRoute.unawaited.sample(nanos);
@@ -139,6 +136,17 @@ final class Traffic implements StepListener {
                 event instanceof Crash || event instanceof Shutdown || event instanceof PartitionFault.Partition;
         long toNanos = needsRepair ? Fault.UNTIL_REPAIRED : Math.max(endNanos, world.cluster().lastFaultNanos());
         faults.add(new Fault(event, endNanos, toNanos));
+    }
+
+    /** Returns the timely, successful replies. Only the whole execution shows which kinds of reply are normal. */
+    Count replies() {
+        Count replies = new Count();
+        long firstFaultNanos = faults.isEmpty() ? endNanos : faults.get(0).fromNanos;
+        goodput.orElseThrow().successNanos(firstFaultNanos).forEach(nanos -> {
+            replies.total++;
+            replies.sample((nanos / SECOND_NANOS + 1) * SECOND_NANOS);
+        });
+        return replies;
     }
 
     long endNanos() {

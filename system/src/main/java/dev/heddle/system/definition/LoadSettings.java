@@ -11,9 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** The translation of a scenario's load, and of its terms for the recovery, with defaults applied. */
 final class LoadSettings {
@@ -21,21 +19,6 @@ final class LoadSettings {
     private static final Duration DEFAULT_DEADLINE = Duration.ofMinutes(2);
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
-
-    /** Request Timeout and Too Many Requests. */
-    private static final Set<Integer> SHED_STATUSES = Set.of(408, 429);
-
-    /** The words with which a message says that its request was not carried out. */
-    private static final Pattern SHED = Pattern.compile(
-            "busy|overload|reject|unavailable|time[ds]?.?out|throttl|too.?many|try.?(again|later)|fail|error",
-            Pattern.CASE_INSENSITIVE);
-
-    /** Those of the words that mean the same as the value of a field, as in {@code Left(Busy)}. */
-    private static final Pattern SHED_VALUE = Pattern.compile(
-            "[(\\[=,] ?(busy|overloaded|unavailable|throttled|too.?many.?requests)[)\\],(]", Pattern.CASE_INSENSITIVE);
-
-    /** The start of a message's fields. */
-    private static final Pattern FIELDS = Pattern.compile("[(\\[{].*", Pattern.DOTALL);
 
     private LoadSettings() {}
 
@@ -64,31 +47,14 @@ final class LoadSettings {
 
     private static RecoveryGoal defaultGoal(ScenarioSpec spec) {
         Duration deadline = Collections.max(List.of(DEFAULT_DEADLINE, spec.recovery));
-        return new RecoveryGoal(deadline, DEFAULT_TIMEOUT, LoadSettings::isSuccess, false);
+        return new RecoveryGoal(deadline, DEFAULT_TIMEOUT, Optional.empty(), false);
     }
 
     private static RecoveryGoal goalOf(RecoversUnderLoad property) {
         Predicate<Reply> own = reply -> KeptReply.isAbsent(reply)
                 ? !reply.error()
                 : Hooks.call("recoversUnderLoad", () -> property.serves().test(KeptReply.in(reply)));
-        return new RecoveryGoal(
-                property.deadline(), property.timeout(), property.serves() == null ? LoadSettings::isSuccess : own,
-                true);
-    }
-
-    /** Returns true for any answer that took the service's work, even if it is a "no" such as the status 404. */
-    static boolean isSuccess(Reply reply) {
-        if (reply.error() || SHED_STATUSES.contains(reply.status())) {
-            return false;
-        }
-        if (reply.status() == Reply.REFUSAL) {
-            // The reason is inside a wrapper that is itself named Error.
-            return !SHED.matcher(reply.text().substring(reply.text().indexOf('(') + 1)).find();
-        }
-        if (reply.status() == Reply.NO_STATUS) {
-            String name = FIELDS.matcher(reply.text()).replaceFirst("");
-            return !SHED.matcher(name).find() && !SHED_VALUE.matcher(reply.text()).find();
-        }
-        return true;
+        Optional<Predicate<Reply>> serves = property.serves() == null ? Optional.empty() : Optional.of(own);
+        return new RecoveryGoal(property.deadline(), property.timeout(), serves, true);
     }
 }

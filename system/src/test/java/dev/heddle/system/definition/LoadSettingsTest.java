@@ -9,11 +9,8 @@ import dev.heddle.api.Property;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.ScenarioSpec;
 import dev.heddle.harness.inject.command.StatedLoad;
-import dev.heddle.harness.invariant.Reply;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class LoadSettingsTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -48,24 +45,5 @@ class LoadSettingsTest {
 
         scenario.load(5);
         assertRejected("clientsSend");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            404 not found          | 404 | true
-            200 error count: 0     | 200 | true
-            429 slow down          | 429 | false
-            Stats[errors=0]        |   0 | true
-            SoldOut[item=3]        |   0 | true
-            Left(Busy)             |   0 | false
-            Result[status=BUSY]    |   0 | false
-            Workers[busy=3]        |   0 | true
-            Busy[]                 |   0 | false
-            TooManyRequests(3)     |   0 | false
-            Error(no such account) |  -1 | true
-            Error(overloaded)      |  -1 | false
-            """)
-    void anAnswerCountsEvenIfItIsNoButAShedRequestDoesNot(String text, int status, boolean counts) {
-        assertEquals(counts, LoadSettings.isSuccess(new Reply(text, text, false, status)));
     }
 }

@@ -15,19 +15,24 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /** The result of each client request in one execution, and the share that got a successful reply in time. */
 public final class Goodput {
-    /** The time within which a status of 500 is taken for a bug in one request, and not for a sign of load. */
+    /** The time within which an exception or a status of 500 is blamed on one request, and not on the load. */
     private static final long QUICK_ERROR_NANOS = Duration.ofMillis(200).toNanos();
+
+    /** Request Timeout and Too Many Requests. */
+    private static final Set<Integer> SHED_STATUSES = Set.of(408, 429);
 
     private static final int MAX_REPLY_LENGTH = 80;
 
     private final World world;
     private final long timeoutNanos;
-    private final Predicate<Reply> serves;
+    private final Optional<Predicate<Reply>> serves;
 
     /** The requests in the order in which they were sent. */
     private final List<Request> requests = new ArrayList<>();
@@ -35,7 +40,6 @@ public final class Goodput {
     private final Map<Integer, Request> open = new HashMap<>();
     private final Map<String, RequestKind> kinds = new HashMap<>();
     private int read;
-    private int served;
 
     /** A kind of request. One that has never had a reply is taken for a one-way message, and is not counted. */
     private static final class RequestKind {
@@ -56,6 +60,8 @@ public final class Goodput {
         RequestResult result = RequestResult.OPEN;
         long latencyNanos;
         Optional<Reply> reply = Optional.empty();
+        /** The kind of a reply that is successful only if that kind is normal. */
+        Optional<ReplyKind> replyKind = Optional.empty();
 
         Request(RequestKind kind, long sentNanos) {
             this.kind = kind;
@@ -90,8 +96,8 @@ public final class Goodput {
         request.latencyNanos = world.nowNanos() - request.sentNanos;
         request.reply = Optional.of(reply);
         request.result = resultOf(reply, request.latencyNanos);
-        if (request.result == RequestResult.SERVED) {
-            served++;
+        if (request.result == RequestResult.SERVED && serves.isEmpty()) {
+            request.replyKind = Optional.of(ReplyKind.of(reply));
         }
     }
 
@@ -100,21 +106,33 @@ public final class Goodput {
         return requests.size();
     }
 
-    /** Returns the number of timely, successful replies so far. */
-    public int served() {
-        return served;
+    /** Returns the simulated times of the timely, successful replies, without the kinds that faults have caused. */
+    public LongStream successNanos(long firstFaultNanos) {
+        List<ReplyMix> normal = List.of(mixBetween(0, firstFaultNanos));
+        Set<ReplyKind> unusual = excessBetween(firstFaultNanos, Long.MAX_VALUE, normal).keySet();
+        return requests.stream().filter(request -> isServed(request, unusual))
+                .mapToLong(request -> request.sentNanos + request.latencyNanos).sorted();
+    }
+
+    private static boolean isServed(Request request, Set<ReplyKind> unusual) {
+        return request.result == RequestResult.SERVED && request.replyKind.filter(unusual::contains).isEmpty();
     }
 
     private RequestResult resultOf(Reply reply, long latencyNanos) {
         if (latencyNanos > timeoutNanos) {
             return RequestResult.LATE;
         }
-        if (serves.test(reply)) {
+        if (serves.orElse(Goodput::mayBeSuccess).test(reply)) {
             return RequestResult.SERVED;
         }
-        boolean isQuick = latencyNanos < QUICK_ERROR_NANOS;
-        return isQuick && reply.status() == HttpURLConnection.HTTP_INTERNAL_ERROR ? RequestResult.QUICK_ERROR
-                : RequestResult.REFUSED;
+        boolean isException = reply.error() && reply.status() == Reply.NO_STATUS;
+        boolean isError = isException || reply.status() == HttpURLConnection.HTTP_INTERNAL_ERROR;
+        return isError && latencyNanos < QUICK_ERROR_NANOS ? RequestResult.QUICK_ERROR : RequestResult.REFUSED;
+    }
+
+    /** Returns true unless the protocol says that the request was not served. A "no" such as the status 404 counts. */
+    private static boolean mayBeSuccess(Reply reply) {
+        return !reply.error() && !SHED_STATUSES.contains(reply.status());
     }
 
     /** Returns false if no request has had a reply, as if all are one-way messages. */
@@ -127,21 +145,43 @@ public final class Goodput {
         return indexAt(toNanos) - indexAt(fromNanos);
     }
 
-    /** Returns the results of the requests that were sent between two simulated times. An open one is not served. */
+    /** Returns the kinds of the timely replies to the requests that were sent between two simulated times. */
+    ReplyMix mixBetween(long fromNanos, long toNanos) {
+        List<Request> sent = awaitingReplies(fromNanos, toNanos);
+        return ReplyMix.of(sent.stream().flatMap(request -> request.replyKind.stream()).toList());
+    }
+
+    /** Returns the kinds of reply that were unusually frequent in a period, each with its number of excess replies. */
+    private Map<ReplyKind, Integer> excessBetween(long fromNanos, long toNanos, List<ReplyMix> normal) {
+        return mixBetween(fromNanos, toNanos).excessOver(normal);
+    }
+
+    /** Returns the results of a period without faults, in which every kind of reply is normal. */
     Window between(long fromNanos, long toNanos) {
+        return between(fromNanos, toNanos, List.of());
+    }
+
+    /**
+     * Returns the results of the requests that were sent between two simulated times. An open one is not served.
+     *
+     * @param normal the replies in periods without faults
+     */
+    Window between(long fromNanos, long toNanos, List<ReplyMix> normal) {
         List<Request> sent = awaitingReplies(fromNanos, toNanos);
         // A median would jump between a quick and a slow kind of request, if each makes up about half of the load.
         LongSummaryStatistics served = sent.stream().filter(request -> request.result == RequestResult.SERVED)
                 .mapToLong(request -> request.latencyNanos).summaryStatistics();
         long quickErrors = sent.stream().filter(request -> request.result == RequestResult.QUICK_ERROR).count();
         Duration meanLatency = Duration.ofNanos((long) served.getAverage());
-        return new Window(sent.size(), (int) served.getCount(), (int) quickErrors, meanLatency);
+        int excess = excessBetween(fromNanos, toNanos, normal).values().stream().mapToInt(Integer::intValue).sum();
+        return new Window(sent.size(), (int) served.getCount() - excess, (int) quickErrors, meanLatency);
     }
 
     /** Returns the most common way in which the requests of a period were not served, such as {@code get no reply}. */
-    String commonestFailure(long fromNanos, long toNanos) {
+    String commonestFailure(long fromNanos, long toNanos, List<ReplyMix> normal) {
+        Set<ReplyKind> unusual = excessBetween(fromNanos, toNanos, normal).keySet();
         Map<String, Integer> counts = new TreeMap<>();
-        awaitingReplies(fromNanos, toNanos).stream().filter(request -> request.result != RequestResult.SERVED)
+        awaitingReplies(fromNanos, toNanos).stream().filter(request -> !isServed(request, unusual))
                 .forEach(request -> counts.merge(failureOf(request), 1, Integer::sum));
         return counts.isEmpty() ? "" : Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
     }

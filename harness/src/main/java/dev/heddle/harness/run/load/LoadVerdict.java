@@ -32,8 +32,8 @@ public record LoadVerdict(Optional<Violation> violation, List<Remark> remarks) {
         if (reference.result() != LoadWatch.Result.SUSTAINED) {
             return undecided("the same load fails or reaches a limit even without a fault, if it lasts as long");
         }
-        // The share may fall over time anyway, as when a shop runs out of stock.
-        if (watch.window().servesAsManyAs(reference.window())) {
+        // The replies may change over time anyway, as when a shop runs out of stock.
+        if (watch.endsAsWellAs(reference)) {
             return noting(new Remark(Topic.CHECKED, ID));
         }
         return new LoadVerdict(Optional.of(watch.violation()), List.of());

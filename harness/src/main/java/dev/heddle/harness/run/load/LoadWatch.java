@@ -7,6 +7,7 @@ import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.load.LoadGenerator;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -157,11 +158,12 @@ public final class LoadWatch {
             return tooHigh(baselineStartNanos() + BASELINE.toNanos(),
                     failuresIn(baselineStartNanos(), BASELINE.toNanos()));
         }
+        Window window = window();
         if (windowStartNanos == deadlineNanos()) {
-            return window().servesAsManyAs(baseline) ? Result.RECOVERED : Result.NOT_RECOVERED;
+            return window.servesAsManyAs(baseline) ? Result.RECOVERED : Result.NOT_RECOVERED;
         }
         // Replies that are in time but slow may come from a backlog that still grows, so they get until the deadline.
-        boolean isBack = window().servesAsManyAs(baseline) && !window().isMuchSlowerThan(baseline);
+        boolean isBack = window.servesAsManyAs(baseline) && !window.isMuchSlowerThan(baseline);
         return isBack ? Result.RECOVERED : Result.OPEN;
     }
 
@@ -209,8 +211,31 @@ public final class LoadWatch {
     }
 
     /** Returns the window that has decided the result. */
-    Window window() {
-        return goodput.between(windowStartNanos, windowStartNanos + WINDOW_NANOS);
+    private Window window() {
+        return goodput.between(windowStartNanos, windowStartNanos + WINDOW_NANOS, normalReplies());
+    }
+
+    /** Returns the replies in the baseline and in the time before it, which a restarted system may resemble more. */
+    private List<ReplyMix> normalReplies() {
+        if (firstFaultNanos.isEmpty()) {
+            return List.of();
+        }
+        long startNanos = baselineStartNanos();
+        long endNanos = startNanos + BASELINE.toNanos();
+        long warmUpEndNanos = Math.max(startNanos, flow.beginNanos() + BASELINE.toNanos());
+        return List.of(goodput.mixBetween(startNanos, endNanos), goodput.mixBetween(0, warmUpEndNanos));
+    }
+
+    private ReplyMix repliesInWindow() {
+        return goodput.mixBetween(windowStartNanos, windowStartNanos + WINDOW_NANOS);
+    }
+
+    /** Returns true if the last window is as good as that of an execution without faults, whose replies are normal. */
+    boolean endsAsWellAs(LoadWatch reference) {
+        List<ReplyMix> normal = new ArrayList<>(normalReplies());
+        normal.add(reference.repliesInWindow());
+        return goodput.between(windowStartNanos, windowStartNanos + WINDOW_NANOS, normal)
+                .servesAsManyAs(reference.window());
     }
 
     /** Returns the simulated time of the deadline, once it has started. */
@@ -229,7 +254,7 @@ public final class LoadWatch {
         assert result == Result.NOT_RECOVERED : "the result is " + result;
         String detail = Form.seconds(goal.deadline()) + " after the faults have ended, " + served(window())
                 + " (before them: " + baseline().percentage() + "); most others "
-                + goodput.commonestFailure(windowStartNanos, windowStartNanos + WINDOW_NANOS);
+                + goodput.commonestFailure(windowStartNanos, windowStartNanos + WINDOW_NANOS, normalReplies());
         // With two kinds, the minimizer cannot shrink an outage into a case that only just misses the goal.
         String kind = window().isDownComparedTo(baseline()) ? "outage" : "degraded";
         return new Violation(SelfCheck.RECOVERS_UNDER_LOAD.id(), List.of(), kind, detail);
@@ -242,7 +267,7 @@ public final class LoadWatch {
 
     /** Describes the result {@link Result#SUSTAINED}, as in {@code 50 requests a second}. */
     public String sustainedLoad() {
-        String rate = flow.shape().rateInWords();
+        String rate = flow.shape().rateInWords() + repliesInWindow().shares();
         return window().served() == window().sent() ? rate : window().percentage() + " of " + rate;
     }
 
@@ -253,6 +278,6 @@ public final class LoadWatch {
     private String failuresIn(long startNanos, long lengthNanos) {
         long endNanos = startNanos + lengthNanos;
         return served(goodput.between(startNanos, endNanos)) + ", and most others "
-                + goodput.commonestFailure(startNanos, endNanos);
+                + goodput.commonestFailure(startNanos, endNanos, List.of());
     }
 }

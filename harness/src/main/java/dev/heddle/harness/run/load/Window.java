@@ -6,7 +6,7 @@ import java.time.Duration;
  * The results of the requests that were sent in some period, and that expect a reply.
  *
  * @param served the number that got a successful reply within the timeout
- * @param quickErrors the number that got the status 500 at once
+ * @param quickErrors the number that got an exception or the status 500 at once
  * @param latency the mean time to the reply, among the served ones
  */
 record Window(int sent, int served, int quickErrors, Duration latency) {
