@@ -77,7 +77,11 @@ public record EvidenceLines(SearchEvidence evidence) {
     public List<String> ofInconclusive() {
         List<Assessment> unmet = evidence.unmet();
         List<String> lines = new ArrayList<>();
-        for (ObligationType type : ObligationType.values()) {
+        if (unmet.stream().noneMatch(one -> one.type().isPrecondition())) {
+            // The reasons below do not name all of them.
+            evidence.refusals(MAX_REASONS_PER_TYPE + 1).ifPresent(lines::add);
+        }
+        for (ObligationType type : unmet.stream().map(Assessment::type).distinct().toList()) {
             List<String> reasons = unmet.stream().filter(one -> one.type() == type).map(Assessment::reason).toList();
             reasons.stream().limit(MAX_REASONS_PER_TYPE).forEach(lines::add);
             if (reasons.size() > MAX_REASONS_PER_TYPE) {

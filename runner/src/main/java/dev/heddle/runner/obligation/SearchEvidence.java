@@ -8,6 +8,7 @@ import dev.heddle.harness.search.plan.random.MissingEvidence;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.obligation.ScenarioFacts.TrialKind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -137,11 +138,34 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         return !scenario.properties().isEmpty() || isComparing();
     }
 
-    /** Returns the obligations that prevent a pass, without those that merely follow from a failed start. */
+    /** Returns true unless the obligation that a process comes up is waived. */
+    public boolean requiresStartOf(String process) {
+        return !scenario.search().waivers().cover(ObligationType.STARTED, process);
+    }
+
+    /**
+     * Returns the obligations that prevent a pass, without those that merely follow from a failed start. Refused
+     * requests come first, because they are the usual cause of the others.
+     */
     public List<Assessment> unmet() {
-        List<Assessment> unmet = assessments().stream().filter(Assessment::preventsPass).toList();
+        RefusedRequests refused = new RefusedRequests(new Observed(tally).requests());
+        List<Assessment> unmet = assessments().stream().filter(Assessment::preventsPass)
+                .sorted(Comparator.comparing(one -> !refused.explain(one))).toList();
         List<Assessment> causes = unmet.stream().filter(one -> one.type().isPrecondition()).toList();
         return causes.isEmpty() ? unmet : causes;
+    }
+
+    /** Returns a sentence on the requests that were always refused, if there are at least so many kinds of them. */
+    Optional<String> refusals(int least) {
+        RefusedRequests refused = new RefusedRequests(new Observed(tally).requests());
+        List<String> kinds = assessments().stream().filter(one -> one.preventsPass() && refused.explain(one))
+                .map(Assessment::subject).toList();
+        return kinds.size() < least ? Optional.empty() : Optional.of(refused.describe(kinds));
+    }
+
+    /** Returns a sentence on the refused requests of a list. A search that has failed does not name them otherwise. */
+    public Optional<String> refusedInList() {
+        return scenario.demands().hasList() ? refusals(1) : Optional.empty();
     }
 
     /** Returns the evidence that the search should look for next. */

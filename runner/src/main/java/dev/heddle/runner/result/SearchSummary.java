@@ -148,6 +148,7 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
      */
     public List<String> reach() {
         List<String> lines = new ArrayList<>();
+        refusalsBesideFailure().ifPresent(lines::add);
         if (exit() != ExitCode.VIOLATION || setup.budget().keepGoing()) {
             lines.add(tally().statistics().line());
         }
@@ -177,6 +178,11 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         tally().statistics().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
                 + Quantity.of(count, "execution") + " (a limit was reached, or a handler did not return)"));
         return lines;
+    }
+
+    /** Returns the line about refused requests, which a violation would hide because it decides the result. */
+    public Optional<String> refusalsBesideFailure() {
+        return exit() == ExitCode.VIOLATION ? evidence.refusedInList() : Optional.empty();
     }
 
     /** Returns the line that says what known defects have cost the search, if there were any. */

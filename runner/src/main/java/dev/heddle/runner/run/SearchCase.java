@@ -48,6 +48,7 @@ record SearchCase(SearchSummary search, Path regressions, boolean keep, RunObser
         List<String> others = new ArrayList<>();
         search.failures().stream().filter(other -> other != primary && !other.endsSearch())
                 .forEach(other -> others.add("also: " + other.problem().headline()));
+        search.refusalsBesideFailure().ifPresent(others::add);
         search.warningCount().ifPresent(others::add);
         if (search.failures().size() + search.warnings().size() > 1) {
             search.coverage().page().ifPresent(page -> others.add("all failures are in " + page));

@@ -3,6 +3,7 @@ package dev.heddle.runner.obligation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.harness.inject.command.RequestResults.Best;
 import dev.heddle.harness.inject.command.RequestResults.RequestOutcome;
 import dev.heddle.harness.invariant.Remark.Topic;
 import dev.heddle.harness.search.ledger.Claim;
@@ -161,6 +162,26 @@ class EvidenceLinesTest {
         assertTrue(lines.get(4).startsWith("no fault took effect"), lines::toString);
         assertEquals(Waivers.advice(List.of("served:A", "served:B", "served:C", "served:D", "served:E", "fault-acted")),
                 lines.get(5));
+    }
+
+    @Test
+    void refusedRequestsComeFirstWithTheirReplies() {
+        List.of("A", "B", "C").forEach(kind -> search.request(kind, RequestOutcome.SENT));
+        search.request("W", new Best(RequestOutcome.REJECTED, "403 no token"));
+        assertTrue(ofInconclusive().get(0).startsWith("the request 'W' never succeeded: it got 403 no token"));
+
+        List.of("X", "Y", "Z").forEach(kind -> search.request(kind, new Best(RequestOutcome.REJECTED, "403 no token")));
+        assertEquals("the application refused 4 of 7 kinds of request: W, X, Y, Z got 403 no token; correct the"
+                + " requests, so that they are checked", ofInconclusive().get(0));
+    }
+
+    @Test
+    void theRefusedRequestsOfAListCanBeNamedBesideAFailure() {
+        search.request("W", new Best(RequestOutcome.REJECTED, "403 no token"));
+        assertEquals(Optional.empty(), search.evidence().refusedInList());
+
+        search.trials.add(ScenarioFacts.TrialKind.LIST);
+        assertTrue(search.evidence().refusedInList().orElseThrow().contains("W got 403 no token"));
     }
 
     @Test

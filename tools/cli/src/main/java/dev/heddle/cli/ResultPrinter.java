@@ -83,6 +83,7 @@ record ResultPrinter(Output output) {
     void search(FuzzReport report, Function<FailureSummary, String> replay) {
         SearchSummary search = report.result();
         report.paths().forEach(output.layout()::addPath);
+        report.errors().forEach(output::remark);
         search.warnings().forEach(warning -> {
             warning.warningLines().forEach(output::detail);
             output.detail("");
@@ -95,7 +96,6 @@ record ResultPrinter(Output output) {
         } else if (search.setup().budget().keepGoing() || search.failures().size() > 1) {
             search.coverage().page().ifPresent(page -> output.detail("all failures are in " + page));
         }
-        report.errors().forEach(output::remark);
         search.primary().filter(failure -> failure.status() != Status.INVALID && failure.bestSchedule().isPresent())
                 .ifPresent(failure -> {
                     output.detail("replay it with");
