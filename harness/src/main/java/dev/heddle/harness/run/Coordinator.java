@@ -20,6 +20,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.StartFailure;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,7 @@ public final class Coordinator implements AutoCloseable {
     private Optional<Script> script = Optional.empty();
     private Optional<RecurrenceWatch> recurrenceWatch = Optional.empty();
     private BooleanSupplier cancellation = () -> false;
+    private Consumer<StartFailure> onFailedStart = start -> {};
     private TargetSystem system;
 
     private long steps;
@@ -105,6 +108,11 @@ public final class Coordinator implements AutoCloseable {
         cancellation = condition;
     }
 
+    /** Sets the listener for the failed starts of each execution without a violation. It may throw a HookError. */
+    public void onFailedStart(Consumer<StartFailure> listener) {
+        onFailedStart = listener;
+    }
+
     /**
      * Runs one execution.
      *
@@ -153,6 +161,7 @@ public final class Coordinator implements AutoCloseable {
                 world.run(this::next);
             } catch (HookError error) {
                 reportFailedStep(error);
+                world.port().failedStarts().forEach(onFailedStart);
                 throw error;
             }
             if (cancelled) {
@@ -160,6 +169,9 @@ public final class Coordinator implements AutoCloseable {
             }
             monitors.end();
             system.executionEnded();
+            if (!(outcome instanceof Outcome.Violated)) {
+                world.port().failedStarts().forEach(onFailedStart);
+            }
             if (isPassing()) {
                 end = driver.end();
             }

@@ -12,6 +12,7 @@ import dev.heddle.harness.search.trial.SearchPhase;
 import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.search.watchdog.ThreadSample;
 import dev.heddle.harness.search.watchdog.WallClock;
+import dev.heddle.harness.world.error.StartFailure;
 import dev.heddle.harness.world.error.UncontrolledException;
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +42,7 @@ public final class Search {
     /** The highest execution number that a worker has taken, plus one. */
     private final AtomicLong upcoming = new AtomicLong();
     private final EarliestFailures failures;
+    private final StartFailures failedStarts = new StartFailures();
     private final SearchClock clock;
     private final AtomicReference<Tally> runningTally = new AtomicReference<>(Tally.NONE);
     /** The results that count even if an earlier batch ends the search. */
@@ -57,6 +59,7 @@ public final class Search {
 
     private Predicate<String> accepted = signature -> false;
     private Function<Tally, MissingEvidence> missing = tally -> MissingEvidence.NONE;
+    private Predicate<String> mustStart = process -> false;
     private Predicate<Tally> mayFindMore = tally -> true;
     private ExecutionProfiler profiler = ExecutionProfiler.silent();
     private LongSupplier realNanos = WallClock::nanos;
@@ -104,6 +107,15 @@ public final class Search {
      */
     public Search requiring(Function<Tally, MissingEvidence> evidence) {
         missing = evidence;
+        return this;
+    }
+
+    /**
+     * Makes the search end if a process that has come up before fails to start without a fault. Call this before
+     * {@link #run}.
+     */
+    public Search requiringStartsOf(Predicate<String> processes) {
+        mustStart = processes;
         return this;
     }
 
@@ -274,6 +286,11 @@ public final class Search {
         return failures.list();
     }
 
+    /** Returns one failed start for each process that has had any. */
+    public List<StartFailure> failedStarts() {
+        return failedStarts.list();
+    }
+
     /** Returns the running totals of all workers. */
     public Tally tally() {
         return Objects.requireNonNull(runningTally.get()).lasting(realNanos.getAsLong() - startNanos);
@@ -317,6 +334,14 @@ public final class Search {
         @Override
         public boolean accepts(String signature) {
             return accepted.test(signature);
+        }
+
+        @Override
+        public void startFailed(Job job, StartFailure start) {
+            failedStarts.add(job.id(), start);
+            if (start.effect() == StartFailure.Effect.ENDS_SEARCH && mustStart.test(start.process())) {
+                throw start.asError();
+            }
         }
 
         @Override

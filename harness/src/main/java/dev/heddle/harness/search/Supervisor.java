@@ -1,5 +1,8 @@
 package dev.heddle.harness.search;
 
+import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.StartFailure;
+
 /** The search, as a worker sees it. */
 interface Supervisor {
     /** Returns true if a job may begin another execution or trial. */
@@ -10,6 +13,9 @@ interface Supervisor {
 
     /** Returns true if the user has accepted the failures with the given signature. */
     boolean accepts(String signature);
+
+    /** Records a failed start. Throws a {@link HookError} if the search must end with it. */
+    default void startFailed(Job job, StartFailure start) {}
 
     void count(Job job, Tally results);
 

@@ -50,6 +50,7 @@ final class Worker {
             coordinator = Optional.of(own);
             heartbeat.of(own);
             own.cancelIf(() -> supervisor.cancels(current.orElseThrow().job()));
+            own.onFailedStart(start -> supervisor.startFailed(current.orElseThrow().job(), start));
             Checker checker = new Checker(own);
             JobReporter.Sources sources = new JobReporter.Sources(checker, options.header(), profiler);
             for (Optional<Job> next = jobs.take(); next.isPresent(); next = jobs.take()) {

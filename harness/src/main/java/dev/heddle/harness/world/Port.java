@@ -31,6 +31,7 @@ import dev.heddle.harness.world.delivery.Timer;
 import dev.heddle.harness.world.delivery.Timers;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.InjectedException;
+import dev.heddle.harness.world.error.StartFailure;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.load.Backlogs;
 import dev.heddle.harness.world.log.ApplicationLog;
@@ -420,6 +421,16 @@ public final class Port {
     /** Returns the {@linkplain #refused blocked calls} in this execution, oldest first. */
     public List<UncontrolledBehavior> refusals() {
         return failures.refusals();
+    }
+
+    /** Reports a process that has not come up. */
+    public void startFailed(StartFailure start) {
+        failures.startFailed(start);
+    }
+
+    /** Returns the {@linkplain #startFailed failed starts} in this execution. */
+    public List<StartFailure> failedStarts() {
+        return failures.failedStarts();
     }
 
     /** Reports that an actor is handling a stashed message. Ends the step if the unstashing appears to be endless. */

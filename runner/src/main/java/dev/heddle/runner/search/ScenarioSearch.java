@@ -1,6 +1,7 @@
 package dev.heddle.runner.search;
 
 import dev.heddle.harness.invariant.coverage.CodeUnderTest;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.search.ExecutionProfiler;
 import dev.heddle.harness.search.FailingExecution;
 import dev.heddle.harness.search.Search;
@@ -8,15 +9,19 @@ import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.SearchResult;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.plan.random.MissingEvidence;
+import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.harness.world.error.HookError;
+import dev.heddle.harness.world.error.StartFailure;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.obligation.ObligationType;
 import dev.heddle.runner.obligation.SearchEvidence;
 import dev.heddle.runner.result.ReachedCode;
 import dev.heddle.runner.save.CounterexampleFiles;
 import dev.heddle.runner.save.RunFiles;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,6 +34,7 @@ import java.util.function.Predicate;
 public final class ScenarioSearch {
     private final RunContext context;
     private final ResolvedTarget target;
+    private final RunFiles runFiles;
     private final CounterexampleFiles files;
     private final CounterexampleFiles warningFiles;
     private final boolean failsOnWarnings;
@@ -55,6 +61,7 @@ public final class ScenarioSearch {
         warningFiles = new CounterexampleFiles(files, "warning");
         this.context = context;
         this.target = target;
+        runFiles = files;
         this.files = new CounterexampleFiles(files, "found");
         this.distribution = distribution;
         code = target.source().factory().code();
@@ -68,6 +75,7 @@ public final class ScenarioSearch {
         Function<Tally, MissingEvidence> missing = evidence.andThen(SearchEvidence::missing);
         Search search = new Search(target::forWorker, options, distribution.queue(options)).accepting(accepted)
                 .requiring(missing).continuingAfterFindingsWhile(tally -> evidence.apply(tally).mayFindMore())
+                .requiringStartsOf(evidence.apply(Tally.NONE)::requiresStartOf)
                 .profiledBy(new ExecutionProfiler(context.listener()::note));
         if (evidence.apply(Tally.NONE).restsOnComparisons()) {
             search.continuingAfterViolations();
@@ -80,10 +88,33 @@ public final class ScenarioSearch {
         // Line coverage analysis takes a second, and says little if the search stopped at its first failure.
         ReachedCode reached = failures.isEmpty() || options.keepGoing() ? reached(own.tally()) : ReachedCode.NONE;
         Tally total = context.control().stopRequested() ? own.tally() : distribution.total(own.tally());
+        search.failedStarts().stream().filter(start -> explainsResult(start, failures, evidence.apply(total)))
+                .forEach(this::saveLog);
         // Another process may have started this search earlier.
         long headStartNanos = Math.max(0, total.nanos() - own.tally().nanos());
         long ownNanos = nanosToFailure.orElse(own.tally().nanos());
         return new Result(failures, saveWarnings(own.failures()), total, headStartNanos + ownNanos, reached);
+    }
+
+    private static boolean explainsResult(
+            StartFailure start, List<CounterexampleFiles.Saved> failures, SearchEvidence evidence) {
+        if (failures.isEmpty()) {
+            String obligation = ObligationType.STARTED.nameFor(start.process());
+            return evidence.unmet().stream().anyMatch(unmet -> unmet.name().equals(obligation));
+        }
+        boolean hasError = failures.stream().anyMatch(one -> !(one.failing().outcome() instanceof Outcome.Violated));
+        return hasError && start.effect() != StartFailure.Effect.COUNTS;
+    }
+
+    private void saveLog(StartFailure start) {
+        if (start.log().isBlank()) {
+            return;
+        }
+        String name = "start-" + start.process().replaceAll("[^\\w.-]+", "_") + ".log";
+        Path file = runFiles.save(name, OutputFiles.LOG_HEADER + "\n" + start.log());
+        if (file != null) {
+            context.listener().note(start.process() + " failed to start; its whole log is in " + file);
+        }
     }
 
     /** Saves the failures and the warnings, and returns the failures. */

@@ -172,12 +172,21 @@ final class CommandRouter {
     /** Retries the command after a second, because the application may still be starting. */
     private void retry(ArrivedCommand command, String receiver) {
         if (port.nowNanos() - command.sinceNanos() > PATIENCE_NANOS && !host.isExcused()) {
-            throw HookError.wrong("the command " + command.arrived().text(), "needs " + receiver + ", but "
-                    + process.node().name() + " has none after a minute; correct the command, or send it to other"
-                    + " nodes (an HTTP request path must start with a slash)");
+            throw noReceiver(command, receiver);
         }
         host.health.turnedAwayCommand();
         host.later("connection", RETRY_NANOS,
                 () -> process.run(command.arrived().to(), () -> send(command, DeliveryTime.AFTER_WAITING)));
+    }
+
+    private HookError noReceiver(ArrivedCommand command, String receiver) {
+        String symptom = "needs " + receiver + ", but " + process.node().name() + " has none after a minute";
+        String remedy = "correct the command, or send it to other nodes (an HTTP request path must start with a slash)";
+        if (host.health.isUnproven()) {
+            new StartDiagnosis(host).report(symptom);
+            symptom += host.output.lastLines("; ");
+            remedy = "fix its startup, " + remedy;
+        }
+        return HookError.wrong("the command " + command.arrived().text(), symptom + "; " + remedy);
     }
 }

@@ -2,7 +2,6 @@ package dev.heddle.system.process;
 
 import dev.heddle.api.ApplicationMain;
 import dev.heddle.api.ProcessSpec;
-import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Remark;
@@ -14,11 +13,9 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.InjectedException;
-import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
-import dev.heddle.jvm.process.ExpectedPeers;
 import dev.heddle.jvm.tls.Certificates;
 import dev.heddle.system.definition.Definition;
 import java.io.IOException;
@@ -33,9 +30,6 @@ import java.util.stream.Stream;
 
 /** The thread that runs the application's start-up code in one process. It may block like any other thread. */
 final class MainThread {
-    /** The number of application log lines shown if start-up fails. */
-    private static final int OUTPUT_LINES = 5;
-
     /** The simulated time after which a main method counts as running, and no longer as starting. */
     private static final long START_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -45,6 +39,7 @@ final class MainThread {
     private final ApplicationMain.WithArguments main;
     private final Node node;
     private final Port port;
+    private final StartDiagnosis diagnosis;
     private long begunNanos;
     private boolean ended;
 
@@ -55,6 +50,7 @@ final class MainThread {
         this.scenario = scenario;
         node = host.process().node();
         port = host.process().jvm().port();
+        diagnosis = new StartDiagnosis(host);
     }
 
     void start() {
@@ -127,8 +123,7 @@ final class MainThread {
             String failure = "threw " + StableText.of((Object) thrown);
             host.health.failed(failure);
             if (isFirstStart() && !host.health.hasServed()) {
-                rejectIfRefused(failure, thrown);
-                blameScenarioIfStarting(thrown);
+                endIfUnableToStart(failure, thrown);
             }
             if (host.mainOutlivesCluster() || host.isIdle()) {
                 host.restart();
@@ -147,14 +142,12 @@ final class MainThread {
         return port.excuses().forFailedMain(node, thrown, stage, host.health.hasYetToListen());
     }
 
-    private void blameScenarioIfStarting(Throwable thrown) {
-        if (isStarting() && mayAlwaysFail()) {
-            Optional<String> description = SpringFailureReport.descriptionIn(port.log().recent());
-            if (description.isPresent()) {
-                throw HookError.described(hook(), thrown, description.get());
-            }
-            String output = recentOutput(port, "");
-            throw output.isEmpty() ? HookError.threw(hook(), thrown) : HookError.threw(hook(), thrown, output);
+    private void endIfUnableToStart(String failure, Throwable thrown) {
+        if (diagnosis.blameBlockedCall(failure, thrown)) {
+            throw new ProcessEnded();
+        }
+        if (mayAlwaysFail() && (isStarting() || diagnosis.wasRestricted())) {
+            throw diagnosis.threw(thrown);
         }
     }
 
@@ -162,8 +155,9 @@ final class MainThread {
     private void returned(Object started) {
         boolean idle = host.isIdle();
         if (idle && isExitAMistake()) {
+            diagnosis.report("exited immediately");
             throw HookError.wrong("the application on " + node.name(), "exited immediately; start its actor system or a"
-                    + " non-daemon thread" + recentOutput(port, "; "));
+                    + " non-daemon thread" + host.output.lastLines("; "));
         }
         host.markStarted(started);
         router.open();
@@ -236,9 +230,11 @@ final class MainThread {
             return;
         }
         if (!host.health.hasServed()) {
-            rejectIfRefused(exit.getMessage(), null);
-            if (mayAlwaysFail() && (isStarting() || host.serverPorts().isEmpty())) {
-                throw HookError.wrong(hook(), exit.getMessage() + recentOutput(port, "; "));
+            if (diagnosis.blameBlockedCall(exit.getMessage())) {
+                throw new ProcessEnded();
+            }
+            if (mayAlwaysFail() && (isStarting() || host.serverPorts().isEmpty() || diagnosis.wasRestricted())) {
+                throw diagnosis.ended(exit.getMessage());
             }
         }
         if (!host.isExcused()) {
@@ -251,35 +247,5 @@ final class MainThread {
      */
     private boolean crashesOnce() {
         return node.incarnation() == 1 && scenario.hasDeadlines();
-    }
-
-    /**
-     * Reports an unsupported operation if startup fails after Heddle denied a call, which the application may need.
-     */
-    private void rejectIfRefused(String failure, Throwable thrown) {
-        ExpectedPeers.of(host.process()).denyMissing();
-        if (!port.refusals().isEmpty()) {
-            UncontrolledBehavior last = port.refusals().get(port.refusals().size() - 1);
-            // Libraries probe their machine, and continue if they cannot. The failure may have another cause.
-            boolean proven = thrown != null && UncontrolledBehavior.isRefusal(thrown);
-            String causes = thrown == null ? "" : CauseChain.causes(thrown, StableText::of);
-            String output = proven ? "" : recentOutput(port, "; ");
-            port.uncontrolled(new UncontrolledBehavior(
-                    last.what() + ", which was blocked; then its startup " + failure + causes + output,
-                    proven ? last.remedy()
-                            : "correct the startup or, if the blocked call made it fail, " + last.remedy(),
-                    thrown == null ? last.culprit() : thrown));
-            throw new ProcessEnded();
-        }
-    }
-
-    private String hook() {
-        return "startup of " + node.name();
-    }
-
-    static String recentOutput(Port port, String separator) {
-        List<String> lines = port.log().recent();
-        return lines.isEmpty() ? "" : separator + "the application's last output: "
-                + String.join(" | ", lines.subList(Math.max(0, lines.size() - OUTPUT_LINES), lines.size()));
     }
 }

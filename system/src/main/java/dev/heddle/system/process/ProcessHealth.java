@@ -11,6 +11,7 @@ import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.jvm.process.ExpectedPeers;
 import dev.heddle.system.definition.Definition;
 import java.net.HttpURLConnection;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -123,7 +123,7 @@ final class ProcessHealth {
         if (endedNanos.isEmpty() && !host.wasAskedToEnd()) {
             endedNanos = OptionalLong.of(world.nowNanos());
             if (!blockedCalls.isEmpty() && neverComesUp()) {
-                reportBlockedCalls();
+                giveUp();
             }
         }
     }
@@ -139,20 +139,30 @@ final class ProcessHealth {
         return getsCommands() && repliesFrom(0).findAny().isEmpty() && problem().isPresent();
     }
 
-    /**
-     * Ends the execution as unsupported. The application may have logged its error only to a file, so nothing tells the
-     * call that it needs from a harmless probe, and all are named.
-     */
-    private void reportBlockedCalls() {
-        List<UncontrolledBehavior> calls = List.copyOf(blockedCalls.values());
-        String symptom = trouble == null ? "exited" : trouble.words + " and exited";
-        String what = String.join("; ", blockedCalls.keySet()) + "; Heddle blocked that, and the process " + symptom
-                + " before it served any request";
-        String remedies =
-                calls.stream().map(UncontrolledBehavior::remedy).distinct().collect(Collectors.joining("; or "));
-        world.port().uncontrolled(new UncontrolledBehavior(what,
-                "correct the startup or, if a blocked call made it fail, " + remedies,
-                calls.get(calls.size() - 1).culprit()));
+    /** Ends the execution of a process that keeps exiting after blocked calls. */
+    private void giveUp() {
+        String symptom = (trouble == null ? "exited" : trouble.words + " and exited") + " before it served any request";
+        StartDiagnosis diagnosis = new StartDiagnosis(host);
+        if (!diagnosis.blameBlockedCall(symptom)) {
+            // The caller may be a library's callback, which must not get the error.
+            host.later("failed-start", 0, () -> {
+                throw diagnosis.ended(symptom);
+            });
+        }
+    }
+
+    Collection<UncontrolledBehavior> blockedCalls() {
+        return blockedCalls.values();
+    }
+
+    /** Returns true if no fault has occurred, and the process has ended by itself. */
+    boolean endedWithoutFault() {
+        return endedByItself() && world.faultFree();
+    }
+
+    /** Returns true if others can use the process. Unlike the absence of a problem, that is never undone by waiting. */
+    boolean isOpen() {
+        return hasServed() || (trouble == null && (listens() || host.plugin.wasMember()));
     }
 
     /** Returns the simulated time from the call to the main method until now, or until the process ended. */
@@ -230,6 +240,18 @@ final class ProcessHealth {
 
     /** Describes the symptom of a failed start and its remedy, as a clause that begins with "it". */
     Optional<String> problem() {
+        return symptom().map(clause -> needsOutput(clause) ? clause + host.output.lastLines("; ") : clause);
+    }
+
+    private boolean needsOutput(String symptom) {
+        if (symptom.equals(BLOCKS_FOREVER)) {
+            // Another execution may withdraw that remark, by its exact text.
+            return false;
+        }
+        return !host.output.recentLines().stream().allMatch(symptom::contains);
+    }
+
+    private Optional<String> symptom() {
         if (hasServed()) {
             return Optional.empty();
         }

@@ -25,6 +25,7 @@ public final class ProcessHost implements NodeProcess {
 
     final ProcessPlugin plugin;
     final ProcessHealth health;
+    final ProcessOutput output = new ProcessOutput();
     final AppVersion version;
     private final SimulatedProcess process;
     private final World world;

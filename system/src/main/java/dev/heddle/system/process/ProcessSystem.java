@@ -50,7 +50,7 @@ public final class ProcessSystem extends ScenarioSystem {
     private final IdentityHashMap<Installation, Deployment> deployments = new IdentityHashMap<>();
     private final Servers servers;
     private final UpgradeRemarks upgrades;
-    private final StartRemarks starts = new StartRemarks();
+    private final StartRemarks starts;
     private ClusterEnvironment cluster;
     private Sessions sessions;
 
@@ -71,7 +71,9 @@ public final class ProcessSystem extends ScenarioSystem {
         routers = new CommandRouter[world.size()];
         pauseNanos = new long[world.size()];
         servers = new Servers(definition, world.nodes(), world.port(), jvm.tcp());
+        starts = new StartRemarks(world.nodes());
         upgrades = new UpgradeRemarks(world.nodes(), world.port(), definition);
+        world.log().onOutput(this::printed);
         world.log().onError(this::logged);
         world.log().onException(this::loggedException);
         this.installations = installations;
@@ -133,6 +135,13 @@ public final class ProcessSystem extends ScenarioSystem {
             return 0;
         }
         return TimeUnit.MICROSECONDS.toNanos(Math.floorMod(seed, MAX_START_MICROS));
+    }
+
+    private void printed(String text) {
+        Endpoint owner = SimulatedThread.currentOwner();
+        if (owner != null && owner.node() != null && hosts[owner.node().index()] != null) {
+            hosts[owner.node().index()].output.append(text);
+        }
     }
 
     private void logged(String error) {

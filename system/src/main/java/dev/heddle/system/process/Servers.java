@@ -61,10 +61,19 @@ final class Servers {
             start.run();
         } else if (port.nowNanos() - World.EPOCH_NANOS > PATIENCE_NANOS
                 && !port.excuses().coverTroubleOn(starting.get(0))) {
-            throw HookError.wrong("the server " + starting.get(0), "is still not accepting clients after two minutes;"
-                    + " check its arguments and files" + MainThread.recentOutput(port, "; "));
+            throw notAccepting(starting.get(0));
         } else {
             host.later(TimerKind.MAIN.label(), POLL_NANOS, () -> whenReadyFor(host, start));
         }
+    }
+
+    private static HookError notAccepting(Node server) {
+        String symptom = "is still not accepting clients after two minutes";
+        String output = "";
+        if (server.handle() instanceof ProcessHost host) {
+            new StartDiagnosis(host).report(symptom);
+            output = host.output.lastLines("; ");
+        }
+        return HookError.wrong("the server " + server, symptom + "; check its arguments and files" + output);
     }
 }

@@ -3,6 +3,7 @@ package dev.heddle.system.process;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.error.StartFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,11 @@ final class StartRemarks {
     /** The nodes on which a process has served a request. They are no batch jobs, even if another process exits. */
     private final Set<String> serving = new TreeSet<>();
 
+    /** The output of the first process that has had a problem, by node name and version. */
+    private final Map<String, ProcessOutput> failedOutputs = new TreeMap<>();
+
+    private final LaterStarts laterStarts;
+
     /** The final state of a {@link ProcessHealth}. */
     private record Life(long nanos, boolean complete, Evidence evidence, Optional<String> problem) {
         /** @param longestFailedNanos the greatest age of a process of the same node that had a problem */
@@ -39,6 +45,10 @@ final class StartRemarks {
         UP, UNPROVEN, KEPT_FROM_CLUSTER
     }
 
+    StartRemarks(List<Node> nodes) {
+        laterStarts = new LaterStarts(nodes.stream().filter(node -> !node.isServer()).count() > 1);
+    }
+
     /** Records a process that is crashing, or is still running at the end of the execution. */
     void add(ProcessHost host) {
         Node node = host.process().node();
@@ -46,7 +56,8 @@ final class StartRemarks {
             return;
         }
         // A process that was never launched still gets an entry, so that its node is reported.
-        List<Life> ofNode = lives.computeIfAbsent(host.version.nameOn(node.name()), name -> new ArrayList<>());
+        String name = host.version.nameOn(node.name());
+        List<Life> ofNode = lives.computeIfAbsent(name, first -> new ArrayList<>());
         ProcessHealth health = host.health;
         if (health.endedUnobserved()) {
             unobserved.add(node.name());
@@ -56,7 +67,10 @@ final class StartRemarks {
         }
         if (host.launched) {
             Evidence evidence = evidenceOf(health);
-            ofNode.add(new Life(health.ageNanos(), health.isComplete(), evidence, health.problem()));
+            Optional<String> problem = health.problem();
+            ofNode.add(new Life(health.ageNanos(), health.isComplete(), evidence, problem));
+            problem.ifPresent(any -> failedOutputs.putIfAbsent(name, host.output));
+            laterStarts.add(name, health);
         }
     }
 
@@ -68,9 +82,19 @@ final class StartRemarks {
     }
 
     void reportTo(Port port) {
-        lives.forEach((name, ofNode) -> remark(name, ofNode).ifPresent(port::remark));
+        lives.forEach((name, ofNode) -> remark(name, ofNode).ifPresent(remark -> report(remark, port)));
         unobserved.forEach(node -> port.remark(new Remark(Remark.Topic.SOUGHT, uncheckedWorkOf(node))));
         serving.forEach(node -> port.remark(new Remark(Remark.Topic.SEEN, uncheckedWorkOf(node))));
+    }
+
+    private void report(Remark result, Port port) {
+        port.remark(result);
+        String name = result.subject();
+        if (result.topic() == Remark.Topic.NOT_UP && failedOutputs.containsKey(name)) {
+            port.startFailed(
+                    new StartFailure(name, laterStarts.effectOfFailure(name), result.text(),
+                            failedOutputs.get(name).whole()));
+        }
     }
 
     private static String uncheckedWorkOf(String node) {
@@ -99,5 +123,7 @@ final class StartRemarks {
         lives.clear();
         unobserved.clear();
         serving.clear();
+        failedOutputs.clear();
+        laterStarts.beginExecution();
     }
 }

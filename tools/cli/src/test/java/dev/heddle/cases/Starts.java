@@ -27,6 +27,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 import scala.concurrent.Await;
 import scala.concurrent.ExecutionContext;
@@ -358,6 +360,76 @@ final class Starts {
             assertThrows(UnsatisfiedLinkError.class, () -> System.loadLibrary("database"));
             assertThrows(Exception.class, () -> new ProcessBuilder("uname").start());
         })).clientsSend(random -> "GET /");
+    }
+
+    private static void probeTerminal() {
+        assertThrows(IOException.class, () -> new ProcessBuilder("stty").start());
+    }
+
+    private static Scenario server(ApplicationMain main) {
+        return of(main).clientsSend(random -> "GET /");
+    }
+
+    Scenario printsItsUsageAfterAProbe() {
+        return server(() -> {
+            probeTerminal();
+            Thread.sleep(10);
+            IntStream.rangeClosed(1, 10).forEach(line -> System.out.println("banner " + line));
+            System.out.println("usage: app FILE");
+        });
+    }
+
+    Scenario printsABlockedCall() {
+        return server(() -> {
+            try {
+                new ProcessBuilder("git").start();
+            } catch (IOException e) {
+                System.err.println("fatal: " + e.getMessage());
+                System.exit(1);
+            }
+        });
+    }
+
+    Scenario printsAnErrorAndNeverListens() {
+        return server(() -> {
+            System.err.println("the key is missing");
+            Thread.sleep(Long.MAX_VALUE);
+        }).runsFor(Duration.ofMinutes(2));
+    }
+
+    Scenario failsBesideATalkativePeer() {
+        return Scenario.processes(Scenario.process("app", arguments -> {
+            System.err.println("the key is missing");
+            Thread.sleep(3_000);
+            System.exit(3);
+        }), Scenario.process("peer", arguments -> {
+            while (true) {
+                System.out.println("tick");
+                Thread.sleep(100);
+            }
+        }));
+    }
+
+    /** The counter outlives an execution. */
+    Scenario startsOnlyOnce() {
+        AtomicInteger starts = new AtomicInteger();
+        return server(() -> {
+            Thread.sleep(10);
+            if (starts.incrementAndGet() == 1) {
+                serve("200 OK");
+            }
+            System.err.println("ERROR already registered");
+        });
+    }
+
+    Scenario throwsAtARestartAfterAProbe() {
+        return server(() -> {
+            probeTerminal();
+            if (!new File("pid").createNewFile()) {
+                throw new IllegalStateException("already running");
+            }
+            serve("200 OK");
+        }).tolerates(Fault.CRASH);
     }
 
     Scenario probesItsMachineInEachJob() {

@@ -9,6 +9,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.Intervention;
 import dev.heddle.harness.world.error.InjectedException;
+import dev.heddle.harness.world.error.StartFailure;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ public final class FailureTracker {
     private final StepContext context;
     private final FaultMarks marks;
     private final List<UncontrolledBehavior> refusals = new ArrayList<>();
+    private final List<StartFailure> failedStarts = new ArrayList<>();
     private @Nullable Failure failure;
     private @Nullable ChangedMessage changed;
     private List<LostMessage> lost = List.of();
@@ -43,6 +45,7 @@ public final class FailureTracker {
         forgetStep();
         uncontrolled = null;
         refusals.clear();
+        failedStarts.clear();
         faultFree = true;
         injecting = false;
         injected = false;
@@ -217,6 +220,14 @@ public final class FailureTracker {
     public void refused(UncontrolledBehavior refusal) {
         refusals.removeIf(known -> known.what().equals(refusal.what()));
         refusals.add(refusal);
+    }
+
+    public List<StartFailure> failedStarts() {
+        return failedStarts;
+    }
+
+    public void startFailed(StartFailure start) {
+        failedStarts.add(start);
     }
 
     /** Makes the next handler throw an exception. */

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 public final class ApplicationLog {
     private static final int MAX_LINES = 1_000;
     private static final int MAX_TEXT = 10_000;
-    private static final int MAX_RECENT = 2_000;
     private static final Pattern LEVEL =
             Pattern.compile("\\b(?:(?<error>ERROR|SEVERE|FATAL)|WARN|WARNING|INFO|DEBUG)\\b");
     private static final Pattern EXCEPTION = Pattern.compile("\\w\\.[A-Z]\\w*(Exception|Error)\\b");
@@ -30,9 +29,9 @@ public final class ApplicationLog {
 
     private final List<LogLine> lines = new ArrayList<>();
     private final StringBuilder unfinished = new StringBuilder();
-    private final StringBuilder recent = new StringBuilder();
     private final StepNotes notes = new StepNotes();
     private Supplier<?> source = () -> null;
+    private Consumer<String> onOutput = text -> {};
     private Consumer<String> onError = line -> {};
     private Consumer<String> onException = text -> {};
     private boolean recording;
@@ -52,6 +51,11 @@ public final class ApplicationLog {
         source = running;
     }
 
+    /** Sets the listener for printed text and for logged errors and warnings, even if no lines are recorded. */
+    public void onOutput(Consumer<String> listener) {
+        onOutput = listener;
+    }
+
     /** Sets the listener for errors that the application logs or prints, even if no lines are recorded. */
     public void onError(Consumer<String> listener) {
         onError = listener;
@@ -66,7 +70,6 @@ public final class ApplicationLog {
     public void record(boolean on) {
         recording = on;
         notes.begin(false, "");
-        recent.setLength(0);
         clear();
     }
 
@@ -89,8 +92,10 @@ public final class ApplicationLog {
     /** @param cause an exception that was logged, or null */
     public void add(String level, String text, @Nullable Throwable cause) {
         String line = cause == null ? text : text + ": " + StableText.of((Object) cause);
+        if (level.equals("ERROR") || level.equals("WARN")) {
+            onOutput.accept(line + "\n");
+        }
         if (level.equals("ERROR")) {
-            remember(line + "\n");
             onError.accept(line);
         }
         if (level.equals("ERROR") || level.equals("WARN")) {
@@ -117,25 +122,9 @@ public final class ApplicationLog {
         }
     }
 
-    /** Keeps printed text or a logged error, even if no lines are recorded. It may explain why a process ends. */
-    private void remember(String text) {
-        if (!text.startsWith("\tat ")) {
-            recent.append(text, 0, Math.min(text.length(), MAX_RECENT));
-        }
-        if (recent.length() > 4 * MAX_RECENT) {
-            recent.delete(0, recent.length() - 2 * MAX_RECENT);
-        }
-    }
-
-    /** Returns the last lines that were {@linkplain #remember remembered} in this execution, without stack frames. */
-    public List<String> recent() {
-        return recent.toString().lines().map(String::strip).map(Secrets::mask)
-                .filter(line -> !line.isEmpty() && !line.startsWith("at ") && !line.startsWith("... ")).toList();
-    }
-
     /** Accepts text that the application wrote to a standard stream. The level is OUT or ERR. */
     void printed(String level, String text) {
-        remember(text);
+        onOutput.accept(text);
         if (isError(level, text)) {
             onError.accept(text);
         }

@@ -90,12 +90,12 @@ class EarnedPassTest {
 
     @Test
     void aBlockedCallDoesNotHideTheReasonForAnExit() {
-        expect("Starts#exitsAfterAProbe", "--executions 1", 13, "the key is missing");
+        expect("Starts#exitsAfterAProbe", "--executions 1", ExitCode.USAGE, "the key is missing");
     }
 
     @Test
     void aBlockedCallExplainsAServerThatKeepsExitingButNoJob() {
-        expect("Starts#givesUpSilentlyAfterABlockedCall", "--executions 1", ExitCode.UNSUPPORTED, "loaded native code");
+        expect("Starts#givesUpSilentlyAfterABlockedCall", "--executions 1", ExitCode.USAGE, "loaded native code");
         expect("Starts#probesItsMachineInEachJob", "--executions 1", ExitCode.OK, "no violation");
     }
 
@@ -103,8 +103,50 @@ class EarnedPassTest {
     void aBlockedCallIsNotBlamedForAnUnrelatedError() {
         CliRun run = CliRun.fuzzCase("Starts#probesItsMachineAndLacksASetting", out, "--executions 1");
 
-        assertTrue(run.out().contains("merge of system properties: No configuration setting found for key 'port'\n"
-                + "  fix: correct the startup or, if the blocked call made it fail, "), run::toString);
+        assertEquals(ExitCode.USAGE, run.exit(), run::toString);
+        assertTrue(run.err().contains("No configuration setting found for key 'port'"), run::toString);
+        assertFalse(run.err().contains("tput"), run::toString);
+    }
+
+    @Test
+    void aFailedStartShowsItsLastOutputAndSavesItsLog() throws IOException {
+        CliRun run = CliRun.fuzzCase("Starts#printsItsUsageAfterAProbe", out, "--executions 2");
+
+        assertEquals(ExitCode.USAGE, run.exit(), run::toString);
+        assertTrue(run.err().contains("banner 10 | usage: app FILE"), run::toString);
+        assertFalse(run.err().contains("stty"), run::toString);
+        assertTrue(savedLog().contains("banner 1\n"), run::toString);
+    }
+
+    private String savedLog() throws IOException {
+        try (Stream<Path> files = Files.walk(out)) {
+            return Files.readString(files.filter(file -> file.endsWith("start-app.log")).findFirst().orElseThrow());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            printsABlockedCall           | 13 | app started the program git          | fatal: Cannot run program
+            printsAnErrorAndNeverListens |  2 | last output: the key is missing;     | the key is missing
+            failsBesideATalkativePeer    |  2 | last output: the key is missing;     | the key is missing
+            alwaysThrows                 |  2 | startup of app threw                 | at dev.heddle.cases.Starts
+            lingers                      | 14 | app did not come up                  | cannot bind
+            startsOnlyOnce               |  2 | app came up in an earlier execution  | already registered
+            """)
+    void eachKindOfFailedStartHasItsLog(String scenario, int exit, String words, String logged) throws IOException {
+        expect("Starts#" + scenario, "--executions 5", exit, words);
+
+        assertTrue(savedLog().contains(logged));
+    }
+
+    @Test
+    void aLaterFailedStartDoesNotEndTheSearchIfItIsWaived() {
+        expect("Starts#startsOnlyOnce", "--executions 5 --waive started", ExitCode.OK, "5 executions");
+    }
+
+    @Test
+    void aFailedRestartIsAViolation() {
+        expect("Starts#throwsAtARestartAfterAProbe", "--executions 10", ExitCode.VIOLATION, "already running");
     }
 
     @Test
