@@ -181,14 +181,25 @@ final class FileContent {
      * changed.
      */
     boolean losePower(Rng rng) {
+        return lose(() -> {
+            switch (rng.nextInt(4)) {
+                case 0, 1 -> loseAll();
+                case 2 -> tear(rng);
+                default -> {}
+            }
+        });
+    }
+
+    /** Like {@link #losePower}, but discards all changes. */
+    boolean loseUnforced() {
+        return lose(this::loseAll);
+    }
+
+    private boolean lose(Runnable loss) {
         unmap();
         long sizeBefore = size;
         Map<Long, byte[]> before = new TreeMap<>(cached);
-        switch (rng.nextInt(4)) {
-            case 0, 1 -> loseAll();
-            case 2 -> tear(rng);
-            default -> {}
-        }
+        loss.run();
         force();
         return size != sizeBefore || Stream.concat(before.keySet().stream(), cached.keySet().stream())
                 .anyMatch(number -> !Arrays.equals(before.getOrDefault(number, ZEROS), page(number)));

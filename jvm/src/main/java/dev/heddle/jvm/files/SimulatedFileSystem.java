@@ -333,6 +333,11 @@ public final class SimulatedFileSystem {
         return writeBack.losePower(draw);
     }
 
+    /** Like {@link #losePower}, but in the worst case. */
+    public List<String> loseAllUnsynced() {
+        return writeBack.loseAll();
+    }
+
     /** Returns a path as traces show it: without the parts that differ between computers. */
     static String shown(String path) {
         return MachinePaths.LOCAL.shown(path);

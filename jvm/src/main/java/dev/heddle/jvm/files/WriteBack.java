@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -112,20 +113,41 @@ final class WriteBack {
      */
     List<String> losePower(long seed) {
         expire();
-        Map<String, String> losses = new TreeMap<>();
         Rng rng = new Rng(seed);
-        for (int lost = rng.chance(0.5) ? 0 : rng.nextInt(journal.size() + 1); lost > 0; lost--) {
+        int lostNames = rng.chance(0.5) ? 0 : rng.nextInt(journal.size() + 1);
+        return lose(lostNames, file -> file.content().losePower(new Rng(Mix64.mix(seed, file.number))));
+    }
+
+    /**
+     * Simulates the worst power loss, which discards all unforced data. It undoes the name changes too, except those up
+     * to the last one of a file with such data: a file that has replaced another and is then empty does more harm.
+     */
+    List<String> loseAll() {
+        expire();
+        int lostNames = 0;
+        for (NameChange change : journal) {
+            boolean namesDirtyFile = dirty.values().stream().anyMatch(one -> change.concerned.contains(one.file));
+            lostNames = namesDirtyFile ? 0 : lostNames + 1;
+        }
+        return lose(lostNames, file -> file.content().loseUnforced());
+    }
+
+    /** @param dataLoss discards some of a file's data, and returns true if that has changed the file */
+    private List<String> lose(int lostNames, Predicate<RegularFile> dataLoss) {
+        Map<String, String> losses = new TreeMap<>();
+        for (int lost = 0; lost < lostNames; lost++) {
             journal.removeLast().undo(losses);
         }
         journal.clear();
-        dirty.values().forEach(one -> loseData(one.file, seed, losses));
+        dirty.values().forEach(one -> loseData(one.file, dataLoss, losses));
         dirty.clear();
         return losses.entrySet().stream().map(loss -> loss.getKey() + " lost " + loss.getValue()).toList();
     }
 
-    private static void loseData(RegularFile file, long seed, Map<String, String> losses) {
+    private static void loseData(RegularFile file, Predicate<RegularFile> dataLoss, Map<String, String> losses) {
         long before = file.size();
-        if (file.content().losePower(new Rng(Mix64.mix(seed, file.number))) && file.links > 0) {
+        boolean hasChanged = dataLoss.test(file);
+        if (hasChanged && file.links > 0) {
             String size = file.size() == before ? "" : " (size " + file.size() + " instead of " + before + ")";
             losses.merge(SimulatedFileSystem.shown(file.path()), "unsynced writes" + size,
                     (name, data) -> name + " and " + data);

@@ -9,6 +9,7 @@ import dev.heddle.harness.world.log.LogLine;
 import dev.heddle.jvm.files.SimulatedFileSystem;
 import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.jvm.thread.Unsimulated;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The machine that hosts one node in one execution. It outlives the node's processes. */
@@ -70,7 +71,8 @@ public final class SimulatedMachine {
             return;
         }
         if (node.hasLostPower()) {
-            files.losePower(node.crashSeed()).forEach(line -> jvm.port.log().addFrom(node.name(), LogLine.DISK, line));
+            List<String> losses = node.losesAllUnsynced() ? files.loseAllUnsynced() : files.losePower(node.crashSeed());
+            losses.forEach(line -> jvm.port.log().addFrom(node.name(), LogLine.DISK, line));
         } else {
             files.unmapAll();
         }

@@ -76,11 +76,13 @@ final class OverlapNarrator {
         String trigger = "no fault, but " + overlap.second().name() + overlap.hold()
                 .map(point -> " runs while " + overlap.first().name() + " is held " + point.words())
                 .orElse(" is sent at the same time as " + overlap.first().name());
+        String restart = script.traits().restartsAtEnd() ? "; the outcome is also read after a restart" : "";
         int lastWrite = told.stream().filter(this::isAboutDifference)
                 .filter(step -> statementsOf(step).stream().anyMatch(note -> note.kind() == Note.Kind.ACTION))
                 .filter(step -> !sentences.endsTransaction(step) && !sentences.of(step).location().isEmpty())
                 .max(Comparator.naturalOrder()).orElseGet(() -> Opening.lastEffect(sentences, told));
-        return new Explanation(violation.headline(), Opening.of(trigger, sentences, lastWrite), all, List.of(),
+        return new Explanation(violation.headline(), Opening.of(trigger + restart, sentences, lastWrite), all,
+                List.of(),
                 Explanation.Conclusion.of(violation.evidence().differences()), Optional.of(columns));
     }
 

@@ -102,7 +102,7 @@ public final class ScenarioListSession implements ListSession {
             List<Fact> facts = ReadFacts.ofHttp(request, http.status(), TextDocuments.ofBody(http.body()));
             return withoutIgnored(facts.stream().map(markingUniqueValues()));
         }
-        Map<String, Object> document = new TreeMap<>(Map.of("", RequestKinds.of(reply.text())));
+        Map<String, Object> document = new TreeMap<>(Map.of(ReadFacts.KIND, RequestKinds.of(reply.text())));
         document.put("value", Carrier.withoutEffect(() -> ObjectDocument.of(value)));
         return withoutIgnored(Fact.ofDocument(request, document).stream());
     }

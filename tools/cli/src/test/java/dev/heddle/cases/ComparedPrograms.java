@@ -102,6 +102,40 @@ public final class ComparedPrograms {
         }).tolerates(Fault.CRASH);
     }
 
+    /** Keeps its count as the length of a file. */
+    public static Scenario unsynced(Setup setup) {
+        return countingInFile(!setup.bug(MISTAKE, "the file is not synced"), true);
+    }
+
+    /** Counts correctly in memory, but may overwrite the file with an older count. */
+    public static Scenario overwritten(Setup setup) {
+        return countingInFile(true, !setup.bug(MISTAKE, "the file is written outside of the lock"));
+    }
+
+    private static Scenario countingInFile(boolean syncs, boolean locks) {
+        Path file = Path.of("count");
+        return service(COUNTER, () -> {
+            AtomicInteger count = new AtomicInteger(Files.exists(file) ? (int) Files.size(file) : 0);
+            AtomicInteger writes = new AtomicInteger();
+            return request -> {
+                synchronized (locks ? count : new Object()) {
+                    if (isPost(request)) {
+                        int own = count.incrementAndGet();
+                        // This is a point at which the request can be held.
+                        writes.incrementAndGet();
+                        try (RandomAccessFile stored = new RandomAccessFile(file.toFile(), "rw")) {
+                            stored.setLength(own);
+                            if (syncs) {
+                                stored.getFD().sync();
+                            }
+                        }
+                    }
+                    return ifRead(request, "{\"count\": " + count + "}");
+                }
+            };
+        }).tolerates(Fault.CRASH);
+    }
+
     /** Has no GET. Only the reply to another POST shows what an increment has done. */
     public static Scenario rpc(Setup setup) {
         boolean readsThenWrites = setup.bug(MISTAKE, "the increment is not atomic");

@@ -27,9 +27,22 @@ public record Script(List<ListedSend> setup, Perturbation perturbation, Waits wa
      *     answered from memory that no reset clears
      * @param probes the requests other than GETs whose replies show the state, such as the queries of an actor. They
      *     may also change it, so they are sent only once, after the last observation.
+     * @param restartsAtEnd true if the reads are repeated after a restart, because nothing else shows what is in files
      */
-    public record ServiceTraits(boolean stateless, List<String> unread, List<ListedSend> probes) {
-        public static final ServiceTraits UNKNOWN = new ServiceTraits(false, List.of(), List.of());
+    public record ServiceTraits(
+            boolean stateless, List<String> unread, List<ListedSend> probes, boolean restartsAtEnd) {
+        public static final ServiceTraits UNKNOWN = new ServiceTraits(false, List.of(), List.of(), false);
+
+        /** Returns the traits that lack one probe, or the restart. */
+        List<ServiceTraits> reductions() {
+            List<ServiceTraits> smaller = new ArrayList<>();
+            if (restartsAtEnd) {
+                smaller.add(new ServiceTraits(stateless, unread, probes, false));
+            }
+            withoutOne(probes)
+                    .forEach(fewer -> smaller.add(new ServiceTraits(stateless, unread, fewer, restartsAtEnd)));
+            return smaller;
+        }
     }
 
     /**
@@ -146,9 +159,7 @@ public record Script(List<ListedSend> setup, Perturbation perturbation, Waits wa
             withoutOne(restart.later()).forEach(
                     later -> smaller.add(with(new Perturbation.Restart(restart.send(), restart.stop(), later))));
         }
-        withoutOne(traits.probes).forEach(probes -> smaller
-                .add(new Script(setup, perturbation, waits,
-                        new ServiceTraits(traits.stateless, traits.unread, probes))));
+        traits.reductions().forEach(fewer -> smaller.add(new Script(setup, perturbation, waits, fewer)));
         withoutOne(setup).forEach(fewer -> smaller.add(withSetup(fewer)));
         return smaller;
     }

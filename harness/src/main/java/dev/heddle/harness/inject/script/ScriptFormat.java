@@ -41,9 +41,11 @@ final class ScriptFormat {
         Deque<ListedSend> setup = new ArrayDeque<>(readSends());
         Perturbation perturbation = readPerturbation(setup);
         List<ListedSend> probes = takeAll(Keyword.PROBE).stream().map(ScriptFormat::sendIn).toList();
+        boolean restartsAtEnd = take(Keyword.RESTART).isPresent();
         int healing = expect(Keyword.CHECK).seconds();
         Script.Waits waits = new Script.Waits(start, Math.max(1, pace), 0, healing);
-        return new Script(List.copyOf(setup), perturbation, waits, new Script.ServiceTraits(stateless, reads, probes));
+        return new Script(List.copyOf(setup), perturbation, waits,
+                new Script.ServiceTraits(stateless, reads, probes, restartsAtEnd));
     }
 
     private List<ListedSend> readSends() {
@@ -140,6 +142,9 @@ final class ScriptFormat {
         lines.addAll(sendLines(script.setup()));
         lines.addAll(linesOf(script.perturbation()));
         script.traits().probes().forEach(probe -> lines.add(line(Keyword.PROBE, "", probe)));
+        if (script.traits().restartsAtEnd()) {
+            lines.add(new ScriptLine(Keyword.RESTART, "all"));
+        }
         lines.add(new ScriptLine(Keyword.CHECK, "for " + script.waits().healing() + "s"));
         return lines;
     }

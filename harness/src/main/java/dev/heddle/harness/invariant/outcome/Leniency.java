@@ -26,6 +26,7 @@ public record Leniency(Rule rule, String subject) implements Comparable<Leniency
         ALWAYS_REFUSED("request", "not overlapped, for being refused in every state of the list"),
         NO_READS("list", "without a GET that shows the data"),
         WRITING_READ("GET", "not used to read outcomes, for writing rows"),
+        ONLY_FILES("request", "with an effect only on files, which shows after a restart"),
         ONLY_REPLY("request", "with no visible effect but the reply");
 
         private final String noun;

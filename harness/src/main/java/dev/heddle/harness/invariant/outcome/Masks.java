@@ -85,6 +85,20 @@ public record Masks(SortedSet<FieldPath> fields, SortedSet<FactSource> sources, 
         return !change(outcome).isEmpty();
     }
 
+    /** Returns true for a reply that is more than an acknowledgement: it has a number, or several compared values. */
+    public boolean hasData(Observation reply) {
+        List<String> values = comparedValues(reply);
+        return values.size() > 1 || values.stream().anyMatch(value -> value.matches("\"?-?\\d+([. ].*)?\"?"));
+    }
+
+    /** Returns the values in a reply that are compared as they are, without its status or its class. */
+    public List<String> comparedValues(Observation reply) {
+        return change(reply)
+                .ignoring(path -> path.field().equals(ReadFacts.STATUS) || path.field().equals(ReadFacts.KIND))
+                .extraValues().values().stream().flatMap(List::stream).filter(value -> !value.matches("\"?<\\w+>\"?"))
+                .toList();
+    }
+
     /** Returns the difference between an outcome and its starting state. */
     public OutcomeDiff change(Observation outcome) {
         return difference(outcome, outcome.only(any -> false));

@@ -38,6 +38,11 @@ public record Observation(Map<Fact, Integer> counts, Set<String> oldIds, Set<Str
         return new Observation(changed, oldIds, newIds, span);
     }
 
+    /** Returns an observation at the same moment that has only the given facts. */
+    public Observation withOnly(List<Fact> facts) {
+        return only(any -> false).plus(facts);
+    }
+
     /** Returns this observation with further facts. */
     public Observation plus(List<Fact> facts) {
         Map<Fact, Integer> all = new LinkedHashMap<>(counts);

@@ -4,6 +4,7 @@ import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.Escapes;
 import dev.heddle.harness.support.text.Excerpt;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,6 +50,25 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
 
     public boolean isEmpty() {
         return extra.isEmpty() && missing.isEmpty();
+    }
+
+    /** Returns true if the outcome has more facts than the reference, or else if its first other number is larger. */
+    public boolean isSurplus() {
+        if (extra.size() != missing.size()) {
+            return extra.size() > missing.size();
+        }
+        Function<SortedMap<FieldPath, List<String>>, BigDecimal> firstNumber = values -> values.entrySet().stream()
+                .filter(field -> !field.getKey().field().equals(ReadFacts.STATUS))
+                .flatMap(field -> field.getValue().stream()).filter(value -> value.matches("-?\\d+(\\.\\d+)?"))
+                .map(BigDecimal::new).findFirst().orElse(BigDecimal.ZERO);
+        return firstNumber.apply(extraValues()).compareTo(firstNumber.apply(missingValues())) > 0;
+    }
+
+    /** Returns true if the outcome lacks a record of the reference, and has no new value but a status or a count. */
+    public boolean onlyRemoves() {
+        Predicate<Map.Entry<FieldPath, List<String>>> isNoContent = field -> field.getKey().source().kind().isReply()
+                && field.getValue().stream().allMatch(value -> value.matches("\"\"|\\d+|" + Fact.NULL));
+        return missing.size() > extra.size() && extraValues().entrySet().stream().allMatch(isNoContent);
     }
 
     /** Returns the number of values that differ. */
@@ -128,7 +150,13 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
     /** Returns a clause for each difference, such as {@code wallets.cents is 25, not 50}. Secrets are masked. */
     public List<String> clauses() {
         List<String> clauses = new ArrayList<>();
+        // If a request has another status, its body says nothing more.
+        Set<FactSource> withOtherStatus = sources().stream().filter(source -> source.part().equals(ReadFacts.STATUS))
+                .map(FactSource::whole).collect(Collectors.toSet());
         for (FactSource source : sources()) {
+            if (withOtherStatus.contains(source.whole()) && !source.part().equals(ReadFacts.STATUS)) {
+                continue;
+            }
             List<Fact> unmatched = new ArrayList<>(ofSource(missing, source));
             List<String> changes = new ArrayList<>();
             // A whole record too many or too few says more than a changed value, so it comes first.
@@ -159,9 +187,13 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
             return actual.source().name() + " gets " + actual.fields().get(ReadFacts.STATUS) + ", not "
                     + expected.fields().get(ReadFacts.STATUS);
         }
+        if (fields.contains(ReadFacts.KIND)) {
+            return actual.source().name() + " gets " + IdsAndTimes.unquoted(shown(actual, ReadFacts.KIND)) + ", not "
+                    + IdsAndTimes.unquoted(shown(expected, ReadFacts.KIND));
+        }
         List<String> parts = new ArrayList<>();
         for (String field : fields) {
-            String name = parts.isEmpty() ? actual.source().nameOf(field) : field;
+            String name = parts.isEmpty() ? actual.source().nameOf(field) : shortName(field);
             // Secrets and long values may look alike.
             parts.add(shown(actual, field).equals(shown(expected, field))
                     ? name + " has another value"
@@ -197,11 +229,16 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
         }
         List<String> telling = fact.fields().entrySet().stream()
                 .filter(entry -> isTelling(entry.getValue())).map(Map.Entry::getKey)
-                .map(field -> field + "=" + shown(fact, field)).toList();
+                .map(field -> shortName(field) + "=" + shown(fact, field)).toList();
         if (telling.isEmpty()) {
             return "with " + Excerpt.ofList(List.copyOf(fact.fields().keySet()), MAX_FIELDS);
         }
         return "{" + Excerpt.ofList(telling, MAX_FIELDS) + "}";
+    }
+
+    /** Returns the last two names in a path. The paths in XML are long. */
+    private static String shortName(String field) {
+        return field.replaceFirst("^.*\\.(?=[^.]+\\.[^.]+$)", "");
     }
 
     private static boolean isTelling(String value) {

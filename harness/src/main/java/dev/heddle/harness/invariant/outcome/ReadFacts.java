@@ -11,6 +11,9 @@ public final class ReadFacts {
     /** The field with the HTTP status. No JSON member has this name in practice. */
     public static final String STATUS = "(status)";
 
+    /** The field with the kind of an actor's reply. */
+    public static final String KIND = "(kind)";
+
     private ReadFacts() {}
 
     /** Returns the fact that a request has got no reply. */

@@ -10,6 +10,8 @@ import dev.heddle.harness.invariant.Finding.Weight;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Leniency;
+import dev.heddle.harness.invariant.outcome.Masks;
+import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
 import dev.heddle.harness.run.compare.ComparedRun.Headline;
 import dev.heddle.harness.run.script.Exchange;
@@ -49,6 +51,12 @@ final class Isolation extends SerialOrders {
 
     @Override
     public List<Script> references() {
+        // The outcome without the requests also shows whether they are deletions.
+        return Stream.concat(comparedReferences().stream(), Stream.of(inOrder(List.of()))).distinct().toList();
+    }
+
+    @Override
+    public List<Script> comparedReferences() {
         Slot first = slots.get(0);
         Slot second = slots.get(1);
         List<List<Slot>> orders = new ArrayList<>(List.of(slots));
@@ -74,7 +82,7 @@ final class Isolation extends SerialOrders {
                 run.compared().get(0).details().replyNanos() - run.compared().get(1).details().replyNanos()).abs();
         Duration pace = Duration.ofSeconds(run.script().waits().pace());
         Duration gap = between.compareTo(SHORTEST_GAP) < 0 ? Duration.ZERO : Collections.min(List.of(between, pace));
-        return references().stream().map(SerialOrders::slotsOf).filter(order -> order.size() == slots.size())
+        return comparedReferences().stream().map(SerialOrders::slotsOf).filter(order -> order.size() == slots.size())
                 .map(order -> run.script().with(new InOrder(order).withGap(gap))).toList();
     }
 
@@ -123,7 +131,7 @@ final class Isolation extends SerialOrders {
     /** A read in the middle of a write may see anything, so its reply is not compared. */
     @Override
     protected List<Slot> comparedReplies(Reference reference, References references) {
-        if (needsDoubleDeletion(reference)) {
+        if (needsDoubleDeletion(reference, references)) {
             return List.of();
         }
         return slots.stream().filter(slot -> !run.isRead(slot.send()) && !isRefused(slot, references))
@@ -142,17 +150,26 @@ final class Isolation extends SerialOrders {
             return mayBeLeftOut(slot, references);
         }
         return serial.get().succeeded() || isRefused(slot, references) || run.isRead(slot.send())
-                || needsDoubleDeletion(order);
+                || needsDoubleDeletion(order, references);
     }
 
     /** Returns true if two deletions have both succeeded, although in a serial order the second finds nothing. */
-    private boolean needsDoubleDeletion(Reference order) {
+    private boolean needsDoubleDeletion(Reference order, References references) {
         List<Exchange> serial = order.run().compared();
         boolean secondIsRefused = serial.size() == slots.size() && serial.get(0).succeeded()
                 && serial.get(1).fate() == Exchange.Fate.REFUSED;
-        return secondIsRefused && run.compared().stream().allMatch(
-                exchange -> exchange.succeeded()
-                        && run.semanticsOf(exchange.send()) == ListedRequest.Semantics.DELETION);
+        if (!secondIsRefused || !run.compared().stream().allMatch(Exchange::succeeded)) {
+            return false;
+        }
+        if (slots.stream().allMatch(slot -> run.semanticsOf(slot.send()) == ListedRequest.Semantics.DELETION)) {
+            return true;
+        }
+        // Any other request is a deletion if it only removes something, and its caller gets nothing in return.
+        Masks masks = references.masks();
+        Observation after = order.run().last().outcome();
+        return slots.get(1).copy() > 0 && !masks.hasData(after.withOnly(serial.get(0).details().replyFacts()))
+                && references.runOf(inOrder(List.of()))
+                        .filter(before -> masks.difference(after, before.last().outcome()).onlyRemoves()).isPresent();
     }
 
     @Override
@@ -170,7 +187,7 @@ final class Isolation extends SerialOrders {
         references.ruleFor(order).ifPresent(rule -> needed.add(rule.of(pair)));
         slots.stream().filter(slot -> order.exchangeOf(slot).isEmpty())
                 .forEach(slot -> needed.add(Leniency.Rule.REFUSAL.of(slot.send().name())));
-        if (needsDoubleDeletion(order)) {
+        if (needsDoubleDeletion(order, references)) {
             needed.add(Leniency.Rule.DOUBLE_DELETION.of(pair));
         }
         if (healedAt(references).orElseThrow() > serialLag(references)) {
@@ -231,7 +248,9 @@ final class Isolation extends SerialOrders {
     public Finding findingGiven(References references) {
         int moment = Math.max(0, healedAt(references).orElse(moments(references)) - 1);
         List<Reference> orders = admissible(references);
-        Reference closest = closestAt(moment, orders.isEmpty() ? references.plain() : orders, references);
+        List<Reference> withBoth =
+                references.plain().stream().filter(order -> order.slots().size() == slots.size()).toList();
+        Reference closest = closestAt(moment, orders.isEmpty() ? withBoth : orders, references);
         OutcomeDiff difference = differenceAt(moment, closest, references);
         List<String> sentences = references.plain().stream()
                 .filter(order -> slots.stream()

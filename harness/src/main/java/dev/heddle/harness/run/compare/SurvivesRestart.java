@@ -17,6 +17,7 @@ import dev.heddle.harness.invariant.outcome.ReadFacts;
 import dev.heddle.harness.run.compare.ComparedRun.Headline;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +41,12 @@ final class SurvivesRestart implements Expectation {
     private final Script withoutCrash;
     private final Script withoutRequests;
     private final Script onlyCrash;
+    private final boolean losesPower;
 
     SurvivesRestart(ComparedRun run, Restart restart) {
         this.run = run;
         withoutCrash = run.script().with(new Restart(restart.send(), Restart.Stop.NONE, restart.later()));
+        losesPower = restart.stop() == Restart.Stop.POWER_LOSS;
         Script idle = run.script().withSetup(List.of());
         withoutRequests = idle.with(Perturbation.NONE).with(idle.waits().withHealing(0));
         onlyCrash = idle.with(new Restart(Optional.empty(), restart.stop(), List.of()));
@@ -150,8 +153,14 @@ final class SurvivesRestart implements Expectation {
     }
 
     private Loss lossOf(OutcomeDiff difference, int moment, Transcript reference, References references) {
+        String crash = losesPower ? "a power loss" : "a crash";
         if (wasStored(difference, moment, reference, references.masks())) {
-            return new Loss(difference, "a crash and a restart undo an acknowledged request", "state", Weight.FAILURE);
+            // A search reports one finding of each kind, so the kind must tell the losses of different writes apart.
+            String place = difference.fields().stream()
+                    .min(Comparator.comparing(path -> !path.field().equals(ReadFacts.STATUS)))
+                    .map(FieldPath::plainName).filter(name -> !name.isEmpty()).orElse("a reply");
+            String kind = (difference.isSurplus() ? "too much in " : "too little in ") + place;
+            return new Loss(difference, crash + " and a restart undo an acknowledged request", kind, Weight.FAILURE);
         }
         return new Loss(difference, "a crash loses state that is never stored", "state kept in memory", Weight.WARNING);
     }

@@ -67,6 +67,10 @@ public record Exchange(ListedSend send, Fate fate, int status, String reply, Det
         return details.calls().stream().anyMatch(call -> call.isOfRequest() && call.changesPeer());
     }
 
+    public boolean writesFile() {
+        return details.calls().stream().anyMatch(CallRecord::writesFile);
+    }
+
     /** Returns true if the request has got a server error, or no reply. */
     public boolean isBroken() {
         return fate == Fate.FAILED || fate == Fate.UNANSWERED;

@@ -122,7 +122,7 @@ public final class ScriptPlayer {
         Routine performed = Routine.later(() -> {
             client.leaveOutReads(script.traits().unread());
             PerturbationRun run = new PerturbationRun(script, start.get());
-            return Routine.of(run.of(script.perturbation()), run.probe(script.traits().probes()),
+            return Routine.of(run.of(script.perturbation()), run.probe(script.traits()),
                     Routine.run(() -> result.accept(run.transcript(setup))));
         });
         return Routine.of(clock.pause(Duration.ofSeconds(script.waits().shift())), client.renewLogins(), performed);
@@ -165,13 +165,20 @@ public final class ScriptPlayer {
             return restart((Restart) perturbation);
         }
 
-        /** Returns a routine that sends the probes, and adds them to the last observation. */
-        Routine probe(List<ListedSend> sends) {
+        /** Returns a routine that sends the probes and any reads after a restart, and adds them to the last sample. */
+        Routine probe(Script.ServiceTraits traits) {
             List<Exchange> probes = new ArrayList<>();
-            return Routine.of(Routine.forEach(sends, send -> client.probe(send, pace, probes::add)), Routine.run(() -> {
-                Transcript.Sample last = samples.remove(samples.size() - 1);
-                samples.add(new Transcript.Sample(last.seconds(), last.outcome(), last.reads(), probes));
-            }));
+            return Routine.of(Routine.forEach(traits.probes(), send -> client.probe(send, pace, probes::add)),
+                    traits.restartsAtEnd() ? readAfterRestart(probes::addAll) : Routine.NOTHING, Routine.run(() -> {
+                        Transcript.Sample last = samples.remove(samples.size() - 1);
+                        samples.add(new Transcript.Sample(last.seconds(), last.outcome(), last.reads(), probes));
+                    }));
+        }
+
+        private Routine readAfterRestart(Consumer<List<Exchange>> reads) {
+            return Routine.of(Routine.later(() -> stopAndStart(Restart.Stop.KILL)), Startup.awaitService(world, clock),
+                    clock.pause(TrialDurations.AFTER_STARTUP.plusSeconds(waits.start())), client.logInAgain(),
+                    client.observe(start, 0, sample -> reads.accept(sample.reads())));
         }
 
         private List<Attempt> attempts(List<Slot> slots) {
@@ -349,6 +356,7 @@ public final class ScriptPlayer {
             }
             world.history().choseFault(Crash.KIND.id());
             List<Node> application = world.nodes().stream().filter(node -> node.up() && !node.isServer()).toList();
+            application.forEach(Node::loseAllUnsynced);
             return Routine.of(
                     Routine.forEach(application,
                             node -> clock.perform(() -> new Crash(node.name(), stop == Restart.Stop.POWER_LOSS))),

@@ -56,8 +56,7 @@ public record Transcript(List<Exchange> setup, List<Exchange> compared, List<Sam
     }
 
     public boolean writesFiles() {
-        return Stream.concat(setup.stream(), compared.stream())
-                .flatMap(exchange -> exchange.details().calls().stream()).anyMatch(CallRecord::writesFile);
+        return Stream.concat(setup.stream(), compared.stream()).anyMatch(Exchange::writesFile);
     }
 
     /** Returns true if the requests have written a file, a row or an event. */

@@ -27,6 +27,7 @@ public final class Node {
     private @Nullable Object handle;
     private long crashSeed;
     private boolean lostPower;
+    private boolean losesAllUnsynced;
     private boolean usesTcp;
     private boolean wasFull;
     private boolean limitsConnections;
@@ -229,6 +230,15 @@ public final class Node {
         return lostPower;
     }
 
+    /** Makes a power loss of this incarnation discard all unsynced data, and not just what its seed chooses. */
+    public void loseAllUnsynced() {
+        losesAllUnsynced = true;
+    }
+
+    public boolean losesAllUnsynced() {
+        return losesAllUnsynced;
+    }
+
     /** Returns a seed that determines what is lost when this incarnation crashes. */
     public long crashSeed() {
         return crashSeed;
@@ -308,6 +318,7 @@ public final class Node {
         incarnation++;
         version = deployed;
         lostPower = false;
+        losesAllUnsynced = false;
         fullUntilNanos = 0;
         pausedUntilNanos = 0;
         wasPaused = false;

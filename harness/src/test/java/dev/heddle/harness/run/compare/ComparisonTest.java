@@ -179,6 +179,20 @@ class ComparisonTest {
         assertEquals(List.of(Leniency.Rule.DOUBLE_DELETION.of("DELETE /x with DELETE /x")), comparison.leniencies());
     }
 
+    @ParameterizedTest
+    @CsvSource({"done, false", "50, true"})
+    void aPostThatOnlyRemovesIsADeletionUnlessItsCallerGetsSomething(String result, boolean fails) {
+        Transcript.Sample removed = sample(HEALING_SECONDS, Map.of(fact(SourceKind.ROW, "code", "spring"), -1));
+        Exchange success = exchange(WRITE, 200, List.of(fact(SourceKind.REPLY, "result", result)),
+                new Exchange.Work(List.of(), List.of(), false));
+
+        Comparison comparison = compare(OVERLAP, run(removed, List.of(success, success)),
+                serial -> serial.perturbation().sends().isEmpty() ? run(sample(HEALING_SECONDS, Map.of()))
+                        : run(removed, List.of(success, exchange(WRITE, 404, List.of()))));
+
+        assertEquals(fails, comparison.finding().isPresent());
+    }
+
     @Test
     void aRequestThatIsAlwaysRefusedCannotBeLeftOut() {
         IntFunction<Transcript> counting = attempts -> run(

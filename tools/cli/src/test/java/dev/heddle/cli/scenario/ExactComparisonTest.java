@@ -24,7 +24,8 @@ class ExactComparisonTest {
     private Path out;
 
     private CliRun fuzz(String program, String options) {
-        return CliRun.fuzzCase("ComparedPrograms#" + program, out, ("--executions 8 --no-minimize " + options).strip());
+        return CliRun.fuzzCase("ComparedPrograms#" + program, out,
+                ("--executions 8 --trials 100 --no-minimize " + options).strip());
     }
 
     @ParameterizedTest
@@ -32,6 +33,8 @@ class ExactComparisonTest {
             tickets      | isolation              | POST /count: number is 2, not 1
             doctors      | isolation              | both succeed, which they do in no serial order
             shelf        | survives-restart       | shelf.items is 3, not 0
+            unsynced     | survives-restart       | a power loss and a restart undo an acknowledged request
+            overwritten  | isolation              | count is 1, not 2
             rpc          | isolation              | POST /rpc/count: count is 1, not 2
             viewsIgnored | isolation              | likes is 1, not 2
             projection   | no-recurring-exception | no view

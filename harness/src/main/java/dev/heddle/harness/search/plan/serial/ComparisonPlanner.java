@@ -9,7 +9,6 @@ import dev.heddle.harness.inject.script.Perturbation.Restart;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.outcome.Leniency;
-import dev.heddle.harness.run.script.CallRecord;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.search.ledger.Claim;
 import dev.heddle.harness.search.ledger.Ledger;
@@ -272,17 +271,21 @@ final class ComparisonPlanner implements Planner {
 
     /** Returns a restart after each write. The first follows the last write that is no deletion. */
     private List<TrialGroup> restarts(FuzzSettings settings) {
-        boolean isWanted = scope.checks.contains(SelfCheck.SURVIVES_RESTART) && settings.enables(Crash.KIND.id())
-                && settings.restarts();
+        boolean isWanted = scope.checks.contains(SelfCheck.SURVIVES_RESTART) && canRestart(settings);
         Comparator<Integer> deletionsLast =
                 Comparator.comparing(index -> request(index).semantics() == ListedRequest.Semantics.DELETION);
         List<Integer> writes = writers().filter(index -> isWanted && !request(index).isRead()).boxed()
                 .sorted(deletionsLast.thenComparing(this::followsDeletion).thenComparing(Comparator.reverseOrder()))
                 .toList();
         int seconds = Math.max(RECOVERY_SECONDS, (int) TimeUnit.MILLISECONDS.toSeconds(scope.recoveryMillis));
-        Restart.Stop stop =
-                writesFiles() && settings.allows("power-loss") ? Restart.Stop.POWER_LOSS : Restart.Stop.KILL;
-        return writes.stream().map(index -> restartAfter(index, stop, seconds)).toList();
+        // A power loss may discard so much that it hides what a kill would show.
+        List<Restart.Stop> stops = writesFiles() && settings.allows("power-loss")
+                ? List.of(Restart.Stop.KILL, Restart.Stop.POWER_LOSS) : List.of(Restart.Stop.KILL);
+        return writes.stream().map(index -> restartsAfter(index, stops, seconds)).toList();
+    }
+
+    static boolean canRestart(FuzzSettings settings) {
+        return settings.enables(Crash.KIND.id()) && settings.restarts();
     }
 
     private boolean followsDeletion(int index) {
@@ -291,17 +294,19 @@ final class ComparisonPlanner implements Planner {
     }
 
     private boolean writesFiles() {
-        return survey.run().exchanges().stream().flatMap(exchange -> exchange.details().calls().stream())
-                .anyMatch(CallRecord::writesFile);
+        return survey.run().exchanges().stream().anyMatch(Exchange::writesFile);
     }
 
-    private TrialGroup restartAfter(int index, Restart.Stop stop, int seconds) {
+    private TrialGroup restartsAfter(int index, List<Restart.Stop> stops, int seconds) {
         List<ListedSend> all = survey.before(survey.size());
-        Restart restart = new Restart(Optional.of(all.get(index)), stop, all.subList(index + 1, all.size()));
-        Script script = survey.script(survey.before(index), restart);
-        Script trial = script.with(script.waits().withHealing(seconds));
         Claim claim = new Claim.Restarted(request(index).name());
-        return new TrialGroup(BATCH_RUNS, ListTrial.ComparedScript.of(trial, claim)).requiring(claim);
+        List<ListTrial> trials = new ArrayList<>();
+        for (Restart.Stop stop : stops) {
+            Restart restart = new Restart(Optional.of(all.get(index)), stop, all.subList(index + 1, all.size()));
+            Script script = survey.script(survey.before(index), restart);
+            trials.add(ListTrial.ComparedScript.of(script.with(script.waits().withHealing(seconds)), claim));
+        }
+        return new TrialGroup(BATCH_RUNS, trials, Optional.of(claim));
     }
 
     private void addBatches(Stream<TrialGroup> groups) {

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 final class Footprints {
     /** The name for the data that a request may keep in memory, where no read shows it. */
     private static final String HIDDEN = "(memory)";
+    private static final String FILES = "(files)";
 
     private final ListSurvey survey;
     private final List<Footprint> all = new ArrayList<>();
@@ -58,6 +59,10 @@ final class Footprints {
             if (!isCopy || survey.reads().fromMemory().contains(source.name())) {
                 written.add(source.kind() == FactSource.SourceKind.ROW ? lastWord(source.name()) : source.name());
             }
+        }
+        // A request that changes nothing else only writes a log.
+        if (exchange.writesFile() && !written.isEmpty()) {
+            written.add(FILES);
         }
         Set<String> used = new HashSet<>(Set.of(exchange.send().name()));
         for (CallRecord call : exchange.details().calls().stream().filter(CallRecord::isOfRequest).toList()) {

@@ -40,8 +40,10 @@ record ListSurvey(SerialRun run, Masks masks, Resetting resetting, Reads reads, 
      * @param effects the sources that each request changes
      * @param elsewhere the successes of the requests that do nothing at their own place in the list
      * @param evidence the ledger's entries on whether the effects are visible
+     * @param restartShowsFiles true if the state is kept only in files, and the search may restart the service
      */
-    record Writes(Map<Integer, Set<FactSource>> effects, Map<Integer, Success> elsewhere, Ledger evidence) {}
+    record Writes(Map<Integer, Set<FactSource>> effects, Map<Integer, Success> elsewhere, Ledger evidence,
+            boolean restartShowsFiles) {}
 
     /** @param state the number of listed requests after which the request has succeeded */
     record Success(int state, Exchange exchange) {}
@@ -86,8 +88,14 @@ record ListSurvey(SerialRun run, Masks masks, Resetting resetting, Reads reads, 
         List<String> unread =
                 Stream.concat(reads.writing.stream(), reads.fromMemory.stream().filter(any -> stateless)).toList();
         List<ListedSend> probes = stateless ? List.of() : reads.probes;
-        Script.ServiceTraits traits = new Script.ServiceTraits(stateless, unread, probes);
+        Script.ServiceTraits traits = new Script.ServiceTraits(stateless, unread, probes, meetsInFiles(perturbation));
         return new Script(setup, perturbation, run.script().waits(), traits);
+    }
+
+    /** Returns true for a pair of requests that both write the files in which the service keeps its state. */
+    private boolean meetsInFiles(Perturbation perturbation) {
+        return perturbation instanceof Perturbation.Overlap && writes.restartShowsFiles
+                && perturbation.sends().stream().allMatch(send -> exchange(indexOf(send)).writesFile());
     }
 
     private boolean isAboutMemory(Perturbation perturbation) {

@@ -50,7 +50,8 @@ record PairTrials(ComparisonPlanner plan, List<ListedSend> setup, Overlap pair) 
 
     /** Returns true unless each trial needs a start. */
     boolean isCheap() {
-        return plan.survey.reset() == DataReset.NEW_VALUES || plan.survey.script(setup, pair).stateless();
+        Script script = plan.survey.script(setup, pair);
+        return script.stateless() || (plan.survey.reset() == DataReset.NEW_VALUES && !script.traits().restartsAtEnd());
     }
 
     /** Returns the serial orders from which the overlaps follow. */
@@ -59,7 +60,7 @@ record PairTrials(ComparisonPlanner plan, List<ListedSend> setup, Overlap pair) 
         for (Overlap direction : directions()) {
             boolean isFirst = direction.equals(pair);
             if (isFirst || selection != Selection.LIKELIEST) {
-                Script serial = plan.survey.script(setup, new InOrder(direction.slots()));
+                Script serial = plan.survey.script(setup, direction).with(new InOrder(direction.slots()));
                 probes.add(new ListTrial.Probe(
                         serial, transcript -> select(overlaps(direction, transcript), isFirst, selection)));
             }

@@ -31,6 +31,9 @@ final class ResetTrust {
     }
 
     boolean canShare(Script script) {
+        if (script.traits().restartsAtEnd()) {
+            return false;
+        }
         return reset == DataReset.NEW_VALUES || (reset == DataReset.ROWS && script.stateless());
     }
 

@@ -7,7 +7,6 @@ import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.invariant.outcome.Observation;
-import dev.heddle.harness.invariant.outcome.ReadFacts;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.search.ledger.Claim;
 import dev.heddle.harness.search.ledger.Ledger;
@@ -49,7 +48,7 @@ final class WriteSurveyor {
     }
 
     ListSurvey.Writes survey() {
-        return new ListSurvey.Writes(effects, successesElsewhere(), evidence());
+        return new ListSurvey.Writes(effects, successesElsewhere(), evidence(), restartShowsFiles());
     }
 
     private Exchange exchange(int index) {
@@ -95,22 +94,16 @@ final class WriteSurveyor {
      */
     List<ListedSend> probes() {
         Stream<Integer> overHttp = withoutEffect().filter(this::isHidden)
-                .filter(index -> request(index).semantics() == Semantics.WRITE && !replyValues(index).isEmpty());
+                .filter(index -> request(index).semantics() == Semantics.WRITE)
+                .filter(index -> !masks.comparedValues(replyAsOutcome(exchange(index))).isEmpty());
         Stream<Integer> asks = effects.keySet().stream().filter(index -> request(index).semantics() == Semantics.ASK);
         Comparator<Integer> queriesFirst = Comparator.comparing(index -> !effectsOf(index).isEmpty());
         return Stream.concat(overHttp, asks).sorted(queriesFirst.thenComparing(Comparator.reverseOrder()))
                 .limit(MAX_PROBES).map(index -> exchange(index).send()).toList();
     }
 
-    /** Returns the values in the body of a reply that are compared as they are. */
-    private List<String> replyValues(int index) {
-        Observation reply = replyAsOutcome(exchange(index)).only(source -> !source.part().equals(ReadFacts.STATUS));
-        return masks.change(reply).extraValues().values().stream().flatMap(List::stream)
-                .filter(value -> !value.matches("\"?<\\w+>\"?")).toList();
-    }
-
     private Observation replyAsOutcome(Exchange exchange) {
-        return observed.after(effects.lastKey()).only(any -> false).plus(exchange.details().replyFacts());
+        return observed.after(effects.lastKey()).withOnly(exchange.details().replyFacts());
     }
 
     /** Finds the states in which the requests that do nothing at their own place succeed, or write. */
@@ -177,42 +170,45 @@ final class WriteSurveyor {
     private Ledger evidence() {
         Set<String> visibleKinds = effects.keySet().stream().filter(index -> !effectsOf(index).isEmpty())
                 .map(index -> request(index).kind()).collect(Collectors.toSet());
+        List<Integer> candidates = withoutEffect()
+                .filter(index -> exchange(index).succeeded() && exchange(index).details().edits().isEmpty())
+                .filter(index -> !visibleKinds.contains(request(index).kind())).toList();
         List<Integer> unseen = new ArrayList<>();
-        List<Leniency> onlyReplies = new ArrayList<>();
-        withoutEffect().filter(index -> exchange(index).succeeded() && exchange(index).details().edits().isEmpty())
-                .filter(index -> !visibleKinds.contains(request(index).kind())).forEach(index -> {
-                    if (!isQuery(index)) {
-                        unseen.add(index);
-                    } else if (isHidden(index) && request(index).semantics().isHttp()) {
-                        onlyReplies.add(Leniency.Rule.ONLY_REPLY.of(request(index).name()));
-                    }
-                });
+        List<Leniency> leniencies = new ArrayList<>();
+        for (int index : candidates) {
+            if (exchange(index).writesFile() && restartShowsFiles()) {
+                leniencies.add(Leniency.Rule.ONLY_FILES.of(request(index).name()));
+            } else if (!isQuery(index)) {
+                unseen.add(index);
+            } else if (isHidden(index) && request(index).semantics().isHttp()) {
+                leniencies.add(Leniency.Rule.ONLY_REPLY.of(request(index).name()));
+            }
+        }
         unseen.removeAll(unseen.stream().flatMap(index -> shownByLeavingOut(index).stream()).toList());
         Map<Claim, LedgerEntry> entries = new TreeMap<>();
         unseen.forEach(index -> entries.put(
                 new Claim.EffectVisible(request(index).name()), LedgerEntry.obstructedBy(whyUnseen(index))));
-        return Ledger.of(entries).plus(Ledger.ofLeniencies(onlyReplies));
+        return Ledger.of(entries).plus(Ledger.ofLeniencies(leniencies));
+    }
+
+    private boolean restartShowsFiles() {
+        List<Integer> visible = effects.keySet().stream().filter(index -> !effectsOf(index).isEmpty()).toList();
+        boolean hasOtherStore =
+                effects.values().stream().flatMap(Set::stream).anyMatch(source -> source.kind().isStored());
+        return !hasOtherStore && visible.stream().anyMatch(index -> exchange(index).writesFile())
+                && ComparisonPlanner.canRestart(context.trials().settings());
     }
 
     /** Returns true if a request without an effect only seems to ask for something. */
     private boolean isQuery(int index) {
         if (!request(index).semantics().isHttp()) {
             return observed.after(index).sources().stream().anyMatch(source -> source.kind().isState())
-                    || hasData(replyValues(index), 1);
+                    || masks.hasData(replyAsOutcome(exchange(index)));
         }
         if (request(index).semantics() != Semantics.WRITE || writesRows(exchange(index))) {
             return false;
         }
-        return !isHidden(index) || hasData(replyValues(index), 0);
-    }
-
-    /**
-     * Returns true for a reply that is more than an acknowledgement.
-     *
-     * @param labels the number of values that only name the kind of reply
-     */
-    private static boolean hasData(List<String> values, int labels) {
-        return values.size() > labels + 1 || values.stream().anyMatch(value -> value.matches("\"?-?\\d.*"));
+        return !isHidden(index) || masks.hasData(replyAsOutcome(exchange(index)));
     }
 
     /** Leaves a request out. Returns it with the later requests whose replies that changes, if there are any. */

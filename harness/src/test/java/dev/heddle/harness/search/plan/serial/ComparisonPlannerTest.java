@@ -86,7 +86,7 @@ class ComparisonPlannerTest {
         ListSurvey survey = new ListSurvey(new SerialRun(serial, new Outcome.Passed(), exchanges), Masks.BUILT_IN,
                 new ListSurvey.Resetting(DataReset.ROWS, Duration.ZERO),
                 new ListSurvey.Reads(List.of(), Set.of(), List.of()),
-                new ListSurvey.Writes(effects, elsewhere, Ledger.EMPTY));
+                new ListSurvey.Writes(effects, elsewhere, Ledger.EMPTY, false));
         FuzzSettings settings =
                 new FuzzSettings(workload, 1, -1, Set.of(Crash.KIND), Map.of(), FuzzSettings.ROLLOUT_GAP, limits);
         return new ComparisonPlanner(survey, settings, new ComparisonPlanner.Scope(checks, 0, false));
