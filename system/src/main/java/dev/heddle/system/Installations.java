@@ -104,14 +104,11 @@ final class Installations {
         }
     }
 
-    private static void call(Method main, String[] arguments) throws Exception {
+    private static void call(Method main, String[] arguments) throws Throwable {
         try {
             main.invoke(null, (Object) arguments);
         } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw e.getCause() instanceof Exception cause ? cause : e;
+            throw e.getCause();
         }
     }
 }

@@ -68,7 +68,7 @@ final class MainThread {
     }
 
     /** Runs the start-up code. Returns the command receiver chosen by a launcher, or null. */
-    private Object startApplication() throws Exception {
+    private Object startApplication() throws Throwable {
         ProcessSpec.Settings settings = scenario.process(node.index());
         settings.properties.forEach(System::setProperty);
         for (Map.Entry<String, String> file : settings.files.entrySet()) {
