@@ -23,6 +23,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.LockSupport;
@@ -49,6 +50,29 @@ class ExecutorTest {
         assertEquals(threeAtOnce, transcript(() -> sleepOn(Executors.newFixedThreadPool(3), 4)));
         assertEquals(threeAtOnce, transcript(() -> sleepOn(new ForkJoinPool(3), 4)));
         assertEquals(threeAtOnce, transcript(() -> sleepOn(ForkJoinPool.commonPool(), 4)));
+    }
+
+    public static final class Workers implements ForkJoinPool.ForkJoinWorkerThreadFactory {
+        static final class Worker extends ForkJoinWorkerThread {
+            Worker(ForkJoinPool pool) {
+                super(pool);
+            }
+        }
+
+        @Override
+        public ForkJoinWorkerThread newThread(ForkJoinPool pool) {
+            return new Worker(pool);
+        }
+    }
+
+    @Test
+    void theCommonPoolUsesItsConfiguredFactory() {
+        assertEquals("Workers Worker", transcript(() -> {
+            System.setProperty("java.util.concurrent.ForkJoinPool.common.threadFactory", Workers.class.getName());
+            Thread worker = CompletableFuture.supplyAsync(Thread::currentThread).get();
+            note(ForkJoinPool.commonPool().getFactory().getClass().getSimpleName() + " "
+                    + worker.getClass().getSimpleName());
+        }));
     }
 
     @Test

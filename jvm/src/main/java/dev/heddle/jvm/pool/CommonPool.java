@@ -10,34 +10,63 @@ import java.util.concurrent.ForkJoinWorkerThread;
 
 /**
  * The {@link ForkJoinPool#commonPool} of one process. Plain tasks, such as those of a {@link CompletableFuture}, go to
- * a {@link Pool}. Only tasks that fork and join need the real threads of the superclass.
+ * a {@link Pool}. Only tasks that fork and join need the real threads of the superclass, unless the process's system
+ * properties name a thread factory.
  */
 public final class CommonPool extends ForkJoinPool {
     public static final int PARALLELISM = SimulatedMachine.PROCESSORS - 1;
     private static final String NAME = "ForkJoinPool.commonPool-worker";
+    private static final String PROPERTY_PREFIX = "java.util.concurrent.ForkJoinPool.common.";
 
     private final SimulatedProcess process;
     private final Pool plain;
+    /** The factory that the system properties name, or null. */
+    private final ForkJoinWorkerThreadFactory configuredFactory;
 
-    private CommonPool(SimulatedProcess process) {
-        super(PARALLELISM, pool -> newThread(pool, process), null, false);
+    private CommonPool(SimulatedProcess process, ForkJoinWorkerThreadFactory configuredFactory) {
+        super(PARALLELISM, pool -> newThread(pool, process, configuredFactory),
+                configured(process, "exceptionHandler", Thread.UncaughtExceptionHandler.class), false);
         // Give back the pool number that the superclass constructor took, because the real common pool does not consume
         // one.
         process.statics().giveBack("ForkJoinPool");
         this.process = process;
+        this.configuredFactory = configuredFactory;
         boolean compensates = true;
         plain = new Pool(process, new WorkerPool.Kind(NAME, PARALLELISM, compensates));
     }
 
     /** Returns the pool of a process, and creates it on first use. */
     public static ForkJoinPool of(SimulatedProcess process) {
-        return process.singleton(CommonPool.class, () -> new CommonPool(process));
+        return process.singleton(CommonPool.class,
+                () -> new CommonPool(process, configured(process, "threadFactory", ForkJoinWorkerThreadFactory.class)));
     }
 
-    private static ForkJoinWorkerThread newThread(ForkJoinPool pool, SimulatedProcess process) {
-        ForkJoinWorkerThread thread = new ForkJoinWorkerThread(pool) {};
-        thread.setName(NAME + "-" + (PARALLELISM + 1 + process.statics().next(NAME)));
+    /** Returns an instance of the class that a system property names, or null. Like the JDK, ignores any failure. */
+    private static <T> T configured(SimulatedProcess process, String property, Class<T> type) {
+        String name = System.getProperty(PROPERTY_PREFIX + property);
+        if (name == null) {
+            return null;
+        }
+        try {
+            return type.cast(process.loader().loadClass(name).getConstructor().newInstance());
+        } catch (ReflectiveOperationException | ClassCastException unusable) {
+            return null;
+        }
+    }
+
+    private static ForkJoinWorkerThread newThread(
+            ForkJoinPool pool, SimulatedProcess process, ForkJoinWorkerThreadFactory factory) {
+        ForkJoinWorkerThread thread = factory == null ? new ForkJoinWorkerThread(pool) {} : factory.newThread(pool);
+        // The superclass names its threads like those of any other pool. A factory may have chosen another name.
+        if (thread != null && thread.getName().startsWith("ForkJoinPool-")) {
+            thread.setName(NAME + "-" + (PARALLELISM + 1 + process.statics().next(NAME)));
+        }
         return thread;
+    }
+
+    @Override
+    public ForkJoinWorkerThreadFactory getFactory() {
+        return configuredFactory == null ? super.getFactory() : configuredFactory;
     }
 
     /**
@@ -51,6 +80,8 @@ public final class CommonPool extends ForkJoinPool {
             of(caller).execute(task);
         } else if (process.node() == null) {
             process.jvm().defer(task);
+        } else if (configuredFactory != null) {
+            super.execute(task);
         } else {
             plain.execute(task);
         }
