@@ -163,6 +163,20 @@ class StaticStateTest {
     }
 
     @Test
+    void aSyntheticClassWithMethodsIsNotACompilersTable() {
+        ClassWriter type = new ClassWriter(0);
+        type.visit(Opcodes.V17, Opcodes.ACC_SYNTHETIC, "dev/heddle/programs/Bean", null, "java/lang/Object", null);
+        type.visitField(Opcodes.ACC_STATIC, "count", "I", null, null);
+        type.visitMethod(Opcodes.ACC_NATIVE, "create", "()V", null, null);
+        byte[] bytes = type.toByteArray();
+        assertEquals("1", inEachProcess(() -> {
+            Field count = MethodHandles.lookup().defineClass(bytes).getDeclaredField("count");
+            count.setInt(null, count.getInt(null) + 1);
+            note(count.get(null));
+        }));
+    }
+
+    @Test
     void anInitializerThatReadsTheClockRunsInEachProcess() {
         assertEquals("0", inEachProcess(() -> note(System.currentTimeMillis() - Started.AT_MILLIS)));
     }

@@ -69,10 +69,19 @@ public final class StaticFields implements Opcodes {
             return false;
         } else if ((type.access & ACC_ENUM) != 0) {
             return enums.belongsToProcess(type.name);
-        } else if ((type.access & ACC_SYNTHETIC) != 0) {
+        } else if (isCompilerTable(type)) {
             return enums.isSwitchTable(type.name);
         }
         return !isInterface(type) || Code.hasFrames(type);
+    }
+
+    /**
+     * Returns true for a class in which a compiler keeps constants, as for a switch. The synthetic flag alone does not
+     * show that, because frameworks such as Quarkus set it on all classes that they generate.
+     */
+    private static boolean isCompilerTable(ClassNode type) {
+        return (type.access & ACC_SYNTHETIC) != 0
+                && type.methods.stream().allMatch(method -> method.name.equals(INITIALIZER));
     }
 
     /** Lets a pre-Java 8 interface have static methods. The newer class file version needs stack map frames. */
