@@ -185,6 +185,14 @@ final class Scopes {
         return application ? Scope.APPLICATION : Scope.LIBRARY;
     }
 
+    /** Returns true if a class that the classpath lacks belongs to the application {@link #byPackage}. */
+    boolean isApplicationElsewhere(String name) {
+        if (classPath.find(name + ".class") != null || SpecialCase.STATICS_OF_ALL_PROCESSES.appliesTo(name)) {
+            return false;
+        }
+        return byPackage(name).orElse(false);
+    }
+
     private boolean isApplicationJar(ClassPathEntry jar) {
         BooleanSupplier scan = () -> library == null ? jar.mentions(API) : jar.mentions(API, library.directory);
         return byJar.computeIfAbsent(jar.path(), path -> scans.test(jar, scan));

@@ -124,6 +124,14 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
         return scopesByName.computeIfAbsent(className, name -> scopes.of(name.replace('.', '/')));
     }
 
+    @Override
+    public Scope adopt(String className) {
+        if (scopes.isApplicationElsewhere(className.replace('.', '/'))) {
+            scopesByName.put(className, Scope.APPLICATION);
+        }
+        return RewriterOwner.super.adopt(className);
+    }
+
     private Class<?> load(String name) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);

@@ -198,6 +198,7 @@ public final class Agent {
         Instructions.caught(new Error());
         AccessInstructions.synchronizeInside(null, "", false, "");
         LoadingCalls.loadsOutside(ClassLoader.getSystemClassLoader());
+        GeneratedClasses.definesForApplication(ClassLoader.getSystemClassLoader(), "", new byte[0]);
         WaitCalls.unpark(null, null);
         ClockCalls.nanoTime();
         Descriptors.usesFiles();

@@ -1,5 +1,6 @@
 package dev.heddle.jvm.machine;
 
+import dev.heddle.jvm.rewriting.CustomLoader;
 import dev.heddle.jvm.rewriting.Intercept;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.thread.Carrier;
@@ -12,19 +13,27 @@ import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.security.ProtectionDomain;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.MethodTooLargeException;
 
 /**
- * The classes that libraries such as Guice generate at run time. Each process generates them again, under the same
- * names, but a class loader accepts a name only once. So a later process gets the class that the first process defined.
- * It is rewritten like a library class, so each process has its own static fields.
+ * The classes that the code under test defines itself, with a {@link CustomLoader} or in the loader of its classpath.
+ *
+ * <p>Libraries such as Guice generate classes at run time. Each process generates them again, under the same names, but
+ * a class loader accepts a name only once. So a later process gets the class that the first process defined. It is
+ * rewritten like a library class, so each process has its own static fields.
  */
 public final class GeneratedClasses {
     private static final Map<ClassLoader, Map<ByteBuffer, Reference<Class<?>>>> DEFINED = new WeakHashMap<>();
+    /** The rewritten bytes that are being passed to the JDK's own method, and must not be intercepted again. */
+    private static final Set<byte[]> REWRITTEN =
+            Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
 
     private GeneratedClasses() {}
 
@@ -33,7 +42,20 @@ public final class GeneratedClasses {
         Object define(byte[] bytes) throws ReflectiveOperationException;
     }
 
-    @Intercept.Body("java.lang.ClassLoader.defineClass")
+    /** Returns true within a simulation, and for a custom loader, which often defines its classes outside. */
+    public static boolean definesForApplication(ClassLoader loader, String name, Object bytes) {
+        return Carrier.current() != null || (CustomLoader.of(loader) != null && !REWRITTEN.contains(bytes));
+    }
+
+    @Intercept.Body(value = "java.lang.ClassLoader.defineClass", when = "definesForApplication")
+    public static Class<?> define(ClassLoader loader, String name, ByteBuffer buffer, ProtectionDomain domain)
+            throws Throwable {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(bytes);
+        return define(loader, name, bytes, 0, bytes.length, domain);
+    }
+
+    @Intercept.Body(value = "java.lang.ClassLoader.defineClass", when = "definesForApplication")
     public static Class<?> define(
             ClassLoader loader, String name, byte[] bytes, int offset, int length, ProtectionDomain domain)
             throws Throwable {
@@ -41,7 +63,12 @@ public final class GeneratedClasses {
             Method original = ClassLoader.class.getDeclaredMethod(
                     "defineClass", String.class, byte[].class, int.class, int.class, ProtectionDomain.class);
             original.setAccessible(true);
-            return original.invoke(loader, name, rewritten, 0, rewritten.length, domain);
+            REWRITTEN.add(rewritten);
+            try {
+                return original.invoke(loader, name, rewritten, 0, rewritten.length, domain);
+            } finally {
+                REWRITTEN.remove(rewritten);
+            }
         });
     }
 
@@ -55,7 +82,9 @@ public final class GeneratedClasses {
      * only the first process defines the class, and that must not change its execution.
      */
     private static Class<?> once(ClassLoader loader, byte[] bytes, Definer definer) throws Throwable {
-        LoadingCalls.watch(loader);
+        if (Carrier.current() != null) {
+            LoadingCalls.watch(loader);
+        }
         Object result = Unsimulated.call(() -> {
             try {
                 return knownOrNew(classesOf(loader), ByteBuffer.wrap(bytes),
@@ -72,7 +101,11 @@ public final class GeneratedClasses {
 
     private static byte[] rewrite(ClassLoader loader, byte[] bytes) {
         try {
-            return loader instanceof RewriterOwner owner ? owner.rewriter().rewriteGenerated(bytes) : bytes;
+            if (loader instanceof RewriterOwner owner) {
+                return owner.rewriter().rewriteGenerated(bytes);
+            }
+            CustomLoader custom = CustomLoader.of(loader);
+            return custom == null ? bytes : custom.rewrite(bytes);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             Throwable cause = e.getCause();
             boolean isValid = cause instanceof MethodTooLargeException || cause instanceof ClassTooLargeException;

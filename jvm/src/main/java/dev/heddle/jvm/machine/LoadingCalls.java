@@ -2,8 +2,8 @@ package dev.heddle.jvm.machine;
 
 import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.rewriting.CustomLoader;
 import dev.heddle.jvm.rewriting.Intercept;
-import dev.heddle.jvm.rewriting.JdkRewriter;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import dev.heddle.jvm.rewriting.SerialVersion;
 import dev.heddle.jvm.thread.Carrier;
@@ -44,12 +44,13 @@ public final class LoadingCalls {
 
     /** Registers a loader for class rewriting if the application created it. */
     static void watch(ClassLoader loader) {
-        ClassLoader known = Carrier.current().process().loader();
+        ClassLoader classPath = Carrier.current().process().loader();
+        ClassLoader known = classPath;
         while (known != null && known != loader) {
             known = known.getParent();
         }
-        if (known == null) {
-            Unsimulated.run(() -> JdkRewriter.addPluginLoader(loader, Carrier::refuseClass));
+        if (known == null && !(loader instanceof RewriterOwner) && classPath instanceof RewriterOwner owner) {
+            Unsimulated.run(() -> CustomLoader.register(loader, owner));
         }
     }
 
@@ -93,7 +94,7 @@ public final class LoadingCalls {
                 .getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
                         .dropWhile(type -> type != ClassLoader.class).dropWhile(LoadingCalls::isPartOfLoader).limit(1)
-                        .anyMatch(caller -> caller.getClassLoader() instanceof RewriterOwner
+                        .anyMatch(caller -> RewriterOwner.of(caller.getClassLoader()) != null
                                 && !SpecialCase.NEEDS_SYSTEM_LOADER.appliesTo(caller.getName()))));
     }
 
@@ -109,7 +110,7 @@ public final class LoadingCalls {
     }
 
     public static boolean isRewritten(Class<?> type) {
-        return type.getClassLoader() instanceof RewriterOwner && classFile(type) != null;
+        return Unsimulated.call(() -> RewriterOwner.of(type.getClassLoader()) != null && classFile(type) != null);
     }
 
     private static URL classFile(Class<?> type) {

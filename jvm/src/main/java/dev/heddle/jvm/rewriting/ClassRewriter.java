@@ -42,11 +42,16 @@ public final class ClassRewriter implements Opcodes {
             "java/lang/reflect/InvocationTargetException");
 
     private final Handlers handlers;
-    private final Classes classes;
+    final Classes classes;
     private final CallSites callSites;
     private final EnumConstants enums;
     private final StaticFields statics;
     private final PollingPoints polls;
+    /**
+     * True for the classes of a loader that the application has created. Such a loader belongs to one process, so its
+     * classes keep their real static fields and initializers.
+     */
+    private final boolean isForCustomLoader;
 
     /** The amount of code that is added to a method. It is reduced until the method fits the JVM's limits. */
     private enum Detail {
@@ -61,12 +66,23 @@ public final class ClassRewriter implements Opcodes {
     }
 
     public ClassRewriter(Handlers handlers, Classes classes) {
+        this(handlers, classes, classes, false);
+    }
+
+    /** @param classPath the classes whose static fields may belong to a process */
+    private ClassRewriter(Handlers handlers, Classes classes, Classes classPath, boolean isForCustomLoader) {
         this.handlers = handlers;
         this.classes = classes;
+        this.isForCustomLoader = isForCustomLoader;
         callSites = new CallSites(handlers, classes, Code::call);
-        enums = new EnumConstants(handlers, classes);
-        statics = new StaticFields(handlers, classes, enums);
+        enums = new EnumConstants(handlers, classPath);
+        statics = new StaticFields(handlers, classPath, enums);
         polls = new PollingPoints(handlers, classes);
+    }
+
+    /** Returns a rewriter for a loader that the application has created, given the classes that this loader sees. */
+    ClassRewriter forCustomLoader(Classes visible) {
+        return new ClassRewriter(handlers, visible, classes, true);
     }
 
     /**
@@ -98,13 +114,6 @@ public final class ClassRewriter implements Opcodes {
         return new ClassRewriter(handlers, classes.with(name, bytes, scope)).rewrite(bytes);
     }
 
-    /** Lets a class from an application's custom loader see the static fields of its process. */
-    void rewriteOfChildLoader(ClassNode type) {
-        if ((type.version & 0xFFFF) >= V1_7) {
-            type.methods.forEach(method -> statics.linkAccesses(type, method));
-        }
-    }
-
     /**
      * Makes one attempt to rewrite a class.
      *
@@ -120,6 +129,18 @@ public final class ClassRewriter implements Opcodes {
         // Deserialization finds a lambda by the name of its method, so that name must not change.
         MethodReferences.expand(type, (target, serializable) -> callSites.intercepts(target)
                 || (scope == Scope.APPLICATION && !serializable && PreemptionPoints.isAccess(target)));
+        if (isForCustomLoader) {
+            rewriteMethods(type, reduced, others);
+            Forwarding.useBridge(type, handlers);
+        } else {
+            rewriteWithStatics(type, reduced, others);
+        }
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.accept(writer);
+        return writer.toByteArray();
+    }
+
+    private void rewriteWithStatics(ClassNode type, Map<String, Detail> reduced, Detail others) {
         boolean perProcess = statics.arePerProcess(type);
         if (perProcess) {
             StaticFields.allowAccessors(type);
@@ -127,14 +148,8 @@ public final class ClassRewriter implements Opcodes {
         if (enums.belongsToProcess(type.name)) {
             enums.rewrite(type);
         }
+        rewriteMethods(type, reduced, others);
         MethodNode initializer = StaticFields.initializer(type);
-        Set<MethodNode> callbacks = scope == Scope.APPLICATION ? Callbacks.of(type, classes) : Set.of();
-        for (MethodNode method : type.methods) {
-            if (method.instructions.size() > 0) {
-                rewrite(type, method, method == initializer ? Scope.RUNTIME : scope,
-                        reduced.getOrDefault(method.name + method.desc, others), callbacks.contains(method));
-            }
-        }
         if (perProcess) {
             statics.rewrite(type);
         } else if (initializer != null) {
@@ -143,9 +158,18 @@ public final class ClassRewriter implements Opcodes {
             Code.surround(type, initializer, call(Handlers.Fixed.BEGIN_INITIALIZER),
                     () -> call(Handlers.Fixed.END_INITIALIZER), failed);
         }
-        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        type.accept(writer);
-        return writer.toByteArray();
+    }
+
+    private void rewriteMethods(ClassNode type, Map<String, Detail> reduced, Detail others) {
+        Scope scope = classes.scope(type.name);
+        MethodNode initializer = StaticFields.initializer(type);
+        Set<MethodNode> callbacks = scope == Scope.APPLICATION ? Callbacks.of(type, classes) : Set.of();
+        for (MethodNode method : type.methods) {
+            if (method.instructions.size() > 0) {
+                rewrite(type, method, method == initializer ? Scope.RUNTIME : scope,
+                        reduced.getOrDefault(method.name + method.desc, others), callbacks.contains(method));
+            }
+        }
     }
 
     private void rewrite(ClassNode type, MethodNode method, Scope scope, Detail detail, boolean callback) {
@@ -180,7 +204,11 @@ public final class ClassRewriter implements Opcodes {
             callAtStart(method, Handlers.Fixed.HANDLED, method.tryCatchBlocks.stream()
                     .filter(block -> !catchesErrors(block)).map(block -> block.handler).distinct().toList());
         }
-        statics.divertAccesses(type, method);
+        if (isForCustomLoader) {
+            statics.linkAccesses(type, method);
+        } else {
+            statics.divertAccesses(type, method);
+        }
         callSites.rewrite(type, method);
     }
 

@@ -48,6 +48,11 @@ public final class Classes {
                 other -> other.equals(name) ? scope : scopes.apply(other));
     }
 
+    /** Adds a class, or replaces the class with this name. */
+    void add(String name, byte[] added) {
+        outlines.put(name, Optional.of(outline(added)));
+    }
+
     Scope scope(String name) {
         lookups.accept(name);
         return scopes.apply(name);

@@ -83,6 +83,18 @@ final class Forwarding implements Opcodes {
                 Type.getMethodDescriptor(handler));
     }
 
+    /** Makes a class call its handlers through the bridge, because its loader may not see Heddle's classes. */
+    static void useBridge(ClassNode type, Handlers handlers) {
+        for (MethodNode method : type.methods) {
+            for (AbstractInsnNode instruction : method.instructions) {
+                if (instruction instanceof MethodInsnNode call && handlers.areDeclaredBy(call.owner)) {
+                    call.name = call.owner.substring(call.owner.lastIndexOf('/') + 1) + "$" + call.name;
+                    call.owner = BRIDGE;
+                }
+            }
+        }
+    }
+
     private static ClassNode newClass(String name, String superName) {
         ClassNode type = new ClassNode();
         type.visit(V17, ACC_PUBLIC | ACC_SUPER, name, null, superName, null);

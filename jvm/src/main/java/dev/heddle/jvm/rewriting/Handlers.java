@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.objectweb.asm.Type;
 
 /** The methods that rewritten code calls. */
@@ -73,6 +75,7 @@ public final class Handlers {
     private final Map<Fixed, Method> fixed = new EnumMap<>(Fixed.class);
     private final List<Interception> all = new ArrayList<>();
     private final Map<String, List<Interception>> byName = new HashMap<>();
+    private final Set<String> declaringClasses = new HashSet<>();
 
     /**
      * @param instructions the classes that declare the methods of {@link Fixed}
@@ -90,6 +93,7 @@ public final class Handlers {
             byName.putIfAbsent(one.name(), new ArrayList<>());
             byName.get(one.name()).add(one);
         }
+        methods().forEach(method -> declaringClasses.add(Type.getInternalName(method.getDeclaringClass())));
     }
 
     /** Returns true if a method with this name leaves a thread-safe object unchanged. */
@@ -108,6 +112,23 @@ public final class Handlers {
 
     List<Interception> all() {
         return all;
+    }
+
+    /** Returns true if the class with this internal name declares handlers. */
+    boolean areDeclaredBy(String name) {
+        return declaringClasses.contains(name);
+    }
+
+    /** Returns every method that rewritten code may call. */
+    Set<Method> methods() {
+        Set<Method> methods = new HashSet<>(fixed.values());
+        for (Interception interception : all) {
+            methods.add(interception.handler());
+            if (interception.guard() != null) {
+                methods.add(interception.guard());
+            }
+        }
+        return methods;
     }
 
     /** Returns the handler that replaces the application's calls to a JDK method, or null. */

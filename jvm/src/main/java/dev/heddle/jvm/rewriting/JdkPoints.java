@@ -160,8 +160,8 @@ public final class JdkPoints implements ClassFileTransformer, Opcodes {
             } else if (name.startsWith("java.")) {
                 between.add(frame);
             } else {
-                return frame.getDeclaringClass().getClassLoader() instanceof RewriterOwner loader
-                        && loader.scope(name) == Scope.APPLICATION && areTransparent(between);
+                RewriterOwner owner = RewriterOwner.of(frame.getDeclaringClass().getClassLoader());
+                return owner != null && owner.scope(name) == Scope.APPLICATION && areTransparent(between);
             }
         }
         return false;

@@ -6,13 +6,9 @@ import java.lang.instrument.UnmodifiableClassException;
 import java.lang.reflect.Method;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.WeakHashMap;
-import java.util.function.Function;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -66,13 +62,6 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             "sun/nio/fs/UnixFileSystemProvider", "sun/nio/fs/UnixSecureDirectoryStream",
             "sun/nio/fs/UnixUserDefinedFileAttributeView", "sun/nio/fs/UnixUserPrincipals");
 
-    /**
-     * The class loaders that applications have created, each with its failure handler. Their classes are rewritten
-     * like {@link #INTERCEPTED_CLASSES}.
-     */
-    private static final Map<ClassLoader, Function<Throwable, byte[]>> PLUGIN_LOADERS =
-            Collections.synchronizedMap(new WeakHashMap<>());
-
     private static final int NO_READER_FLAGS = 0;
 
     private static volatile JdkRewriter installed;
@@ -116,19 +105,10 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
      * @throws IllegalStateException if an intercepted member does not exist in this JDK
      */
     public static void install(Instrumentation jvm, Handlers handlers) {
-        Set<Method> called = new HashSet<>(List.of(handlers.get(Handlers.Fixed.ENTER_MONITOR),
-                handlers.get(Handlers.Fixed.CAUGHT), handlers.get(Handlers.Fixed.LINK_FIELD),
-                handlers.get(Handlers.Fixed.SYNCHRONIZE_INSIDE)));
-        for (Interception interception : handlers.all()) {
-            called.add(interception.handler());
-            if (interception.guard() != null) {
-                called.add(interception.guard());
-            }
-        }
         try {
             JdkRewriter rewriter = new JdkRewriter(handlers);
             // An older bridge means that another copy of Heddle has rewritten the JDK already.
-            boolean isNewBridge = Forwarding.connectBridge(called);
+            boolean isNewBridge = Forwarding.connectBridge(handlers.methods());
             if (isNewBridge) {
                 rewriter.rewriteLoadedClasses(jvm);
             }
@@ -137,15 +117,6 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
         } catch (ReflectiveOperationException | UnmodifiableClassException e) {
             throw new IllegalStateException("cannot rewrite the classes of this JDK: " + e, e);
         }
-    }
-
-    /**
-     * Intercepts calls and locks in the classes that an application-created loader defines from now on.
-     *
-     * @param onFailure returns the bytes that replace a class which cannot be rewritten
-     */
-    public static void addPluginLoader(ClassLoader loader, Function<Throwable, byte[]> onFailure) {
-        PLUGIN_LOADERS.put(loader, onFailure);
     }
 
     /** Adds the {@link JdkPoints}, unless they exist. Must be called outside of any simulation. */
@@ -291,34 +262,13 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
 
     @Override
     public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
-        boolean isPlugin = loader != null && old == null && PLUGIN_LOADERS.containsKey(loader);
         try {
-            if (isPlugin) {
-                return rewritePlugin(loader, bytes);
-            }
             return name != null && isRewritten(loader, name) ? rewrite(name, bytes) : null;
         } catch (RuntimeException | Error e) {
             // The JVM would ignore a transformer's exception and define the class unchanged.
-            if (isPlugin) {
-                return PLUGIN_LOADERS.get(loader).apply(e);
-            }
             failure = cannotRewrite(name.replace('/', '.'), e);
             return null;
         }
-    }
-
-    private byte[] rewritePlugin(ClassLoader loader, byte[] bytes) {
-        ClassNode type = Code.read(bytes, NO_READER_FLAGS);
-        for (ClassLoader parent = loader.getParent(); parent != null; parent = parent.getParent()) {
-            if (parent instanceof RewriterOwner owner) {
-                owner.rewriter().rewriteOfChildLoader(type);
-            }
-        }
-        MethodReferences.expand(type, (target, serializable) -> callSites.intercepts(target));
-        for (MethodNode method : type.methods) {
-            callSites.rewrite(type, method);
-        }
-        return Code.write(type, bytes);
     }
 
     private byte[] rewrite(String name, byte[] original) {

@@ -155,6 +155,10 @@ public final class StaticFields implements Opcodes {
      * turn out to have its own copy of a variable's class.
      */
     void linkAccesses(ClassNode type, MethodNode method) {
+        if ((type.version & 0xFFFF) < V1_7) {
+            // Older class files cannot have dynamic calls.
+            return;
+        }
         MethodInsnNode link = Forwarding.callThroughBridge(handlers.get(Handlers.Fixed.LINK_FIELD));
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
             if (instruction instanceof FieldInsnNode access && !access.owner.equals(type.name)

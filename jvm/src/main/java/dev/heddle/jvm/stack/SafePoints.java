@@ -1,5 +1,6 @@
 package dev.heddle.jvm.stack;
 
+import dev.heddle.jvm.rewriting.CustomLoader;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.InputStream;
@@ -30,6 +31,13 @@ public final class SafePoints {
         }
     };
 
+    private static final ClassValue<Boolean> IS_OF_CUSTOM_LOADER = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return CustomLoader.of(type.getClassLoader()) != null;
+        }
+    };
+
     private SafePoints() {}
 
     /**
@@ -42,8 +50,16 @@ public final class SafePoints {
         if (locked.stream().anyMatch(lock -> Thread.holdsLock(lock) && isLocking(lock.getClass()))) {
             return false;
         }
-        return Frames.WALKER.walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
-                .noneMatch(type -> isLocking(type) || (isInLibrary && mayBeLocking(type))));
+        return Frames.WALKER.walk(frames -> frames.noneMatch(frame -> holdsUntrackedLock(frame, isInLibrary)));
+    }
+
+    private static boolean holdsUntrackedLock(StackWalker.StackFrame frame, boolean isInLibrary) {
+        Class<?> type = frame.getDeclaringClass();
+        if (isLocking(type) || (isInLibrary && mayBeLocking(type))) {
+            return true;
+        }
+        // The JVM locks a class while it runs the initializer. Those of the classpath have become ordinary methods.
+        return IS_OF_CUSTOM_LOADER.get(type) && frame.getMethodName().equals("<clinit>");
     }
 
     /** Returns true if the thread holds the monitor of an object whose class extends a locking JDK class. */

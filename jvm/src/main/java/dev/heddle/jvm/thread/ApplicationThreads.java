@@ -188,10 +188,13 @@ public final class ApplicationThreads {
 
     /** Returns true if the application has overridden the handler of a group or of one of its ancestors. */
     private static boolean handlesExceptions(ThreadGroup group) {
+        if (group == null) {
+            return false;
+        }
         try {
-            return group != null && (handlesExceptions(group.getParent())
-                    || group.getClass().getMethod("uncaughtException", Thread.class, Throwable.class)
-                            .getDeclaringClass().getClassLoader() instanceof RewriterOwner);
+            ClassLoader loader = group.getClass().getMethod("uncaughtException", Thread.class, Throwable.class)
+                    .getDeclaringClass().getClassLoader();
+            return Unsimulated.call(() -> RewriterOwner.of(loader) != null) || handlesExceptions(group.getParent());
         } catch (NoSuchMethodException e) {
             throw new AssertionError(e);
         }
