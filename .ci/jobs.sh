@@ -17,7 +17,7 @@ more-clusters    nightly  the default search of nine more correct clustered appl
 kafka            nightly  the Kafka broker, and the order service
 examples         nightly  the long tests of the other examples
 libraries        nightly  the other tests in checks/: drivers, pools, caches and HTTP clients
-newest-releases  nightly  a round trip through the newest release of each of twenty libraries
+newest-releases  nightly  a round trip through the newest release of each of about twenty libraries
 reported-bugs    nightly  the tests of bugs in Akka, OpenDaylight and other projects
 known-bugs       nightly  the searches for Akka's known bugs, in affected and fixed versions
 maven-plugin     nightly  the Maven plugin's nested builds

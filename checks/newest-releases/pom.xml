@@ -24,6 +24,7 @@
     <pekko-http.version>1.4.2</pekko-http.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <play.version>3.0.10</play.version>
+    <quarkus.version>3.37.4</quarkus.version>
     <r2dbc.version>1.1.3.RELEASE</r2dbc.version>
     <spring-boot.version>4.2.1</spring-boot.version>
     <vertx.version>5.2.3</vertx.version>
@@ -43,6 +44,13 @@
           <generateBackupPoms>false</generateBackupPoms>
           <!-- Matches everything but releases. -->
           <ignoredVersions>(?![0-9.]+(Final|RELEASE)?$).*</ignoredVersions>
+          <properties>
+            <!-- Quarkus 4 needs Java 21, and the round trips run on Java 17. -->
+            <property>
+              <name>quarkus.version</name>
+              <version>[3,3.999)</version>
+            </property>
+          </properties>
         </configuration>
       </plugin>
     </plugins>
@@ -241,6 +249,16 @@
           <groupId>org.playframework</groupId>
           <artifactId>play-java_2.13</artifactId>
           <version>${play.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>Quarkus</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.quarkus</groupId>
+          <artifactId>quarkus-bootstrap-runner</artifactId>
+          <version>${quarkus.version}</version>
         </dependency>
       </dependencies>
     </profile>

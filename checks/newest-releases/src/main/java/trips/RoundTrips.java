@@ -71,7 +71,7 @@ final class RoundTrips {
         return Scenario.processes(processes).client("caller", RoundTrips::ask).maxCommands(1).rounds(1);
     }
 
-    private static void ask(Session session) throws IOException {
+    static void ask(Session session) throws IOException {
         HttpReply reply = session.http("http://app:" + PORT).timeout(Duration.ofMinutes(1)).get(PATH);
         if (!reply.body().equals(REPLY)) {
             throw new AssertionError("the reply was " + reply);

@@ -25,6 +25,8 @@ final class ClassPath implements AutoCloseable {
     /** The classpath length from which an index of packages pays off. */
     static final int MIN_INDEXED_ENTRIES = 32;
 
+    private static final Attributes.Name ADD_OPENS = new Attributes.Name("Add-Opens");
+
     private final List<ClassPathEntry> entries;
     /** The entries that contain classes of each package, in order, or null until a class is looked up. */
     private volatile Map<String, List<ClassPathEntry>> byPackage;
@@ -34,7 +36,10 @@ final class ClassPath implements AutoCloseable {
         this.entries = entries;
     }
 
-    /** Opens directories and jars, and the jars that their manifests add; Heddle's own distribution is left out. */
+    /**
+     * Opens directories and jars, and the jars that their manifests or a {@link QuarkusPackage} add. Heddle's own
+     * distribution is left out.
+     */
     static ClassPath open(List<Path> paths) {
         List<ClassPathEntry> entries = new ArrayList<>();
         Set<Path> seen = new LinkedHashSet<>();
@@ -51,6 +56,7 @@ final class ClassPath implements AutoCloseable {
                     if (seen.add(next)) {
                         ClassPathEntry entry = ClassPathEntry.open(next);
                         todo.addAll(manifestClassPath(entry));
+                        todo.addAll(QuarkusPackage.jarsLaunchedBy(next));
                         if (isDistribution(entry)) {
                             entry.close();
                         } else {
@@ -103,6 +109,13 @@ final class ClassPath implements AutoCloseable {
             }
         }
         return paths;
+    }
+
+    /** Returns the JDK packages that {@code java -jar} would open for the executable jars among the entries. */
+    List<String> openedPackages() {
+        return entries.stream().filter(entry -> entry.manifestAttribute(Attributes.Name.MAIN_CLASS) != null)
+                .flatMap(entry -> Stream.ofNullable(entry.manifestAttribute(ADD_OPENS)))
+                .flatMap(list -> Stream.of(list.strip().split("\\s+"))).toList();
     }
 
     void requireOpen(String resource) {

@@ -36,7 +36,7 @@ final class Scopes {
 
     final ProjectSettings project;
     private final ClassPath classPath;
-    /** The {@linkplain #root roots} of the packages that hold the scenarios and tests. */
+    /** The {@linkplain #root roots} of the packages that hold the scenarios, the tests or a packaged service. */
     private final Set<String> roots;
     /** The actor library, or null. */
     private final Library library;
@@ -53,7 +53,7 @@ final class Scopes {
         hasLoggingBackend = BACKEND_MARKS.stream().anyMatch(resource -> classPath.find(resource) != null);
         project = readSettings(classPath);
         roots = classPath.entries().stream()
-                .filter(this::holdsScenariosOrTests)
+                .filter(entry -> holdsScenariosOrTests(entry) || QuarkusPackage.isApplicationJar(entry.path()))
                 .flatMap(ClassPathEntry::classes).map(Scopes::root).collect(Collectors.toCollection(HashSet::new));
         if (purpose.mainClass() != null) {
             roots.add(root(purpose.mainClass().replace('.', '/')));
@@ -122,9 +122,14 @@ final class Scopes {
         return isRelated ? Optional.of(true) : Optional.empty();
     }
 
-    /** Returns true for a class in a framework's jar, and for a router that Play has generated. */
+    /** Returns true for a class in a framework's jar, and for the classes that Play or Quarkus generate. */
     private boolean isOfFramework(String name) {
-        return isInFrameworkJar(name) || isPlayRouter(name);
+        return isInFrameworkJar(name) || isPlayRouter(name) || isGeneratedByQuarkus(name);
+    }
+
+    private boolean isGeneratedByQuarkus(String name) {
+        ClassPathEntry entry = classPath.find(name + ".class");
+        return entry != null && QuarkusPackage.isGeneratedJar(entry.path());
     }
 
     private boolean isInFrameworkJar(String name) {

@@ -45,6 +45,7 @@ public final class TargetClassPath implements AutoCloseable {
             throw new LoadingException(e.getMessage(), e);
         }
         this.loader = new TargetClassLoader(classPath, purpose, parent, cache);
+        classPath.openedPackages().forEach(name -> Agent.open(name, loader));
     }
 
     /**
@@ -140,7 +141,7 @@ public final class TargetClassPath implements AutoCloseable {
         TargetClasses.BEFORE_WEAVING.set(() -> notes.accept("preparing a new classpath; later runs will start faster"));
     }
 
-    private static List<Path> jarsIn(Path directory) {
+    static List<Path> jarsIn(Path directory) {
         List<Path> jars = new ArrayList<>();
         try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "*.jar")) {
             found.forEach(jars::add);

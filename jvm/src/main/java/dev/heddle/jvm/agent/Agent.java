@@ -141,6 +141,15 @@ public final class Agent {
         JdkRewriter.requireInstalled();
     }
 
+    /** Opens a JDK package, given as {@code java.base/java.lang}, to a loader's classes. Ignores an unknown one. */
+    public static synchronized void open(String moduleAndPackage, ClassLoader loader) {
+        String[] names = moduleAndPackage.split("/", 2);
+        ModuleLayer.boot().findModule(names[0])
+                .filter(module -> names.length == 2 && module.getPackages().contains(names[1]))
+                .ifPresent(module -> jvm.redefineModule(module, Set.of(), Map.of(),
+                        Map.of(names[1], Set.of(loader.getUnnamedModule())), Set.of(), Map.of()));
+    }
+
     private static void rewriteJdk() {
         if (jvm == null) {
             agentmain("", attach());

@@ -35,7 +35,8 @@ public enum SpecialCase {
 
     /** Packages that unrelated projects share, so that the next part of a name identifies the project. */
     SHARED_DOMAIN("org.apache.", "org.eclipse.", "org.springframework.", "org.jboss.", "com.google.", "com.github.",
-            "io.github.", "net.sf.", "com.typesafe.", "com.lightbend.", "dev.heddle.", "uk.co.", "au.com.", "br.com."),
+            "io.github.", "net.sf.", "com.typesafe.", "com.lightbend.", "dev.heddle.", "uk.co.", "au.com.", "br.com.",
+            "io.quarkus."),
     /** Libraries that are built on the actor library or on Heddle. Other jars that use these count as application. */
     FRAMEWORK("play.", "controllers.Asset", "controllers.Default", "controllers.ExternalAssets",
             "views.html.defaultpages.", "views.html.helper.", "org.scalatestplus.", "com.lightbend.lagom.", "kamon.",
