@@ -209,6 +209,28 @@ class RequestSearchTest {
     }
 
     @Test
+    void aPutCreatesAThingThatNoPostCreates() throws IOException {
+        write("api.yaml", """
+                openapi: 3.0.3
+                paths:
+                  /spaces/{space}/tables/{name}:
+                    get: {}
+                    delete: {}
+                    put:
+                      requestBody:
+                        content: {application/json: {schema: {properties: {sourceName: {type: string}}}}}
+                  /spaces/{name}: {delete: {}, put: {}}
+                  /spaces/{space}/color/{color}: {put: {}}
+                  /sources/{name}: {put: {responses: {201: {description: created}}}}
+                """);
+        assertEquals(List.of("PUT /spaces/{{spaceName}}", "PUT /sources/{{sourceName}}",
+                "PUT /spaces/{{spaceName}}/tables/{{tableName}}", "GET /spaces/{{spaceName}}/tables/{{tableName}}",
+                "PUT /spaces/{{spaceName}}/color/{{color}}", "DELETE /spaces/{{spaceName}}/tables/{{tableName}}",
+                "DELETE /spaces/{{spaceName}}"), requestLines());
+        assertHas(draft(project).text(), "\"sourceName\": \"{{sourceName}}\"");
+    }
+
+    @Test
     void realRepliesCorrectTheGuessedCaptures() throws IOException {
         write("api.http", "POST /notes\n\n###\nPOST /tags\n\n###\nPOST /pins\n\n###\nGET /notes/7/tags/8/pins/9\n");
         String text = draft(project).correctedBy(Map.of(0, new SeenReply("{\"data\": {\"noteId\": 1}}", false),

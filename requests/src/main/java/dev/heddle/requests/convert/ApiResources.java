@@ -23,6 +23,45 @@ record ApiResources(List<ApiOperation> operations, ApiLogin login) {
         return isCreatingPost || login.registration().equals(Optional.of(operation));
     }
 
+    /** Returns true for a PUT that creates the thing at its path, under a name that the client chooses. */
+    boolean createsByName(ApiOperation operation) {
+        UrlPath path = operation.path();
+        if (!operation.has("PUT") || !path.endsWithValue() || login.isPart(operation)) {
+            return false;
+        }
+        UrlPath parent = path.first(path.size() - 1);
+        if (creatorAt(parent).isPresent()) {
+            return false;
+        }
+        if (operation.details().get("responses").has("201")) {
+            return true;
+        }
+        // A value that no other operation reads or deletes is an argument, as in /orders/{id}/status/{status}.
+        boolean isUsedByOthers = operations.stream().filter(other -> !other.equals(operation))
+                .anyMatch(other -> other.path().startsLike(path)
+                        || (other.has("GET") && other.path().shape().equals(parent.shape())));
+        return isUsedByOthers && creatorFor(path).isEmpty();
+    }
+
+    /** Returns the PUT that creates the thing at a path. */
+    Optional<ApiOperation> putCreatorAt(UrlPath path) {
+        return operations.stream().filter(operation -> operation.path().shape().equals(path.shape()))
+                .filter(this::createsByName).findFirst();
+    }
+
+    /** Returns the PUT that creates the thing to which a member such as {@code sourceName} refers. */
+    Optional<ApiOperation> putCreatorOf(String member) {
+        Optional<String> noun =
+                Nouns.ofName(member.replaceFirst("(?<=.)(Name|Id|Key|Code|[_-](name|id|key|code))$", ""));
+        return operations.stream().filter(operation -> operation.path().endsWithValue())
+                .filter(operation -> noun.isPresent() && nounBeforeName(operation).equals(noun))
+                .filter(this::createsByName).findFirst();
+    }
+
+    private static Optional<String> nounBeforeName(ApiOperation put) {
+        return put.path().first(put.path().size() - 1).noun();
+    }
+
     /** Returns the operation that creates the things whose ids follow a path. */
     Optional<ApiOperation> creatorAt(UrlPath parent) {
         return creator(operation -> operation.path().shape().equals(parent.shape()));
@@ -50,8 +89,7 @@ record ApiResources(List<ApiOperation> operations, ApiLogin login) {
     /** Returns true if a POST or a PUT at or below a path may create a thing with an id that the client chooses. */
     boolean isWrittenAt(UrlPath path) {
         return operations.stream().filter(operation -> operation.has("POST") || operation.has("PUT"))
-                .map(ApiOperation::path).filter(other -> other.size() >= path.size())
-                .anyMatch(other -> other.first(path.size()).shape().equals(path.shape()));
+                .anyMatch(operation -> operation.path().startsLike(path));
     }
 
     /** Returns the POST operations on the parents of a path, outermost first. */

@@ -114,7 +114,7 @@ public final class OpenApiRequests {
             return Phase.END;
         }
         if (!operation.has("POST")) {
-            return Phase.EDIT;
+            return resources.createsByName(operation) ? Phase.CREATE : Phase.EDIT;
         }
         if (operation.path().segments().stream().anyMatch(segment -> segment.matches(FILLS_A_THING))) {
             return Phase.FILL;
@@ -124,7 +124,7 @@ public final class OpenApiRequests {
 
     /** Returns the position of the request that creates the thing which an operation deletes. */
     private int creationIndex(ApiOperation deletion) {
-        return resources.creatorFor(deletion.path())
+        return resources.putCreatorAt(deletion.path()).or(() -> resources.creatorFor(deletion.path()))
                 .map(creator -> List.copyOf(written.keySet()).indexOf(new Call(creator.key(), 0)))
                 .orElse(Integer.MAX_VALUE);
     }
@@ -273,12 +273,26 @@ public final class OpenApiRequests {
             if (credential.isPresent()) {
                 return userAt(parent, credential.get());
             }
+            Optional<ApiOperation> put = resources.putCreatorAt(operation.path().first(parent.size() + 1));
+            if (put.isPresent() && operation.path().segments().get(parent.size()).equals("{" + name + "}")) {
+                return writeAndName(put.get());
+            }
             DataTree parameter = operation.parameter(name);
             if (document.schema(parameter.get("schema")).has("enum")) {
                 return chosen(name, parent, parameter);
             }
             Optional<String> created = creatorOfValue(name, parent).flatMap(creator -> reference(creator, name));
             return created.orElseGet(() -> chosen(name, parent, parameter));
+        }
+
+        /** Writes a creating PUT if necessary, and returns the variable for the name of its thing. */
+        private String writeAndName(ApiOperation put) {
+            if (!put.equals(operation)) {
+                writeAfterParents(put, 0);
+            }
+            UrlPath parent = put.path().first(put.path().size() - 1);
+            String name = put.path().segments().get(parent.size()).replaceAll("[{}]", "");
+            return chosen(name, parent, put.parameter(name));
         }
 
         /** Returns the credential that a name stands for. A service without a login has no credentials. */
@@ -349,7 +363,7 @@ public final class OpenApiRequests {
 
         /** Returns a variable for an id that the client chooses, as for the carts of an event-sourced service. */
         private String chosen(String name, UrlPath parent, DataTree parameter) {
-            String variable = name.equals("id") ? Nouns.variable(parent.noun().orElse("item"), name)
+            String variable = name.matches("id|name|key") ? Nouns.variable(parent.noun().orElse("item"), name)
                     : CaptureScript.variableName(name);
             String value = plain(new BodySample(document, (member, isTopLevel) -> Optional.empty(), 0)
                     .value(name, parameter.get("schema"), parameter.get("example"), List.of()));
@@ -387,6 +401,13 @@ public final class OpenApiRequests {
             Optional<String> otherUser = ofOtherUser(member);
             if (otherUser.isPresent()) {
                 return otherUser;
+            }
+            if (isTopLevel && resources.createsByName(operation) && operation.template().endsWith("{" + member + "}")) {
+                return ownId;
+            }
+            Optional<ApiOperation> put = resources.putCreatorOf(member);
+            if (put.isPresent()) {
+                return Optional.of(writeAndName(put.get()));
             }
             if (member.equals("id") && isTopLevel && phase(operation) == Phase.EDIT) {
                 return ownId.or(() -> operation.path().noun().flatMap(noun -> variable(noun + "Id", false)));

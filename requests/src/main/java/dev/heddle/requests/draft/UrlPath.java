@@ -88,6 +88,11 @@ public record UrlPath(List<String> segments) {
         return segments.stream().map(segment -> isValue(segment) ? "*" : segment).toList();
     }
 
+    /** Returns true if this path has the shape of another, or begins with it. */
+    public boolean startsLike(UrlPath other) {
+        return size() >= other.size() && first(other.size()).shape().equals(other.shape());
+    }
+
     /** Returns true if a route's path accepts this one, and has a word in common with it. */
     boolean fits(UrlPath route) {
         if (size() != route.size() || route.segments.stream().allMatch(UrlPath::isValue)) {
