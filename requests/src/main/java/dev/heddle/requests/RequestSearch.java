@@ -8,10 +8,12 @@ import dev.heddle.requests.convert.RouteList;
 import dev.heddle.requests.document.DataTree;
 import dev.heddle.requests.document.DocumentReader;
 import dev.heddle.requests.document.OversizedDocumentException;
+import dev.heddle.requests.draft.CsrfLinks;
 import dev.heddle.requests.draft.IdLinks;
 import dev.heddle.requests.draft.OwnServer;
 import dev.heddle.requests.draft.OwnServer.Localized;
 import dev.heddle.requests.draft.RequestDraft;
+import dev.heddle.requests.draft.RequestDraft.SeenReply;
 import dev.heddle.requests.draft.RequestOrder.Source;
 import dev.heddle.requests.httpfile.HttpFile;
 import java.io.IOException;
@@ -41,6 +43,7 @@ public final class RequestSearch {
     private final DocumentReader reader;
     private final OwnServer server;
     private final List<String> documentPaths;
+    private final Optional<String> csrfHeader;
     private final List<String> skipped = new ArrayList<>();
 
     /** The result of a search. */
@@ -58,6 +61,7 @@ public final class RequestSearch {
         ServiceInterface http = new ServiceInterface(service);
         server = http.server();
         documentPaths = http.documentPaths(server);
+        csrfHeader = http.csrfHeader();
     }
 
     /**
@@ -119,6 +123,17 @@ public final class RequestSearch {
             }
         }
         return routes(List.of());
+    }
+
+    /**
+     * Returns a draft that passes on the CSRF token of its replies, or else the draft with its captures corrected.
+     *
+     * @param replies the reply to each active request, even if it has failed
+     * @param successes the successful replies, by the index of their request among the active ones
+     */
+    public RequestDraft corrected(RequestDraft draft, List<SeenReply> replies, Map<Integer, SeenReply> successes) {
+        return new CsrfLinks(draft, replies, successes).linked(csrfHeader)
+                .orElseGet(() -> draft.correctedBy(successes));
     }
 
     /** Returns true if a draft only serves to fetch the service's OpenAPI document. */

@@ -66,6 +66,12 @@ record ServiceInterface(ServiceFacts service) {
                 .toList();
     }
 
+    /** Returns the header in which the service expects its CSRF token, unless only a reply can tell. */
+    Optional<String> csrfHeader() {
+        return service.setting("play\\.filters\\.csrf\\.header\\.name|quarkus\\.rest-csrf\\.token-header-name")
+                .or(() -> service.uses("play-server") ? Optional.of("Csrf-Token") : Optional.empty());
+    }
+
     private String prefix(String setting) {
         return service.setting(setting).map(ServiceInterface::asPrefix).orElse("");
     }
@@ -101,6 +107,9 @@ record ServiceInterface(ServiceFacts service) {
         if (service.uses("spring-boot")) {
             // The value 0 asks for a random port.
             return service.setting("server\\.port").isPresent() ? Optional.empty() : Optional.of("8080");
+        }
+        if (service.uses("quarkus-core")) {
+            return Optional.of("8080");
         }
         return service.uses("play-server") ? Optional.of("9000") : Optional.empty();
     }

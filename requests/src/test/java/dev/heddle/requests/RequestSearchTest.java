@@ -233,8 +233,8 @@ class RequestSearchTest {
     @Test
     void realRepliesCorrectTheGuessedCaptures() throws IOException {
         write("api.http", "POST /notes\n\n###\nPOST /tags\n\n###\nPOST /pins\n\n###\nGET /notes/7/tags/8/pins/9\n");
-        String text = draft(project).correctedBy(Map.of(0, new SeenReply("{\"data\": {\"noteId\": 1}}", false),
-                1, new SeenReply("", true), 2, new SeenReply("created", false))).text();
+        String text = draft(project).correctedBy(Map.of(0, new SeenReply("{\"data\": {\"noteId\": 1}}", Map.of()),
+                1, new SeenReply("", Map.of("Location", "/1")), 2, new SeenReply("created", Map.of()))).text();
         assertHas(text, "response.body.data.noteId", "valueOf(\"Location\")", "@pinId = 9",
                 "GET {{tagLocation}}/pins/{{pinId}}");
     }
@@ -242,8 +242,8 @@ class RequestSearchTest {
     @Test
     void anIdThatOnlyAListShowsIsLookedUp() throws IOException {
         write("api.http", "POST /notes\n\n###\nPUT /notes/7\n\n###\nGET /notes\n");
-        String text = draft(project).correctedBy(Map.of(0, new SeenReply("added", false),
-                2, new SeenReply("{\"content\": [{\"id\": 1}]}", false))).text();
+        String text = draft(project).correctedBy(Map.of(0, new SeenReply("added", Map.of()),
+                2, new SeenReply("{\"content\": [{\"id\": 1}]}", Map.of()))).text();
         assertHas(text,
                 "GET /notes\n\n> {% client.global.set(\"noteId\", response.body.content[0].id); %}\n\n###\nPUT");
     }
@@ -251,7 +251,7 @@ class RequestSearchTest {
     @Test
     void aKeyThatAnEditChangesIsCapturedAgain() throws IOException {
         write("api.http", "POST /notes\n\n###\nPUT /notes/{{slug}}\n\n###\nDELETE /notes/{{slug}}\n");
-        SeenReply note = new SeenReply("{\"note\": {\"slug\": \"a\"}}", false);
+        SeenReply note = new SeenReply("{\"note\": {\"slug\": \"a\"}}", Map.of());
         String capture = "\n\n> {% client.global.set(\"noteId\", response.body.note.slug); %}";
         assertHas(draft(project).correctedBy(Map.of(0, note, 1, note)).text(), "PUT /notes/{{noteId}}" + capture);
     }

@@ -91,7 +91,7 @@ public final class OpenApiRequests {
             DataTree reply = document.reply(operation);
             if (reply.get("headers").has("Location") && reply.get("content").members().isEmpty()) {
                 IntStream.range(0, active.size()).filter(index -> active.get(index).operation.equals(operation.key()))
-                        .forEach(index -> replies.put(index, new SeenReply("", true)));
+                        .forEach(index -> replies.put(index, new SeenReply("", Map.of("Location", ""))));
             }
         }
         return replies;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The part of a request that is sent. Any string may contain variables, such as {@code {{id}}}.
@@ -26,6 +27,12 @@ public record DraftMessage(String method, String target, List<String> headers, S
 
     DraftMessage withHeaders(UnaryOperator<String> change) {
         return new DraftMessage(method, target, headers.stream().map(change).toList(), body);
+    }
+
+    /** Returns this message with a header, which replaces any with the same name. */
+    DraftMessage withHeader(String name, String value) {
+        Stream<String> others = headers.stream().filter(header -> !header.split(":")[0].strip().equalsIgnoreCase(name));
+        return new DraftMessage(method, target, Stream.concat(others, Stream.of(name + ": " + value)).toList(), body);
     }
 
     DraftMessage withBody(String other) {

@@ -78,7 +78,7 @@ public record ReplyCapture(String variable, String expression, Optional<Guess> g
         return new ReplyCapture(variable, ofMember(guess.findIn(sample).orElse(fallback)), Optional.of(guess));
     }
 
-    private static String ofMember(List<String> path) {
+    static String ofMember(List<String> path) {
         return path.stream().map(key -> key.matches("[a-zA-Z_]\\w*") ? "." + key : "[\"" + key + "\"]")
                 .collect(Collectors.joining("", BODY, ""));
     }

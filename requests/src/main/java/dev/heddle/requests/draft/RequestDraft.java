@@ -21,7 +21,16 @@ public record RequestDraft(String origin, Map<String, String> variables, List<Dr
     private static final String BASE_URL = "baseUrl";
 
     /** The parts of a reply from which a value can be captured. */
-    public record SeenReply(String body, boolean hasLocation) {}
+    public record SeenReply(String body, Map<String, String> headers) {
+        /** Returns the value of a header, or an empty string. */
+        String header(String name) {
+            return headers.keySet().stream().filter(name::equalsIgnoreCase).findFirst().map(headers::get).orElse("");
+        }
+
+        boolean hasLocation() {
+            return headers.keySet().stream().anyMatch("Location"::equalsIgnoreCase);
+        }
+    }
 
     public List<DraftRequest> active() {
         return requests.stream().filter(DraftRequest::isActive).toList();

@@ -3,6 +3,7 @@ package dev.heddle.requests.httpfile;
 import dev.heddle.api.HttpReply;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** A place in a request that was sent, or in its reply, from which a later request takes a value. */
 sealed interface ExchangeValue {
@@ -30,6 +31,15 @@ sealed interface ExchangeValue {
         @Override
         public Optional<String> read(ResolvedRequest sent, HttpReply reply) {
             return path.read(side.body(sent, reply));
+        }
+    }
+
+    /** A group in the first match of a regular expression, such as a cookie or a hidden field of a page. */
+    record MatchedGroup(ExchangeValue text, String regex, int group) implements ExchangeValue {
+        @Override
+        public Optional<String> read(ResolvedRequest sent, HttpReply reply) {
+            return text.read(sent, reply).flatMap(value -> Pattern.compile(regex).matcher(value).results().findFirst())
+                    .map(match -> match.group(group));
         }
     }
 

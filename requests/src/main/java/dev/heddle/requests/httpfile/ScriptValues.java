@@ -2,7 +2,9 @@ package dev.heddle.requests.httpfile;
 
 import dev.heddle.requests.httpfile.ExchangeValue.InBody;
 import dev.heddle.requests.httpfile.ExchangeValue.InHeader;
+import dev.heddle.requests.httpfile.ExchangeValue.MatchedGroup;
 import dev.heddle.requests.httpfile.ExchangeValue.MessageSide;
+import dev.heddle.requests.httpfile.ExchangeValue.WholeBody;
 import dev.heddle.requests.httpfile.Term.CapturedValue;
 import dev.heddle.requests.httpfile.Term.Computed;
 import dev.heddle.requests.httpfile.Term.Dynamic;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * A parser for the plain expressions of a script: literals, parts of the response, variables, and their concatenation.
@@ -25,6 +28,7 @@ final class ScriptValues {
     private static final List<String> GETTERS =
             List.of("client . global . get (", "request . variables . get (", "request . environment . get (");
     private static final List<Term> EMPTY_STRING = List.of(new Verbatim(""));
+    private static final ExchangeValue PARSED_BODY = new InBody(MessageSide.RESPONSE, BodyPath.ROOT);
 
     private final ScriptTokens tokens;
     private final Map<String, List<Term>> locals;
@@ -71,6 +75,9 @@ final class ScriptValues {
         while (tokens.isAt(".") || tokens.isAt("[")) {
             if (tokens.isAt(". toString ( )")) {
                 tokens.skip(4);
+            } else if (tokens.isAt(". match (") && value.size() == 1 && value.get(0) instanceof CapturedValue text) {
+                tokens.skip(3);
+                value = matchedGroup(text.value());
             } else if (value.size() == 1 && value.get(0) instanceof CapturedValue captured
                     && captured.value() instanceof InBody body) {
                 value = member(body.path());
@@ -79,6 +86,30 @@ final class ScriptValues {
             }
         }
         return value;
+    }
+
+    /** Parses the rest of {@code text.match(/regex/)[1]}. */
+    private List<Term> matchedGroup(ExchangeValue text) {
+        String literal = tokens.next();
+        if (!literal.matches("/.+/") || !tokens.isAt(") [") || !tokens.peek(2).matches("\\d")) {
+            return computed();
+        }
+        tokens.skip(2);
+        int group = Integer.parseInt(tokens.next());
+        String regex = literal.substring(1, literal.length() - 1);
+        if (!hasGroup(regex, group)) {
+            return computed();
+        }
+        ExchangeValue source = text.equals(PARSED_BODY) ? new WholeBody(MessageSide.RESPONSE) : text;
+        return closedBy("]", List.of(new CapturedValue(request, new MatchedGroup(source, regex, group))));
+    }
+
+    private static boolean hasGroup(String regex, int group) {
+        try {
+            return group <= Pattern.compile(regex).matcher("").groupCount();
+        } catch (PatternSyntaxException onlyValidInJavaScript) {
+            return false;
+        }
     }
 
     private List<Term> member(BodyPath parent) {
@@ -159,7 +190,12 @@ final class ScriptValues {
         }
         tokens.skip(4);
         InHeader header = new InHeader(MessageSide.RESPONSE, ScriptTokens.unquote(tokens.next()));
-        return closedBy(isSingle ? ")" : ") [ 0 ]", List.of(new CapturedValue(request, header)));
+        List<Term> value = List.of(new CapturedValue(request, header));
+        if (isSingle) {
+            return closedBy(")", value);
+        }
+        // A reply holds the values of a repeated header as one string.
+        return closedBy(tokens.isAt(") . join") ? ") . join ( )" : ") [ 0 ]", value);
     }
 
     private List<Term> jsonPath() {

@@ -32,7 +32,7 @@ final class FirstRun {
             .with(Settings.ROUNDS, 1).with(Settings.JOBS, 1).with(Settings.FAULTS, "none")
             .with(Settings.NO_MINIMIZE, true).with(Settings.PROPERTIES, "no-uncaught-exception");
     /** A corrected login lets the next run show the replies from which other captures are corrected. */
-    private static final int MAX_CORRECTIONS = 3;
+    private static final int MAX_CORRECTIONS = 4;
 
     private final FirstScenario scenario;
     private final Compiled compiled;
@@ -107,7 +107,7 @@ final class FirstRun {
             RequestDraft better = scenario.search().asksForDocument(draft)
                     ? scenario.search().fromServedDocument(
                             report.requests.successes().values().stream().map(SeenReply::body).toList())
-                    : draft.correctedBy(report.requests.successes());
+                    : scenario.search().corrected(draft, report.requests.replies(), report.requests.successes());
             if (better.text().equals(draft.text())) {
                 return report;
             }

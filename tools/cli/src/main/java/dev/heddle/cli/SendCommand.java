@@ -82,7 +82,7 @@ final class SendCommand extends Subcommand {
         }
         String reason =
                 exchange.fate() == Exchange.Fate.NOT_SENT ? "not sent, as an earlier reply lacks a value" : "no reply";
-        return new Row(label, 0, new SeenReply(reason, false), Optional.empty());
+        return new Row(label, 0, new SeenReply(reason, Map.of()), Optional.empty());
     }
 
     /** Returns the first reply to each request. An exchange has only an excerpt of its reply. */
@@ -96,7 +96,7 @@ final class SendCommand extends Subcommand {
                     && KeptReply.originalIn(replied.reply()) instanceof HttpReply reply) {
                 int start = starts.get(replied.operation());
                 String label = events.get(start).text();
-                SeenReply seen = new SeenReply(reply.body(), reply.headers().containsKey("Location"));
+                SeenReply seen = new SeenReply(reply.body(), reply.headers());
                 replies.putIfAbsent(label, new Row(label, reply.status(), seen, exceptionBetween(start, i, world)));
             }
         }

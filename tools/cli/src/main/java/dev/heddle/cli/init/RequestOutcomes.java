@@ -100,6 +100,10 @@ public record RequestOutcomes(List<Row> rows, Map<String, Integer> lines) {
                 .collect(Collectors.joining("\n"));
     }
 
+    public List<SeenReply> replies() {
+        return rows.stream().map(Row::reply).toList();
+    }
+
     /** Returns the successful replies, by the index of their request. */
     public Map<Integer, SeenReply> successes() {
         Map<Integer, SeenReply> replies = new LinkedHashMap<>();
