@@ -36,6 +36,10 @@ record ApplicationConfig(SortedMap<String, String> values, SortedMap<String, Str
         ApplicationConfig config = new ApplicationConfig(new TreeMap<>(), new TreeMap<>());
         VariableGuesses guesses = new VariableGuesses(module.files());
         REQUIRED_BY_CODE.matcher(sources).results().forEach(found -> config.require(found.group(1), guesses));
+        if (module.usesQuarkus()) {
+            config.values.putAll(new QuarkusSettings(module).values(name -> config.require(name, guesses)));
+            return config;
+        }
         if (module.uses("spring-boot")) {
             config.values.putAll(new SpringSettings(module).values(name -> config.require(name, guesses)));
             // A Spring application may also have an actor system, with settings of its own.

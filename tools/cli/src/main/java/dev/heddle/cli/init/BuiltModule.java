@@ -1,5 +1,6 @@
 package dev.heddle.cli.init;
 
+import dev.heddle.loading.QuarkusPackage;
 import dev.heddle.requests.ModuleFiles;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 public record BuiltModule(Path project, Path directory, List<Path> classPath, List<String> jvmOptions) {
     static final String PREVIEW = "--enable-preview";
 
+    private static final String QUARKUS_LAUNCHER = "quarkus-app/" + QuarkusPackage.LAUNCHER;
     private static final Pattern JDK_OPTION =
             Pattern.compile("--add-(opens|exports|modules)[= ][\\w./=,-]+|" + PREVIEW);
 
@@ -31,6 +33,20 @@ public record BuiltModule(Path project, Path directory, List<Path> classPath, Li
     public List<String> jdkOptions() {
         return JDK_OPTION.matcher(String.join(" ", jvmOptions)).results()
                 .map(option -> option.group().replace(' ', '=')).distinct().toList();
+    }
+
+    /** Returns the classpath that the service runs with. For Quarkus, that is its launcher, which adds the others. */
+    List<Path> runtimeClassPath() {
+        if (!usesQuarkus()) {
+            return classPath;
+        }
+        return Stream.of("target", "build")
+                .map(output -> project.resolve(directory).resolve(output).resolve(QUARKUS_LAUNCHER).toAbsolutePath())
+                .filter(Files::exists).findFirst().map(List::of).orElse(classPath);
+    }
+
+    boolean usesQuarkus() {
+        return uses("quarkus-core");
     }
 
     /** Returns the resource or file that replaces {@code application.conf}. */

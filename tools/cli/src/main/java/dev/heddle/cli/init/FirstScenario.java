@@ -169,11 +169,11 @@ public final class FirstScenario {
     }
 
     private String packageName() {
-        return main.isPlay() ? "" : main.packageName();
+        return main.isOfFramework() ? "" : main.packageName();
     }
 
     private String simpleName() {
-        return (main.isPlay() || isMainFunction ? "App" : main.simpleName()) + "Scenario";
+        return (main.isOfFramework() || isMainFunction ? "App" : main.simpleName()) + "Scenario";
     }
 
     private void addServers() throws IOException {
@@ -197,13 +197,16 @@ public final class FirstScenario {
         body.append(statement(declare(variable) + chain(type + call("at", address), calls)));
     }
 
-    private void addNodes(Map<String, String> properties) {
+    private void addNodes(Map<String, String> properties) throws IOException {
         // The build may take a value from the environment, and this file will be committed.
         properties.replaceAll((key, value) -> Secrets.mask(key, value));
         if (main.isPlay()) {
             // As in a container, no file remains after a crash. The other settings only guard a real deployment.
             properties.putAll(Map.of("play.server.pidfile.path", "/dev/null",
                     "play.http.secret.key", VariableGuesses.SECRET, "play.filters.hosts.allowed.0", "."));
+        }
+        if (main.isQuarkus()) {
+            properties.putAll(new QuarkusSettings(service.module).forSimulation());
         }
         service.module.configuration().ifPresent(name -> findings.add("the configuration " + name));
         if (properties.containsKey(SpringSettings.ACTIVE)) {
@@ -235,7 +238,7 @@ public final class FirstScenario {
 
     /** Returns the code for a function that starts the service. */
     private String mainMethod() {
-        String type = main.isPlay() ? main.name() : main.simpleName();
+        String type = main.isOfFramework() ? main.name() : main.simpleName();
         if (!scala) {
             return type + "::main";
         }

@@ -22,6 +22,10 @@ import java.util.stream.Stream;
  */
 public record MainClass(Path module, String packageName, String simpleName) {
     private static final String PLAY = "play.core.server.ProdServerStart";
+    private static final String QUARKUS = "io.quarkus.bootstrap.runner.QuarkusEntryPoint";
+    /** Matches the plugin that packages a Quarkus service, in a Maven or Gradle build. */
+    private static final Pattern QUARKUS_PLUGIN =
+            Pattern.compile("quarkus-maven-plugin|\\bid\\W+io\\.quarkus['\"]|plugins\\.quarkus\\)");
     /** Matches the setting for a named router, or for a loader that builds the router. */
     private static final Pattern PLAY_ROUTER = Pattern.compile(
             "(?m)^\\h*((play\\.)?(http\\.)?router\\h*[=:]\\h*\"?[\\w.]+\\.Routes"
@@ -84,11 +88,23 @@ public record MainClass(Path module, String packageName, String simpleName) {
 
     /** Returns a phrase for this class. */
     public String description() {
+        if (isQuarkus()) {
+            return "a Quarkus application";
+        }
         return isPlay() ? "a Play application" : "the main class " + name();
     }
 
     boolean isPlay() {
         return name().equals(PLAY);
+    }
+
+    boolean isQuarkus() {
+        return name().equals(QUARKUS);
+    }
+
+    /** Returns true for a framework's class, in whose package no scenario belongs. */
+    boolean isOfFramework() {
+        return isPlay() || isQuarkus();
     }
 
     String name() {
@@ -102,11 +118,11 @@ public record MainClass(Path module, String packageName, String simpleName) {
         if (hasPlayRoutes(project.resolve(module), boundary)) {
             found.add(named(module, PLAY));
         }
-        Path sources = project.resolve(module).resolve("src/main");
-        try (Stream<Path> files = Files.isDirectory(sources) ? Files.walk(sources) : Stream.empty()) {
-            for (Path file : files.filter(MainClass::isSource).sorted().toList()) {
-                found.addAll(parse(module, boundary.read(file)));
-            }
+        if (isQuarkusModule(project, module)) {
+            // The launcher calls the service's own main method, if there is one.
+            found.add(named(module, QUARKUS));
+        } else {
+            found.addAll(inSources(project, module));
         }
         try (Stream<Path> children = Files.list(project.resolve(module))) {
             for (Path child : children.filter(MainClass::mayBeModule).sorted().toList()) {
@@ -114,6 +130,31 @@ public record MainClass(Path module, String packageName, String simpleName) {
             }
         }
         return found;
+    }
+
+    private static List<MainClass> inSources(Path project, Path module) throws IOException {
+        List<MainClass> found = new ArrayList<>();
+        Path sources = project.resolve(module).resolve("src/main");
+        try (Stream<Path> files = Files.isDirectory(sources) ? Files.walk(sources) : Stream.empty()) {
+            for (Path file : files.filter(MainClass::isSource).sorted().toList()) {
+                found.addAll(parse(module, new ProjectDirectory(project).read(file)));
+            }
+        }
+        return found;
+    }
+
+    /** Returns true if a module has sources, and its build packages them with Quarkus. */
+    static boolean isQuarkusModule(Path project, Path module) throws IOException {
+        Path directory = project.resolve(module);
+        if (!Files.isDirectory(directory.resolve("src/main"))) {
+            return false;
+        }
+        for (String build : List.of("pom.xml", "build.gradle", "build.gradle.kts")) {
+            if (QUARKUS_PLUGIN.matcher(new ProjectDirectory(project).read(directory.resolve(build))).find()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns true if a module has Play's default router, or names another one. */

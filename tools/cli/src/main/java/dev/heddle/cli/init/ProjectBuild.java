@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 /** A user's build, which compiles a module and reports its classpath. Scenarios may need test libraries, such as H2. */
 public record ProjectBuild(Path project, BuildTool tool) {
     private static final int SHOWN_LINES = 20;
+    /** Asks for Quarkus's default format, which keeps the service's own classes apart from its libraries. */
+    private static final String QUARKUS_FORMAT = "-Dquarkus.package.jar.type=fast-jar";
     /** Matches the JVM options of a POM's plugins that run the application, and any that unlock a part of the JDK. */
     private static final Pattern OPTIONS_IN_POM =
             Pattern.compile("(?<=<(?:argument|jvmArg|jvmArguments|commandlineArgs)>)[^<]*|--add-\\w+[= ][^\\s<]+|"
@@ -84,13 +86,23 @@ public record ProjectBuild(Path project, BuildTool tool) {
 
     private List<String> command(Path module) throws IOException {
         String directory = module.toString().isEmpty() ? "." : module.toString();
+        // Quarkus generates much of a service's code when it packages the service.
+        boolean isPackaged = MainClass.isQuarkusModule(project, module);
         if (tool == BuildTool.MAVEN) {
-            return List.of(program("mvnw", "mvn"), "-B", "-q", "-pl", directory, "-am", "test-compile",
-                    "dependency:build-classpath", "-Dmdep.outputFile=target/class-path");
+            List<String> command =
+                    new ArrayList<>(List.of(program("mvnw", "mvn"), "-B", "-q", "-pl", directory, "-am"));
+            command.addAll(isPackaged ? List.of("package", "-DskipTests", QUARKUS_FORMAT) : List.of("test-compile"));
+            command.addAll(List.of("dependency:build-classpath", "-Dmdep.outputFile=target/class-path"));
+            return command;
         } else if (tool == BuildTool.GRADLE) {
             Path script = Files.writeString(Files.createDirectories(output()).resolve("init.gradle"), GRADLE_SCRIPT);
-            return List.of(program("gradlew", "gradle"), "--no-daemon", "-q", "-p", directory, "-I",
-                    script.toAbsolutePath().toString(), "describeForHeddle");
+            List<String> command = new ArrayList<>(List.of(program("gradlew", "gradle"), "--no-daemon", "-q", "-p",
+                    directory, "-I", script.toAbsolutePath().toString()));
+            if (isPackaged) {
+                command.addAll(List.of("quarkusBuild", QUARKUS_FORMAT));
+            }
+            command.add("describeForHeddle");
+            return command;
         }
         String scope = directory.equals(".") ? "" : sbtProject(module) + "/";
         return List.of(program("sbt", "sbt"), "-batch", "-no-colors", "print " + scope + "Compile/run/javaOptions",

@@ -57,7 +57,7 @@ public record ScenarioFile(Path path) {
             }
         }
         List<Path> classPath = new ArrayList<>(List.of(classes));
-        classPath.addAll(module.classPath());
+        classPath.addAll(module.runtimeClassPath());
         classPath.addAll(extraJars(module));
 
         List<String> command = new ArrayList<>(scala ? scalac(module, build) : List.of(jdk("javac"), "-proc:none"));
@@ -65,7 +65,8 @@ public record ScenarioFile(Path path) {
             command.addAll(List.of(BuiltModule.PREVIEW, "--source", Integer.toString(Runtime.version().feature())));
         }
         command.addAll(List.of("-d", classes.toString(), "-classpath",
-                join(classPath) + File.pathSeparator + join(Launch.classPath())));
+                join(Stream.of(classPath, module.classPath(), Launch.classPath()).flatMap(List::stream).distinct()
+                        .toList())));
         try (Stream<Path> siblings = Files.walk(build.project().resolve(module()).resolve(DIRECTORY))) {
             siblings.map(Path::toString).filter(name -> name.endsWith(scala ? ".scala" : ".java")).sorted()
                     .forEach(command::add);

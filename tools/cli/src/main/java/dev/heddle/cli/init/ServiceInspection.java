@@ -36,8 +36,8 @@ final class ServiceInspection implements ServiceFacts {
         this.module = module;
         sources = files().text(ModuleFiles.SOURCE);
         config = ApplicationConfig.read(module, sources);
-        // Spring's YAML is among the values, without the profiles that are not active.
-        String yaml = uses("spring-boot") ? "" : files().text("application\\.ya?ml");
+        // The YAML of Spring and Quarkus is among the values, without the profiles that are not active.
+        String yaml = uses("spring-boot|quarkus-core") ? "" : files().text("application\\.ya?ml");
         addresses = String.join("\n", String.join("\n", config.values().values()),
                 String.join("\n", config.variables().values()), yaml, sources);
     }
@@ -144,7 +144,7 @@ final class ServiceInspection implements ServiceFacts {
 
     /** Returns the SQL files and resources that create the tables, unless the service seems to run them itself. */
     List<String> schema() throws IOException {
-        if (runsMigrations() || evolutions() > 0 || springCreatesTables()) {
+        if (runsMigrations() || evolutions() > 0 || frameworkCreatesTables()) {
             return List.of();
         }
         List<String> scripts = new ArrayList<>();
@@ -174,10 +174,11 @@ final class ServiceInspection implements ServiceFacts {
         return isCalledBySources || isCalledByFramework;
     }
 
-    private boolean springCreatesTables() {
-        String hibernateMode = config.first("spring\\.jpa\\.hibernate\\.ddl-?auto").orElse("");
+    private boolean frameworkCreatesTables() {
+        String hibernateMode = config.first("spring\\.jpa\\.hibernate\\.ddl-?auto"
+                + "|quarkus\\.hibernate-orm\\.(database\\.generation|schema-management\\.strategy)").orElse("");
         String scriptMode = config.first("spring\\.(sql\\.init\\.|datasource\\.initialization-)mode").orElse("");
-        return hibernateMode.matches("create.*|update") || scriptMode.equalsIgnoreCase("always");
+        return hibernateMode.matches("(drop-and-)?create.*|update") || scriptMode.equalsIgnoreCase("always");
     }
 
     boolean hasEvolutions() {

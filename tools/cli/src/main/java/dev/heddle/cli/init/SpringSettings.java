@@ -1,12 +1,6 @@
 package dev.heddle.cli.init;
 
-import dev.heddle.requests.document.DataTree;
-import dev.heddle.runner.UsageException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.StringReader;
-import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,13 +9,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The settings of a Spring Boot application, with its profiles. */
@@ -33,9 +24,6 @@ final class SpringSettings {
     private static final String GROUP_PREFIX = "spring.profiles.group.";
     private static final String DEFAULT_PROFILE = "default";
     private static final String FILES = "application-(.+)\\.(properties|ya?ml)";
-    /** Matches a placeholder with no other one inside. */
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(?<name>[^:${}]+)(?::(?<default>[^{}]*))?}");
-    private static final int MAX_NESTING = 10;
     /** Patterns for the names of profiles, the most suitable one first. */
     private static final List<String> PREFERRED =
             List.of(".*(postgres|pg).*", ".*local.*", ".*dev.*", ".*(docker|compose).*", "(?!.*test).*");
@@ -50,7 +38,7 @@ final class SpringSettings {
 
     SpringSettings(BuiltModule module) throws IOException {
         this.module = module;
-        common = documents("application");
+        common = SettingFiles.documents(module, "application");
         common.stream().filter(document -> conditionText(document).isBlank()).forEach(unconditional::add);
         unconditional.add(module.systemProperties());
         unconditional.forEach(base::putAll);
@@ -66,11 +54,11 @@ final class SpringSettings {
         List<String> active = active();
         List<Map<String, String>> documents = new ArrayList<>(common);
         for (String profile : active) {
-            documents.addAll(documents("application-" + profile));
+            documents.addAll(SettingFiles.documents(module, "application-" + profile));
         }
         documents.stream().filter(document -> applies(document, active)).forEach(values::putAll);
         values.putAll(module.systemProperties());
-        values.replaceAll((key, value) -> resolve(value, values, required));
+        values.replaceAll((key, value) -> SettingFiles.resolve(value, values, required));
         return values;
     }
 
@@ -151,7 +139,7 @@ final class SpringSettings {
     private boolean setsDatabaseUrl(String profile) throws IOException {
         Stream<Map<String, String>> inCommonFiles =
                 common.stream().filter(document -> wantedProfiles(document).contains(profile));
-        return Stream.concat(inCommonFiles, documents("application-" + profile).stream())
+        return Stream.concat(inCommonFiles, SettingFiles.documents(module, "application-" + profile).stream())
                 .flatMap(document -> document.keySet().stream())
                 .anyMatch(key -> key.matches("spring\\.(datasource|r2dbc)\\.url"));
     }
@@ -176,81 +164,6 @@ final class SpringSettings {
 
     /** Resolves the placeholders in a setting that Spring reads before it knows the profiles. */
     private String resolveInBase(String value) {
-        return resolve(value, base, name -> "");
-    }
-
-    private static String resolve(String value, Map<String, String> values, UnaryOperator<String> required) {
-        String resolved = value;
-        for (int i = 0; i < MAX_NESTING && resolved.contains("${"); i++) {
-            Matcher placeholder = PLACEHOLDER.matcher(resolved);
-            resolved =
-                    placeholder.replaceAll(found -> Matcher.quoteReplacement(valueOf(placeholder, values, required)));
-        }
-        return resolved;
-    }
-
-    private static String valueOf(Matcher placeholder, Map<String, String> values, UnaryOperator<String> required) {
-        String name = placeholder.group("name");
-        if (values.containsKey(name)) {
-            return values.get(name);
-        }
-        String defaultValue = placeholder.group("default");
-        if (defaultValue != null) {
-            return defaultValue;
-        }
-        return required.apply(name);
-    }
-
-    /** Returns the documents of the resources with a base name, in the order in which Spring applies them. */
-    private List<Map<String, String>> documents(String baseName) throws IOException {
-        List<Map<String, String>> documents = new ArrayList<>();
-        try (URLClassLoader loader = module.resources()) {
-            for (String directory : List.of("", "config/")) {
-                for (String extension : List.of(".yaml", ".yml", ".properties")) {
-                    String name = directory + baseName + extension;
-                    try (InputStream in = loader.getResourceAsStream(name)) {
-                        if (in != null) {
-                            documents.addAll(parse(name, new String(in.readAllBytes(), StandardCharsets.UTF_8)));
-                        }
-                    }
-                }
-            }
-        }
-        return documents;
-    }
-
-    private static List<Map<String, String>> parse(String name, String text) throws IOException {
-        List<Map<String, String>> documents = new ArrayList<>();
-        try {
-            List<DataTree> trees = name.endsWith(".properties") ? properties(text) : Documents.READER.yaml(text);
-            for (DataTree tree : trees) {
-                Map<String, String> values = new TreeMap<>();
-                tree.members().forEach((key, value) -> flatten(key, value, values));
-                documents.add(values);
-            }
-        } catch (IllegalArgumentException e) {
-            throw new UsageException("cannot read the application's configuration: " + name + ": " + e.getMessage(), e);
-        }
-        return documents;
-    }
-
-    private static List<DataTree> properties(String text) throws IOException {
-        List<DataTree> documents = new ArrayList<>();
-        for (String document : text.split("(?m)^[#!]---\\h*$")) {
-            Properties properties = new Properties();
-            properties.load(new StringReader(document));
-            documents.add(DataTree.of(properties));
-        }
-        return documents;
-    }
-
-    private static void flatten(String key, DataTree value, Map<String, String> values) {
-        if (value.isObject()) {
-            value.members().forEach((name, member) -> flatten(key + "." + name, member, values));
-        } else if (value.isList()) {
-            values.put(key, String.join(",", value.items().stream().map(DataTree::text).toList()));
-        } else {
-            values.put(key, value.text().strip());
-        }
+        return SettingFiles.resolve(value, base, name -> "");
     }
 }

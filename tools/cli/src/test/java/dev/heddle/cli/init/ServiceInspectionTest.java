@@ -106,6 +106,25 @@ class ServiceInspectionTest {
     }
 
     @Test
+    void aQuarkusServiceRunsFromItsLauncherWithItsProductionProfile() throws IOException {
+        write("pom.xml", "<artifactId>quarkus-maven-plugin</artifactId>");
+        write("src/main/java/Main.java", "class Main { public static void main(String[] a) {} }");
+        write("target/quarkus-app/quarkus-run.jar", "");
+        write("application.properties", """
+                %dev.quarkus.datasource.jdbc.url=jdbc:postgresql://dev/shop
+                %prod,staging.quarkus.http.port=${PORT:8085}
+                quarkus.http.port=8081
+                """);
+        BuiltModule module = module(project, "quarkus-core-3.27.0.jar", "quarkus-jdbc-postgresql-3.27.0.jar");
+        ServiceInspection service = ServiceInspection.of(module);
+
+        assertTrue(MainClass.choose(project, null).isQuarkus());
+        assertEquals(List.of(project.resolve("target/quarkus-app/quarkus-run.jar")), module.runtimeClassPath());
+        assertEquals(Optional.of("jdbc:postgresql://localhost:5432/app"), service.postgres());
+        assertEquals("8085", service.config.values().get("quarkus.http.port"));
+    }
+
+    @Test
     void theParsersLibrariesAreNotOnTheClassPath() {
         for (String name : List.of("io.swagger.parser.OpenAPIParser", "com.fasterxml.jackson.databind.ObjectMapper")) {
             assertThrows(ClassNotFoundException.class, () -> Class.forName(name));
