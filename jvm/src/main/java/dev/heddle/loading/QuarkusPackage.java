@@ -1,9 +1,11 @@
 package dev.heddle.loading;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The directory in which Quarkus packages a service. Its launcher would define all classes again at each start, with a
@@ -13,25 +15,36 @@ public final class QuarkusPackage {
     public static final String LAUNCHER = "quarkus-run.jar";
 
     private static final String INDEX = "quarkus/quarkus-application.dat";
-    private static final String TRANSFORMED = "quarkus/transformed-bytecode.jar";
     private static final String GENERATED = "quarkus/generated-bytecode.jar";
     private static final String APPLICATION = "app";
-    private static final String LIBRARIES = "lib/main";
+    /**
+     * Matches a jar's path in the index, whose format changes between versions. Each version writes a path after its
+     * length in two bytes, of which the first is zero.
+     */
+    private static final Pattern INDEXED_JAR = Pattern.compile("(?s)\\x00[^\\x00]([^\\x00-\\x1f]+\\.jar)");
 
     private QuarkusPackage() {}
 
-    /** Returns the jars that a launcher loads, in its order. Returns none for any other classpath entry. */
+    /**
+     * Returns the jars that a launcher loads, in its order, or none for any other classpath entry. The directories
+     * may hold more jars, as Keycloak's do for the features that are turned off.
+     */
     static List<Path> jarsLaunchedBy(Path entry) {
-        if (!entry.endsWith(LAUNCHER) || !Files.exists(entry.resolveSibling(INDEX))) {
+        Path index = entry.resolveSibling(INDEX);
+        if (!entry.endsWith(LAUNCHER) || !Files.exists(index)) {
             return List.of();
         }
-        List<Path> jars = new ArrayList<>(List.of(entry.resolveSibling(TRANSFORMED), entry.resolveSibling(GENERATED)));
-        for (Path directory : List.of(entry.resolveSibling(APPLICATION), entry.resolveSibling(LIBRARIES))) {
-            if (Files.isDirectory(directory)) {
-                jars.addAll(TargetClassPath.jarsIn(directory));
-            }
+        try {
+            return INDEXED_JAR.matcher(Files.readString(index, StandardCharsets.ISO_8859_1)).results()
+                    .map(found -> asUtf8(found.group(1))).map(entry::resolveSibling).filter(Files::isRegularFile)
+                    .toList();
+        } catch (IOException e) {
+            throw ClassPath.unreadable(index, e);
         }
-        return jars;
+    }
+
+    private static String asUtf8(String bytes) {
+        return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
     /** Returns true for the jar with the service's own classes. */

@@ -141,7 +141,7 @@ public final class TargetClassPath implements AutoCloseable {
         TargetClasses.BEFORE_WEAVING.set(() -> notes.accept("preparing a new classpath; later runs will start faster"));
     }
 
-    static List<Path> jarsIn(Path directory) {
+    private static List<Path> jarsIn(Path directory) {
         List<Path> jars = new ArrayList<>();
         try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "*.jar")) {
             found.forEach(jars::add);

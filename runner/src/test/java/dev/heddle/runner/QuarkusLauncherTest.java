@@ -2,10 +2,12 @@ package dev.heddle.runner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.loading.TargetClassPath;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
@@ -47,7 +49,15 @@ class QuarkusLauncherTest {
         jar("quarkus/transformed-bytecode.jar", "io.quarkus.shop.Cart", "class Cart { int transformed; }");
         jar("quarkus/generated-bytecode.jar", "io.quarkus.shop.Cart_Bean", "class Cart_Bean {}");
         jar("lib/main/core.jar", "io.quarkus.runtime.Core", "class Core {}");
-        Files.createFile(root.resolve("quarkus/quarkus-application.dat"));
+        jar("lib/main/unused.jar", "io.quarkus.runtime.Unused", "class Unused {}");
+        try (DataOutputStream index =
+                new DataOutputStream(Files.newOutputStream(root.resolve("quarkus/quarkus-application.dat")))) {
+            for (String jar : List.of("quarkus/transformed-bytecode.jar", "quarkus/generated-bytecode.jar",
+                    "app/shop.jar", "lib/main/core.jar")) {
+                index.writeUTF(jar);
+                index.writeBoolean(false);
+            }
+        }
         classes = TargetClassPath.open(List.of(root.resolve("quarkus-run.jar")), getClass().getClassLoader());
     }
 
@@ -59,6 +69,11 @@ class QuarkusLauncherTest {
     @Test
     void aTransformedClassHidesItsOriginal() throws NoSuchFieldException {
         assertEquals(int.class, classes.load("io.quarkus.shop.Cart").getDeclaredField("transformed").getType());
+    }
+
+    @Test
+    void aJarThatTheIndexLacksIsLeftOut() {
+        assertNull(classes.loader().getResource("io/quarkus/runtime/Unused.class"));
     }
 
     @Test
