@@ -45,6 +45,7 @@ public final class TargetClassPath implements AutoCloseable {
             throw new LoadingException(e.getMessage(), e);
         }
         this.loader = new TargetClassLoader(classPath, purpose, parent, cache);
+        classPath.openedPackages().forEach(name -> Agent.open(name, loader));
     }
 
     /**

@@ -141,6 +141,15 @@ public final class Agent {
         JdkRewriter.requireInstalled();
     }
 
+    /** Opens a JDK package, given as {@code java.base/java.lang}, to a loader's classes. Ignores an unknown one. */
+    public static synchronized void open(String moduleAndPackage, ClassLoader loader) {
+        String[] names = moduleAndPackage.split("/", 2);
+        ModuleLayer.boot().findModule(names[0])
+                .filter(module -> names.length == 2 && module.getPackages().contains(names[1]))
+                .ifPresent(module -> jvm.redefineModule(module, Set.of(), Map.of(),
+                        Map.of(names[1], Set.of(loader.getUnnamedModule())), Set.of(), Map.of()));
+    }
+
     private static void rewriteJdk() {
         if (jvm == null) {
             agentmain("", attach());
@@ -198,6 +207,7 @@ public final class Agent {
         Instructions.caught(new Error());
         AccessInstructions.synchronizeInside(null, "", false, "");
         LoadingCalls.loadsOutside(ClassLoader.getSystemClassLoader());
+        GeneratedClasses.definesForApplication(ClassLoader.getSystemClassLoader(), "", new byte[0]);
         WaitCalls.unpark(null, null);
         ClockCalls.nanoTime();
         Descriptors.usesFiles();
