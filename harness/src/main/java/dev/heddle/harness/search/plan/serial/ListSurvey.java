@@ -87,8 +87,11 @@ record ListSurvey(SerialRun run, Masks masks, Resetting resetting, Reads reads, 
         boolean stateless = reset() == DataReset.ROWS && !isAboutMemory(perturbation);
         List<String> unread =
                 Stream.concat(reads.writing.stream(), reads.fromMemory.stream().filter(any -> stateless)).toList();
-        List<ListedSend> probes = stateless ? List.of() : reads.probes;
-        Script.ServiceTraits traits = new Script.ServiceTraits(stateless, unread, probes, meetsInFiles(perturbation));
+        boolean restarts = meetsInFiles(perturbation);
+        // A probe that writes a file could repair what the restart is to show.
+        List<ListedSend> probes = reads.probes.stream()
+                .filter(probe -> !stateless && !(restarts && exchange(indexOf(probe)).writesFile())).toList();
+        Script.ServiceTraits traits = new Script.ServiceTraits(stateless, unread, probes, restarts);
         return new Script(setup, perturbation, run.script().waits(), traits);
     }
 
