@@ -32,6 +32,9 @@ public interface ListSession {
     /** Forgets all replies, and uses new unique values from now on. */
     void startOver();
 
+    /** Returns the bodies of the listed requests, without the values of their variables. */
+    List<String> bodies();
+
     /** Returns the wall-clock time at which the execution began. */
     Instant beginning();
 

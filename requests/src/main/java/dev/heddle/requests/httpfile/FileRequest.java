@@ -47,6 +47,11 @@ public final class FileRequest {
         return names.kind();
     }
 
+    /** Returns the body as it is written, with the names of its variables. */
+    public String body() {
+        return TermLists.show(template.body());
+    }
+
     /** Returns the host from the URL or the {@code Host} header, or an empty string if there is no constant one. */
     public String host() {
         String host = address().host();

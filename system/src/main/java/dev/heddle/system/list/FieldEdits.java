@@ -53,7 +53,7 @@ final class FieldEdits {
     /** Returns the edits for a request that has succeeded, or none if its body is no JSON object. */
     static List<String> of(String request, String reply) {
         List<Edit> edits = new ArrayList<>();
-        if (TextDocuments.of(request) instanceof Map<?, ?> sent) {
+        if (request.strip().startsWith("{") && TextDocuments.of(request) instanceof Map<?, ?> sent) {
             collect(List.of(), sent, asMap(TextDocuments.of(reply)), edits);
         }
         Stream<Edit> ordinary = edits.stream().filter(edit -> !edit.isIdentifying());

@@ -75,6 +75,10 @@ public final class FileClient {
         return knowledge.variables.resolve(request.get(), 0, start) instanceof ResolvedRequest;
     }
 
+    List<String> bodies() {
+        return file.file().requests().stream().map(FileRequest::body).toList();
+    }
+
     void prepare(long valueSeed) {
         prepared = OptionalLong.of(valueSeed);
     }

@@ -91,6 +91,11 @@ public final class ScenarioListSession implements ListSession {
     }
 
     @Override
+    public List<String> bodies() {
+        return client.map(FileClient::bodies).orElse(List.of());
+    }
+
+    @Override
     public Instant beginning() {
         return start;
     }
@@ -127,16 +132,15 @@ public final class ScenarioListSession implements ListSession {
         if (data.ignoredNames().isEmpty()) {
             return facts.toList();
         }
-        return facts.map(fact -> fact.without(this::ignore)).filter(fact -> !fact.fields().isEmpty()).toList();
+        List<Fact> all = facts.toList();
+        all.stream().flatMap(fact -> fact.fields().keySet().stream().map(field -> new FieldPath(fact.source(), field)))
+                .filter(this::isIgnored).map(FieldPath::words).forEach(ignoredSoFar::add);
+        return all.stream().map(fact -> fact.without(this::isIgnored)).filter(fact -> !fact.fields().isEmpty())
+                .toList();
     }
 
-    /** Records a field if the scenario ignores it, and then returns true. */
-    private boolean ignore(FieldPath path) {
-        boolean isIgnored = data.ignoredNames().stream().anyMatch(path::hasName);
-        if (isIgnored) {
-            ignoredSoFar.add(path.words());
-        }
-        return isIgnored;
+    private boolean isIgnored(FieldPath path) {
+        return data.ignoredNames().stream().anyMatch(path::hasName);
     }
 
     @Override

@@ -24,10 +24,10 @@ public final class PartnerCalls implements OutcomeSource {
 
     /**
      * @param name the partner and the purpose of the call, without values
-     * @param subject the idempotency key of the call, or else the resource that it is about
+     * @param key the idempotency key of the call, or an empty string
      * @param content the request, or the document of the arguments
      */
-    private record Received(String name, String subject, Object content) {}
+    private record Received(String name, String key, Object content) {}
 
     /** An HTTP request. It is parsed only when it is read, because parsing must not run within the simulation. */
     private record Request(String target, String body) {
@@ -75,13 +75,12 @@ public final class PartnerCalls implements OutcomeSource {
         Optional<String> key = request.headers().entrySet().stream()
                 .filter(header -> header.getKey().toLowerCase(Locale.ROOT).endsWith("idempotency-key"))
                 .map(Map.Entry::getValue).findFirst();
-        Received call = new Received(name, key.orElse(request.word(1)), new Request(request.word(1), request.text()));
-        List<Received> earlier = received.stream().filter(other -> other.subject.equals(call.subject)).toList();
-        boolean repeatsKey = key.isPresent() && earlier.stream().anyMatch(other -> other.name.equals(name));
-        // RFC 9110, section 9.2.2.
-        boolean repeatsLast = Set.of("PUT", "DELETE").contains(method) && !earlier.isEmpty()
-                && earlier.get(earlier.size() - 1).equals(call);
-        if (!repeatsKey && !repeatsLast) {
+        Received call = new Received(name, key.orElse(""), new Request(request.word(1), request.text()));
+        boolean repeatsKey = key.isPresent()
+                && received.stream().anyMatch(other -> other.key.equals(call.key) && other.name.equals(name));
+        // These methods are idempotent (RFC 9110, section 9.2.2). The calls between two of them depend on the timing.
+        boolean repeatsCall = Set.of("PUT", "DELETE").contains(method) && received.contains(call);
+        if (!repeatsKey && !repeatsCall) {
             received.add(call);
         }
     }

@@ -195,7 +195,7 @@ class RequestListSessionTest {
     void theClientsUniqueValuesAreMarkedInAnOutcome() {
         String unique = requestFor(CREATE).body();
         FactSource carts = new FactSource(FactSource.SourceKind.ROW, "carts");
-        Observation empty = new Observation(Map.of(), Set.of(), Set.of(),
+        Observation empty = new Observation(Map.of(), Observation.KnownIds.NONE,
                 new ClockSpan(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH));
         assertEquals(empty.plus(Fact.ofDocument(carts, Map.of("name", "cart <unique 0>"))),
                 session.withMarkedUniqueValues(empty.plus(Fact.ofDocument(carts, Map.of("name", "cart " + unique)))));

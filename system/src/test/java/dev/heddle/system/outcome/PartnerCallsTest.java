@@ -46,9 +46,9 @@ class PartnerCallsTest {
     }
 
     @Test
-    void aRepeatedPutCountsOnceUnlessAnotherHasComeBetween() {
+    void aRepeatedPutCountsOnce() {
         Stream.of("5", "5", "6", "5").forEach(price -> receive("PUT /prices/tea", Map.of(), price, 200));
-        assertEquals(3, facts().size());
+        assertEquals(2, facts().size());
     }
 
     @Test

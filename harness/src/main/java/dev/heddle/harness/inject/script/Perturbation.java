@@ -129,6 +129,8 @@ public sealed interface Perturbation {
         public enum Stop {
             KILL,
             POWER_LOSS,
+            /** The nodes are killed, and the sequences skip some values. This shows which fields they fill. */
+            KILL_AND_SKIP,
             /** The nodes keep running, and the same time passes. This is the reference. */
             NONE
         }

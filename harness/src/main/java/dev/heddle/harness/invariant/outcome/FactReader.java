@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /** The reader of one object in a document. It turns that object into a fact, and the elements of its lists into more. */
 final class FactReader {
-    /** The depth below which a document is cut off. Objects in memory may refer to each other. */
+    /** The depth below which a document is compared as text. */
     private static final int MAX_DEPTH = 12;
 
     private static final Set<String> ATTRIBUTE_NAMES = Set.of("name", "key");
@@ -44,9 +44,8 @@ final class FactReader {
 
     private void add(String path, Object value) {
         if ((source.part() + path).chars().filter(c -> c == '.' || c == '[').count() > MAX_DEPTH) {
-            return;
-        }
-        if (value instanceof Map<?, ?> members && isKeyedByIds(members)) {
+            fields.put(path, "\"" + value + "\"");
+        } else if (value instanceof Map<?, ?> members && isKeyedByIds(members)) {
             members.forEach((key, member) -> addElement(path, entry(key, member)));
         } else if (value instanceof Map<?, ?> members) {
             members.forEach((name, member) -> add(path.isEmpty() ? String.valueOf(name) : path + "." + name, member));

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
@@ -91,20 +92,24 @@ final class IdRenaming {
         private Fact flattened(Fact fact, Function<Id, String> naming) {
             SortedMap<String, String> fields = new TreeMap<>();
             for (String field : fact.fields().keySet()) {
-                List<Masking.NewId> seen = new ArrayList<>();
-                fields.put(field, masking.masked(fact, field, id -> {
-                    seen.add(id);
-                    return namespaceOf(fact, field, id, seen.size())
-                            .map(namespace -> naming.apply(new Id(namespace, id.value()))).orElse(IdsAndTimes.ID);
-                }));
+                AtomicInteger position = new AtomicInteger();
+                fields.put(field, masking.masked(fact, field,
+                        id -> nameOf(id, namespaceOf(fact, field, id, position.incrementAndGet()), naming)));
             }
             fact.parent().ifPresent(parent -> flattened(parent, naming).fields()
                     .forEach((field, value) -> fields.put(OF_PARENT + field, value)));
             return Fact.of(fact.source(), fields);
         }
 
+        private String nameOf(Masking.NewId id, Optional<String> namespace, Function<Id, String> naming) {
+            if (namespace.isPresent()) {
+                return naming.apply(new Id(namespace.get(), id.value()));
+            }
+            return masking.isGiven(id.value()) ? id.value() : IdsAndTimes.ID;
+        }
+
         /**
-         * Returns the namespace of an id, or empty if it refers to an old record whose number is new in another table.
+         * Returns the namespace of an id, or empty if it refers to an old record, and so is not renamed.
          *
          * @param position the 1-based position of the id within its value
          */
@@ -113,12 +118,14 @@ final class IdRenaming {
                 return Optional.of("");
             }
             FieldPath path = fact.pathOf(field);
-            if (id.form() == Masking.IdForm.NUMBER && (links.containsKey(path) || links.containsValue(path))) {
+            if (id.form() == Masking.IdForm.NUMBER) {
                 FieldPath key = links.getOrDefault(path, path);
-                return Optional.of(key.toString()).filter(any -> keys.numbersIn(key).contains(id.value()));
-            }
-            if (id.form() == Masking.IdForm.NUMBER && keysOfReference.hasDistinctNumbers(path)) {
-                return Optional.of(path.toString());
+                if (keysOfReference.isKey(key)) {
+                    return Optional.of(key.toString()).filter(any -> keys.numbersIn(key).contains(id.value()));
+                }
+                if (masking.isGiven(id.value()) && !IdsAndTimes.isKey(fact, field)) {
+                    return Optional.empty();
+                }
             }
             // An audit log has the ids of several tables in one column. Only equal records surely mean the same table.
             return Optional.of(path + " " + position + " " + masking.erased(fact).fields());

@@ -44,6 +44,9 @@ final class IdsAndTimes {
     static final Pattern PART = Pattern.compile("(?<time>" + TIMESTAMP + ")|(?<random>" + RANDOM_ID + "|" + UNIQUE_VALUE
             + ")|" + TOKEN + "|" + DATE + "|(?<number>\\d+)");
 
+    /** Matches a number in a request that is a segment of the path, or the value of a field for an id. */
+    static final Pattern SUPPLIED_ID = Pattern.compile("(?:/|(?i:id)[\"']?\\s*[:=>]\\s*\"?)(\\d+)\\b");
+
     /** Matches {@code id}, {@code user_id} and {@code userId}, but not {@code paid}. */
     private static final Pattern ID_NAME = Pattern.compile("(.*[._-])?(?i:ids?)|.*[a-z\\d](Ids?|ID)");
 

@@ -29,7 +29,7 @@ final class KeyLinks {
     KeyLinks(Observation outcome) {
         this.outcome = outcome;
         outcome.counts().forEach((fact, count) -> fact.fields().keySet().forEach(field -> add(fact, field, count)));
-        numbers.forEach((path, added) -> outcome.valuesIn(path, -1)
+        numbers.forEach((path, added) -> outcome.removedValuesIn(path)
                 .forEach(removed -> added.remove(IdsAndTimes.unquoted(removed))));
         keys.removeIf(path -> !hasDistinctNumbers(path));
     }
@@ -53,7 +53,11 @@ final class KeyLinks {
         return numbers.getOrDefault(path, List.of());
     }
 
-    boolean hasDistinctNumbers(FieldPath path) {
+    boolean isKey(FieldPath path) {
+        return keys.contains(path);
+    }
+
+    private boolean hasDistinctNumbers(FieldPath path) {
         return Set.copyOf(numbersIn(path)).size() == numbersIn(path).size();
     }
 
@@ -74,7 +78,7 @@ final class KeyLinks {
         Optional<FieldPath> named = nounsOf(path).stream()
                 .flatMap(noun -> candidates.stream().filter(key -> nounsOf(key).indexOf(noun) == 0)).findFirst();
         List<FieldPath> ofSequences = candidates.stream().filter(generated::contains).toList();
-        boolean isUnambiguous = ofSequences.size() == 1 && Collections.disjoint(numbersIn(path), outcome.oldIds());
+        boolean isUnambiguous = ofSequences.size() == 1 && Collections.disjoint(numbersIn(path), outcome.ids().old());
         return named.isEmpty() && isUnambiguous ? Optional.of(ofSequences.get(0)) : named;
     }
 
@@ -85,7 +89,7 @@ final class KeyLinks {
     private boolean fits(FieldPath path, FieldPath key) {
         Set<String> values = Set.copyOf(numbersIn(key));
         return numbersIn(path).stream().anyMatch(values::contains) && numbersIn(path).stream()
-                .allMatch(number -> values.contains(number) || outcome.oldIds().contains(number));
+                .allMatch(number -> values.contains(number) || outcome.ids().old().contains(number));
     }
 
     /**

@@ -16,8 +16,9 @@ public record Leniency(Rule rule, String subject) implements Comparable<Leniency
         VARYING_FIELD("field", "masked for differing between equal serial runs"),
         MOVING_TIME("time", "compared by distance from the clock"),
         IGNORED_FIELD("field", "ignored by the scenario"),
-        CHANGED_BY_START("field", "changed by a restart without any request"),
+        CHANGED_BY_START("field", "changed by any restart, or numbered by a sequence that skips at a restart"),
         REFUSAL("refused request", "left out of a serial order"),
+        DONE_DESPITE_ERROR("request", "that got a server error or no reply, but took effect"),
         DOUBLE_DELETION("pair", "of deletions that both succeeded"),
         OTHER_TIMING("outcome", "seen in a serial run only with the timing of the overlap"),
         OTHER_CHOICE("outcome", "seen in a serial run only with other random choices"),
@@ -26,6 +27,7 @@ public record Leniency(Rule rule, String subject) implements Comparable<Leniency
         ALWAYS_REFUSED("request", "not overlapped, for being refused in every state of the list"),
         NO_READS("list", "without a GET that shows the data"),
         WRITING_READ("GET", "not used to read outcomes, for writing rows"),
+        SIMILAR_WRITE("request", "with no effect, but of the same kind as one that has an effect"),
         ONLY_FILES("request", "with an effect only on files, which shows after a restart"),
         ONLY_REPLY("request", "with no visible effect but the reply");
 

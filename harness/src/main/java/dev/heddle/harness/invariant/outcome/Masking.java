@@ -113,12 +113,18 @@ final class Masking {
     }
 
     private boolean isNew(String id) {
-        return actual.newIds().contains(id) || reference.newIds().contains(id);
+        return actual.ids().created().contains(id) || reference.ids().created().contains(id);
     }
 
     /** An id keeps its name only if it is old in both runs. Otherwise a small number could be masked in just one. */
     private boolean isOld(String id) {
-        return actual.oldIds().contains(id) && reference.oldIds().contains(id) && !isNew(id);
+        return actual.ids().old().contains(id) && reference.ids().old().contains(id) && !isNew(id);
+    }
+
+    /** Returns true for a number that both runs knew as an id before their requests, even if a new key has it too. */
+    boolean isGiven(String id) {
+        return actual.ids().supplied().contains(id)
+                || (actual.ids().old().contains(id) && reference.ids().old().contains(id));
     }
 
     /** A reading of the clock needs no second run to show that it moves. */
@@ -141,13 +147,15 @@ final class Masking {
         if (masks.fields().contains(path) || masks.sources().contains(path.source())) {
             return false;
         }
-        List<Moment> extra = new ArrayList<>(momentsIn(actual, path, 1));
-        extra.addAll(momentsIn(reference, path, -1));
+        List<Moment> extra = new ArrayList<>(momentsOnlyIn(actual, reference, path));
         List<Moment> missing = new ArrayList<>();
-        for (Moment moment : Stream.concat(momentsIn(reference, path, 1).stream(), momentsIn(actual, path, -1).stream())
-                .toList()) {
-            extra.stream().filter(other -> other.time.equals(moment.time)).findFirst()
-                    .ifPresentOrElse(extra::remove, () -> missing.add(moment));
+        for (Moment moment : momentsOnlyIn(reference, actual, path)) {
+            Optional<Moment> equal = extra.stream().filter(other -> other.time.equals(moment.time)).findFirst();
+            if (equal.isPresent()) {
+                extra.remove(equal.get());
+            } else {
+                missing.add(moment);
+            }
         }
         extra.sort(Comparator.comparing(Moment::offset));
         missing.sort(Comparator.comparing(Moment::offset));
@@ -155,9 +163,13 @@ final class Masking {
                 i -> !extra.get(i).span.explains(extra.get(i).time, missing.get(i).span, missing.get(i).time));
     }
 
-    /** @param sign 1 for the times in the added facts, and -1 for those in the removed ones */
-    private static List<Moment> momentsIn(Observation outcome, FieldPath path, int sign) {
-        return outcome.valuesIn(path, sign).stream().flatMap(value -> timesIn(value).stream())
-                .map(time -> new Moment(time, outcome.span())).toList();
+    /** Returns the times that one outcome has added, and those that the other has removed. */
+    private static List<Moment> momentsOnlyIn(Observation own, Observation other, FieldPath path) {
+        return Stream.concat(moments(own.addedValuesIn(path), own.span()),
+                moments(other.removedValuesIn(path), other.span())).toList();
+    }
+
+    private static Stream<Moment> moments(List<String> values, ClockSpan span) {
+        return values.stream().flatMap(value -> timesIn(value).stream()).map(time -> new Moment(time, span));
     }
 }

@@ -15,10 +15,17 @@ import java.util.stream.Collectors;
  * The outcome of some requests at one moment, without masks.
  *
  * @param counts the number of times that each fact has been added to the {@link StartingState}; negative if removed
- * @param oldIds the ids in the starting state
- * @param newIds the keys of the records that have been stored since
  */
-public record Observation(Map<Fact, Integer> counts, Set<String> oldIds, Set<String> newIds, ClockSpan span) {
+public record Observation(Map<Fact, Integer> counts, KnownIds ids, ClockSpan span) {
+    /**
+     * @param old the ids in the starting state
+     * @param created the keys of the records that have been stored since
+     * @param supplied the numbers that the list of requests itself uses as ids
+     */
+    public record KnownIds(Set<String> old, Set<String> created, Set<String> supplied) {
+        public static final KnownIds NONE = new KnownIds(Set.of(), Set.of(), Set.of());
+    }
+
     /** Returns the text that replaces a value which the client has drawn, so that it is treated as a new id. */
     public static String markOfUniqueValue(int number) {
         return "<unique " + number + ">";
@@ -28,14 +35,14 @@ public record Observation(Map<Fact, Integer> counts, Set<String> oldIds, Set<Str
     public Observation only(Predicate<FactSource> wanted) {
         Map<Fact, Integer> kept = new LinkedHashMap<>(counts);
         kept.keySet().removeIf(fact -> !wanted.test(fact.source()));
-        return new Observation(kept, oldIds, newIds, span);
+        return new Observation(kept, ids, span);
     }
 
     /** Returns this observation with each fact replaced. */
     public Observation map(UnaryOperator<Fact> change) {
         Map<Fact, Integer> changed = new LinkedHashMap<>();
         counts.forEach((fact, count) -> changed.merge(change.apply(fact), count, Integer::sum));
-        return new Observation(changed, oldIds, newIds, span);
+        return new Observation(changed, ids, span);
     }
 
     /** Returns an observation at the same moment that has only the given facts. */
@@ -47,7 +54,7 @@ public record Observation(Map<Fact, Integer> counts, Set<String> oldIds, Set<Str
     public Observation plus(List<Fact> facts) {
         Map<Fact, Integer> all = new LinkedHashMap<>(counts);
         facts.forEach(fact -> all.merge(fact, 1, Integer::sum));
-        return new Observation(all, oldIds, newIds, span);
+        return new Observation(all, ids, span);
     }
 
     /** Returns the tables, requests and other whole sources that have a fact. */
@@ -67,8 +74,11 @@ public record Observation(Map<Fact, Integer> counts, Set<String> oldIds, Set<Str
         return valuesIn(path, 1);
     }
 
-    /** Returns the value of a field in each added fact if the sign is 1, and in each removed fact if it is -1. */
-    List<String> valuesIn(FieldPath path, int sign) {
+    List<String> removedValuesIn(FieldPath path) {
+        return valuesIn(path, -1);
+    }
+
+    private List<String> valuesIn(FieldPath path, int sign) {
         return counts.entrySet().stream()
                 .flatMap(entry -> Collections.nCopies(Math.max(0, sign * entry.getValue()), entry.getKey()).stream())
                 .filter(fact -> fact.source().equals(path.source()) && fact.fields().containsKey(path.field()))

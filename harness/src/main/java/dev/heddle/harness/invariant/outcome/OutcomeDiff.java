@@ -64,11 +64,29 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
         return firstNumber.apply(extraValues()).compareTo(firstNumber.apply(missingValues())) > 0;
     }
 
-    /** Returns true if the outcome lacks a record of the reference, and has no new value but a status or a count. */
+    /** Returns true if the outcome has fewer values than the reference, and no new one but a status or a count. */
     public boolean onlyRemoves() {
-        Predicate<Map.Entry<FieldPath, List<String>>> isNoContent = field -> field.getKey().source().kind().isReply()
-                && field.getValue().stream().allMatch(value -> value.matches("\"\"|\\d+|" + Fact.NULL));
-        return missing.size() > extra.size() && extraValues().entrySet().stream().allMatch(isNoContent);
+        // Values are matched without their paths, because the last element of an XML list is no longer in a list.
+        List<String> removed = new ArrayList<>(missingValues().values().stream().flatMap(List::stream).toList());
+        int added = 0;
+        for (Map.Entry<FieldPath, List<String>> field : extraValues().entrySet()) {
+            for (String value : field.getValue()) {
+                boolean hasMoved = removed.remove(value);
+                boolean isNoContent =
+                        field.getKey().source().kind().isReply() && value.matches("\"\"|\\d+|" + Fact.NULL);
+                if (!hasMoved && !isNoContent) {
+                    return false;
+                }
+                added += hasMoved || value.equals("\"\"") ? 0 : 1;
+            }
+        }
+        return removed.size() > added;
+    }
+
+    /** Returns the sum of this difference and another, whose sources sort after those of this one. */
+    public OutcomeDiff plus(OutcomeDiff other) {
+        return new OutcomeDiff(Stream.concat(extra.stream(), other.extra.stream()).toList(),
+                Stream.concat(missing.stream(), other.missing.stream()).toList());
     }
 
     /** Returns the number of values that differ. */

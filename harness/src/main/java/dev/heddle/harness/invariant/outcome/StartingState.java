@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.stream.Collectors;
 
 /** The facts that exist before the compared requests. Large tables are left out of an {@link Observation} this way. */
 public final class StartingState {
@@ -18,11 +19,17 @@ public final class StartingState {
     /** The elements of the lists that reads showed in this state, if they are known. */
     private final Map<Fact, Integer> listed = new LinkedHashMap<>();
 
+    private final Set<String> supplied;
     private final Instant execution;
     private final Instant time;
 
-    /** @param execution the wall-clock time at which the execution began */
-    public StartingState(List<Fact> facts, Instant execution, Instant now) {
+    /**
+     * @param requests the texts of the listed requests, without the values of their variables
+     * @param execution the wall-clock time at which the execution began
+     */
+    public StartingState(List<Fact> facts, List<String> requests, Instant execution, Instant now) {
+        supplied = requests.stream().flatMap(request -> IdsAndTimes.SUPPLIED_ID.matcher(request).results())
+                .map(id -> id.group(1)).collect(Collectors.toSet());
         this.execution = execution;
         time = now;
         for (Fact fact : facts) {
@@ -60,7 +67,8 @@ public final class StartingState {
         others.forEach(fact -> changes.merge(fact, 1, Integer::sum));
         listed.forEach((fact, count) -> changes.merge(fact, -count, Integer::sum));
         changes.values().removeIf(count -> count == 0);
-        return new Observation(changes, ids, newIds, new ClockSpan(execution, time, now));
+        return new Observation(changes, new Observation.KnownIds(ids, newIds, supplied),
+                new ClockSpan(execution, time, now));
     }
 
     private List<String> newKeysOf(Fact fact) {

@@ -48,7 +48,10 @@ final class Atomicity extends SerialOrders {
 
     @Override
     public boolean isMetBy(References references) {
-        return firstMatch(references.all(), references).isPresent() && lastingError(references).isEmpty();
+        // Only the run with the request shows whether the service stores anything.
+        boolean knowsEnough = brokenRequests().isEmpty() || references.plain().size() == references().size();
+        return knowsEnough && firstMatch(references.all(), references).isPresent()
+                && lastingError(references).isEmpty();
     }
 
     private String effect(References references) {
@@ -68,12 +71,16 @@ final class Atomicity extends SerialOrders {
         if (failed.fault().restartsNode() && references.all().stream().noneMatch(serial -> serial.run().hasStored())) {
             return Optional.empty();
         }
+        return brokenRequests().stream()
+                .filter(read -> references.all().stream().noneMatch(serial -> serial.run().last().fails(read.send())))
+                .findFirst();
+    }
+
+    private List<Exchange> brokenRequests() {
         Transcript.Sample last = run.transcript().last();
         Stream<Exchange> reads = last.reads().stream()
                 .filter(read -> run.transcript().observations().stream().allMatch(sample -> sample.fails(read.send())));
-        return Stream.concat(reads, last.probes().stream().filter(Exchange::isBroken))
-                .filter(read -> references.all().stream().noneMatch(serial -> serial.run().last().fails(read.send())))
-                .findFirst();
+        return Stream.concat(reads, last.probes().stream().filter(Exchange::isBroken)).toList();
     }
 
     @Override
@@ -101,6 +108,7 @@ final class Atomicity extends SerialOrders {
         String duration = isRead ? " for the next " + seconds + " seconds" : " even " + seconds + " seconds";
         String detail = broken.send().name() + " " + broken.result() + duration + " after '" + call + "' fails once ("
                 + failed.fault().words() + ") during " + failed.send().name();
+        // The check for server errors exists only for processes.
         SelfCheck check = run.semanticsOf(broken.send()).isHttp() ? SelfCheck.NO_SERVER_ERROR : SelfCheck.ATOMICITY;
         Finding.Weight weight = seconds < BROKEN_SECONDS ? Finding.Weight.WARNING : Finding.Weight.FAILURE;
         return new Finding(new Violation(check.id(), List.of(), "long after a fault", detail), weight,

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 public final class Comparison {
     /**
      * The further serial runs for a service that chooses at random. Two requests that each take a branch one time in
-     * ten take it in none of these runs with a probability below 1%.
+     * ten take it in none of these runs with a probability of 1 to 2%.
      */
     private static final int MAX_VARIATIONS = 24;
 

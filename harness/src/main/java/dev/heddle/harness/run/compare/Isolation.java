@@ -149,8 +149,14 @@ final class Isolation extends SerialOrders {
         if (serial.isEmpty()) {
             return mayBeLeftOut(slot, references);
         }
-        return serial.get().succeeded() || isRefused(slot, references) || run.isRead(slot.send())
-                || needsDoubleDeletion(order, references);
+        if (run.isRead(slot.send())) {
+            return true;
+        }
+        if (isRefused(slot, references)) {
+            // A server error leaves the effect open, but a refusal promises that there is none.
+            return exchangeOf(slot).fate() != Exchange.Fate.REFUSED || !serial.get().succeeded();
+        }
+        return serial.get().succeeded() || needsDoubleDeletion(order, references);
     }
 
     /** Returns true if two deletions have both succeeded, although in a serial order the second finds nothing. */
@@ -187,6 +193,9 @@ final class Isolation extends SerialOrders {
         references.ruleFor(order).ifPresent(rule -> needed.add(rule.of(pair)));
         slots.stream().filter(slot -> order.exchangeOf(slot).isEmpty())
                 .forEach(slot -> needed.add(Leniency.Rule.REFUSAL.of(slot.send().name())));
+        slots.stream().filter(slot -> exchangeOf(slot).isBroken() && !run.isRead(slot.send()))
+                .filter(slot -> order.exchangeOf(slot).filter(Exchange::succeeded).isPresent())
+                .forEach(slot -> needed.add(Leniency.Rule.DONE_DESPITE_ERROR.of(slot.send().name())));
         if (needsDoubleDeletion(order, references)) {
             needed.add(Leniency.Rule.DOUBLE_DELETION.of(pair));
         }

@@ -5,6 +5,7 @@ import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.FieldPath;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
 import dev.heddle.harness.run.compare.ComparedRun.Headline;
 import dev.heddle.harness.run.script.Exchange;
@@ -51,7 +52,9 @@ final class NoEffect extends SerialOrders {
     }
 
     private OutcomeDiff difference(Reference reference, References references) {
-        return lastDifference(reference, references).ignoring(path -> !isRefused() && path.countsWrites());
+        List<FieldPath> counters = lastDifference(reference, references).fields().stream()
+                .filter(path -> !isRefused() && path.countsWrites()).toList();
+        return lastDifference(reference, references.with(references.masks().withFields(counters)));
     }
 
     @Override

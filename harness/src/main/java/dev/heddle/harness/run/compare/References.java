@@ -22,6 +22,10 @@ record References(List<Reference> plain, List<Reference> retimed, List<Reference
         return Stream.of(plain, retimed, otherChoices).flatMap(List::stream).toList();
     }
 
+    References with(Masks other) {
+        return new References(plain, retimed, otherChoices, other);
+    }
+
     /** Returns the transcript of a plain reference. */
     Optional<Transcript> runOf(Script script) {
         return plain.stream().filter(reference -> reference.script().equals(script)).map(Reference::run).findFirst();

@@ -77,7 +77,11 @@ abstract class SerialOrders implements Expectation {
         inBoth.retainAll(expected.sources());
         Predicate<FactSource> compared = source -> compares(source)
                 && (source.kind() != FactSource.SourceKind.READ || inBoth.contains(source.whole()));
-        return references.masks().difference(actual.only(compared), expected.only(compared));
+        // A harmless difference in the values of private fields must not hide one in the times or the links of others.
+        Predicate<FactSource> isPrivate = source -> source.kind() == FactSource.SourceKind.PRIVATE_STATE;
+        Predicate<FactSource> visible = compared.and(isPrivate.negate());
+        return references.masks().difference(actual.only(visible), expected.only(visible)).plus(references.masks()
+                .difference(actual.only(compared.and(isPrivate)), expected.only(compared.and(isPrivate))));
     }
 
     protected final OutcomeDiff lastDifference(Reference reference, References references) {

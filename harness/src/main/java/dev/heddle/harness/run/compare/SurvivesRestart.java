@@ -1,5 +1,6 @@
 package dev.heddle.harness.run.compare;
 
+import dev.heddle.harness.inject.script.HoldPoint;
 import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Perturbation.Restart;
 import dev.heddle.harness.inject.script.Script;
@@ -41,11 +42,14 @@ final class SurvivesRestart implements Expectation {
     private final Script withoutCrash;
     private final Script withoutRequests;
     private final Script onlyCrash;
+    private final Script withSkippedNumbers;
     private final boolean losesPower;
 
     SurvivesRestart(ComparedRun run, Restart restart) {
         this.run = run;
         withoutCrash = run.script().with(new Restart(restart.send(), Restart.Stop.NONE, restart.later()));
+        withSkippedNumbers =
+                run.script().with(new Restart(restart.send(), Restart.Stop.KILL_AND_SKIP, restart.later()));
         losesPower = restart.stop() == Restart.Stop.POWER_LOSS;
         Script idle = run.script().withSetup(List.of());
         withoutRequests = idle.with(Perturbation.NONE).with(idle.waits().withHealing(0));
@@ -61,7 +65,10 @@ final class SurvivesRestart implements Expectation {
 
     @Override
     public List<Script> references() {
-        return List.of(withoutCrash, withoutRequests, onlyCrash);
+        boolean hasLaterWrites = run.compared().stream().skip(1).anyMatch(later -> !run.isRead(later.send()));
+        return hasLaterWrites && !run.transcript().writesFiles()
+                ? List.of(withoutCrash, withoutRequests, onlyCrash, withSkippedNumbers)
+                : List.of(withoutCrash, withoutRequests, onlyCrash);
     }
 
     @Override
@@ -101,15 +108,17 @@ final class SurvivesRestart implements Expectation {
     @Override
     public List<Leniency> leniencies(References references) {
         Reference match = firstMatch(references).orElseThrow();
-        Stream<Leniency> ofFields = changedByStart(readsAt(0, run.transcript()), readsAt(0, match.run()), references)
-                .stream().map(path -> Leniency.Rule.CHANGED_BY_START.of(path.words()));
+        Stream<Leniency> ofFields = Stream.concat(numberedBySequences(match.run(), references).stream(),
+                changedByStart(readsAt(0, run.transcript()), readsAt(0, match.run()), references).stream())
+                .map(path -> Leniency.Rule.CHANGED_BY_START.of(path.words()));
         Optional<Leniency> ofChoice =
                 references.ruleFor(match).map(rule -> rule.of(run.compared().get(0).send().name()));
         return Stream.concat(ofFields, ofChoice.stream()).toList();
     }
 
     private Optional<Loss> loss(Transcript reference, References references) {
-        OutcomeDiff afterRestart = ofWrites(readsAt(0, run.transcript()), readsAt(0, reference), references);
+        OutcomeDiff afterRestart = ofWrites(readsAt(0, run.transcript()), readsAt(0, reference), references,
+                Set.of());
         if (!afterRestart.isEmpty()) {
             return Optional.of(lossOf(afterRestart, 0, reference, references));
         }
@@ -120,7 +129,8 @@ final class SurvivesRestart implements Expectation {
             }
         }
         OutcomeDiff atEnd = ofWrites(
-                lastReplies(run.transcript(), reference), lastReplies(reference, run.transcript()), references);
+                lastReplies(run.transcript(), reference), lastReplies(reference, run.transcript()), references,
+                numberedBySequences(reference, references));
         if (!atEnd.isEmpty()) {
             return Optional.of(lossOf(atEnd, 1, reference, references));
         }
@@ -128,9 +138,25 @@ final class SurvivesRestart implements Expectation {
     }
 
     /** Returns the difference, without the values that any start changes, such as the number of starts. */
-    private OutcomeDiff ofWrites(Observation actual, Observation expected, References references) {
-        return references.masks().difference(actual, expected)
-                .ignoring(changedByStart(actual, expected, references)::contains);
+    private OutcomeDiff ofWrites(Observation actual, Observation expected, References references,
+            Set<FieldPath> numbers) {
+        return references.masks().withFields(numbers).withFields(changedByStart(actual, expected, references))
+                .difference(actual, expected);
+    }
+
+    /** Returns the fields that a sequence fills. A service that takes its numbers in blocks skips some at a restart. */
+    private Set<FieldPath> numberedBySequences(Transcript reference, References references) {
+        Optional<Transcript> skipped = references.runOf(withSkippedNumbers);
+        if (skipped.isEmpty()) {
+            return Set.of();
+        }
+        Observation actual = lastReplies(run.transcript(), reference);
+        Observation expected = lastReplies(reference, run.transcript());
+        Set<FieldPath> fields = references.masks().difference(actual, lastReplies(skipped.get(), reference))
+                .changedValues();
+        fields.removeIf(path -> path.field().equals(ReadFacts.STATUS)
+                || actual.duplicatesIn(path) > expected.duplicatesIn(path));
+        return fields;
     }
 
     /** Returns the differing fields that still have their initial values in the reference, but not after any start. */
@@ -201,7 +227,7 @@ final class SurvivesRestart implements Expectation {
     private static boolean isWrittenForRequest(FactSource source, Transcript reference) {
         return reference.compared().get(0).details().calls().stream()
                 .anyMatch(call -> call.isOfRequest() && call.changesPeer()
-                        && (source.kind() == FactSource.SourceKind.EVENT || call.statement().contains(source.name())));
+                        && (source.kind() == FactSource.SourceKind.EVENT || call.namesTable(source.name())));
     }
 
     /** Returns true if the replies should show stored data, and not just what the service keeps in memory. */
@@ -209,7 +235,7 @@ final class SurvivesRestart implements Expectation {
         Observation stored = storedAt(moment, reference);
         // Events and files cannot be searched for a value, because the service computes its state from them.
         boolean hasEvents = stored.sources().stream().anyMatch(source -> source.kind() == FactSource.SourceKind.EVENT);
-        if ((hasEvents && !isFromPlainMemory(difference, moment, reference)) || reference.writesFiles()) {
+        if ((hasEvents && !isFromPlainMemory(difference, reference)) || reference.writesFiles()) {
             return true;
         }
         if (!masks.difference(storedAt(moment, run.transcript()), stored).missing().isEmpty()) {
@@ -220,12 +246,13 @@ final class SurvivesRestart implements Expectation {
                 .anyMatch(field -> field.getValue().stream().anyMatch(value -> isAmong(stored, field.getKey(), value)));
     }
 
-    /** Returns true if the differing reads ask no actor and make no call, as with the counters of a web server. */
-    private static boolean isFromPlainMemory(OutcomeDiff difference, int moment, Transcript reference) {
+    /** Returns true if the differing requests ask no actor and make no call, as with the counters of a web server. */
+    private static boolean isFromPlainMemory(OutcomeDiff difference, Transcript reference) {
         List<String> names = difference.sources().stream().map(FactSource::name).toList();
-        List<Exchange> reads = reference.observations().get(moment).reads().stream()
-                .filter(read -> names.contains(read.send().name())).toList();
-        return !reads.isEmpty() && reads.stream().allMatch(read -> read.details().points().isEmpty());
+        List<Exchange> reads = reference.exchanges().filter(read -> names.contains(read.send().name())).toList();
+        // An actor's replies come from the state that it has recovered.
+        return !reads.isEmpty() && reads.stream().allMatch(read -> read.status() > 0 && read.details().points().stream()
+                .allMatch(HoldPoint.AtLine.class::isInstance));
     }
 
     private static Observation storedAt(int moment, Transcript transcript) {

@@ -2,6 +2,7 @@ package dev.heddle.harness.run.load;
 
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.support.secret.Secrets;
+import java.net.HttpURLConnection;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
  * @param isRefusal true if the reply's type says that it turns its request away
  */
 record ReplyKind(String name, boolean isRefusal) implements Comparable<ReplyKind> {
-    /** The kind of all HTTP replies, whose status says whether the request was served. */
+    /** The kind of all successful HTTP replies. */
     static final ReplyKind HTTP = new ReplyKind("HTTP", false);
 
     private static final String VALUE = "a value";
@@ -25,6 +26,9 @@ record ReplyKind(String name, boolean isRefusal) implements Comparable<ReplyKind
     private static final Pattern FIRST_WORD = Pattern.compile("[^\\w]*(\\p{L}[\\p{L}_]*+)(?![\\w-])");
 
     static ReplyKind of(Reply reply) {
+        if (reply.status() >= HttpURLConnection.HTTP_BAD_REQUEST) {
+            return new ReplyKind("status " + reply.status(), false);
+        }
         if (reply.status() > 0) {
             return HTTP;
         }

@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A call that has followed a request, as plain data.
@@ -55,6 +56,12 @@ public record CallRecord(CallId id, CallSite site, String statement, boolean wri
     /** Returns true for a statement that inserts, updates or deletes. */
     public boolean writesRows() {
         return WRITE.matcher(id.route().purpose()).lookingAt() && !statement.isEmpty();
+    }
+
+    /** Returns true if the statement has the name of a table, with or without its schema. */
+    public boolean namesTable(String table) {
+        String name = table.substring(table.lastIndexOf('.') + 1);
+        return Stream.of(statement.split("\\W+")).anyMatch(name::equalsIgnoreCase);
     }
 
     boolean choosesAtRandom() {

@@ -67,6 +67,12 @@ public record Exchange(ListedSend send, Fate fate, int status, String reply, Det
         return details.calls().stream().anyMatch(call -> call.isOfRequest() && call.changesPeer());
     }
 
+    /** Adds the names of the reply's fields to a kind of request. With GraphQL or RPC, all requests have one kind. */
+    public String kindWithReply(String kind) {
+        return kind + " " + details.replyFacts.stream().map(fact -> fact.source().part() + fact.fields().keySet())
+                .distinct().toList();
+    }
+
     public boolean writesFile() {
         return details.calls().stream().anyMatch(CallRecord::writesFile);
     }

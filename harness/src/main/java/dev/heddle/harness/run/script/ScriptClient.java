@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The client of a script. It sends one request at a time, or two, and reads the outcome. */
@@ -254,7 +255,9 @@ public final class ScriptClient {
 
     /** Returns the state that later observations are compared with. */
     public StartingState startingState() {
-        return new StartingState(session.keptFacts(), session.beginning(), now());
+        List<String> texts =
+                Stream.concat(list.requests().stream().map(ListedRequest::name), session.bodies().stream()).toList();
+        return new StartingState(session.keptFacts(), texts, session.beginning(), now());
     }
 
     private Instant now() {

@@ -122,7 +122,7 @@ public final class ScriptPlayer {
         Routine performed = Routine.later(() -> {
             client.leaveOutReads(script.traits().unread());
             PerturbationRun run = new PerturbationRun(script, start.get());
-            return Routine.of(run.of(script.perturbation()), run.probe(script.traits()),
+            return Routine.of(run.of(script.perturbation()), run.finalRequests(script.traits()),
                     Routine.run(() -> result.accept(run.transcript(setup))));
         });
         return Routine.of(clock.pause(Duration.ofSeconds(script.waits().shift())), client.renewLogins(), performed);
@@ -166,7 +166,7 @@ public final class ScriptPlayer {
         }
 
         /** Returns a routine that sends the probes and any reads after a restart, and adds them to the last sample. */
-        Routine probe(Script.ServiceTraits traits) {
+        Routine finalRequests(Script.ServiceTraits traits) {
             List<Exchange> probes = new ArrayList<>();
             return Routine.of(Routine.forEach(traits.probes(), send -> client.probe(send, pace, probes::add)),
                     traits.restartsAtEnd() ? readAfterRestart(probes::addAll) : Routine.NOTHING, Routine.run(() -> {
@@ -360,6 +360,7 @@ public final class ScriptPlayer {
             return Routine.of(
                     Routine.forEach(application,
                             node -> clock.perform(() -> new Crash(node.name(), stop == Restart.Stop.POWER_LOSS))),
+                    stop == Restart.Stop.KILL_AND_SKIP ? Routine.run(client::advanceSequences) : Routine.NOTHING,
                     clock.pause(DOWNTIME),
                     Routine.forEach(application,
                             node -> node.up() ? Routine.NOTHING : clock.perform(() -> new Recover(node.name()))));

@@ -25,7 +25,7 @@ class MasksTest {
     private static final Instant END = START.plusSeconds(70);
 
     private static StartingState startingWith(List<Fact> facts) {
-        return new StartingState(facts, START, START);
+        return new StartingState(facts, List.of("POST /bids/7", "{\"bidderId\": 8}"), START, START);
     }
 
     private static List<Fact> rows(Map<?, ?>... rows) {
@@ -138,6 +138,13 @@ class MasksTest {
                 Map.of("by", "bob", "type", "payment", "entity_id", 3 - payment));
 
         assertEquals(List.of(), clauses(Masks.BUILT_IN, audit.apply(2), audit.apply(1)));
+    }
+
+    @Test
+    void anIdThatTheRequestsSupplyIsNotRenamed() {
+        assertEquals(List.of("orders.winnerId is 7, not 8"),
+                clauses(Masks.BUILT_IN, added(Map.of("winnerId", 7)), added(Map.of("winnerId", 8))));
+        assertEquals(List.of(), clauses(Masks.BUILT_IN, added(Map.of("batchId", 5)), added(Map.of("batchId", 6))));
     }
 
     @Test

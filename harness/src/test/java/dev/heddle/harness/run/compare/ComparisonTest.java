@@ -30,7 +30,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -88,7 +87,7 @@ class ComparisonTest {
     }
 
     private static Transcript.Sample sample(long seconds, Map<Fact, Integer> changes, HoldPoint... pointsOfRead) {
-        return new Transcript.Sample(seconds, new Observation(changes, Set.of(), Set.of(), SPAN),
+        return new Transcript.Sample(seconds, new Observation(changes, Observation.KnownIds.NONE, SPAN),
                 List.of(exchange(READ, 200, List.of(pointsOfRead))), List.of());
     }
 
@@ -286,6 +285,31 @@ class ComparisonTest {
         Comparison comparison = compare(OVERLAP, showing.apply("old"), serial -> showing.apply("new"));
 
         assertEquals(Optional.of(weight), comparison.finding().map(Finding::weight));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"151, false", "51, true"})
+    void aNumberMaySkipAtARestartOnlyIfASequenceFillsIt(int withSkippedSequences, boolean isLost) {
+        Script script = script(new Restart(Optional.of(WRITE), Restart.Stop.KILL, List.of(WRITE)));
+
+        Comparison comparison = compare(script, replying(false, 1, 51), serial -> {
+            boolean skips =
+                    serial.perturbation() instanceof Restart other && other.stop() == Restart.Stop.KILL_AND_SKIP;
+            return replying(false, 1, skips ? withSkippedSequences : 2);
+        });
+
+        assertEquals(isLost, comparison.finding().isPresent());
+    }
+
+    @Test
+    void aRefusedRequestMustNotHaveTakenEffect() {
+        IntFunction<Transcript.Sample> rows =
+                count -> sample(HEALING_SECONDS, Map.of(fact(SourceKind.ROW, "sales", count), 1));
+
+        Comparison comparison = compare(OVERLAP, run(rows.apply(2), 200, 409),
+                serial -> run(rows.apply(serial.perturbation().sends().size()), 200, 200));
+
+        assertEquals(Optional.of("atomicity"), comparison.finding().map(finding -> finding.violation().invariant()));
     }
 
     private static Optional<Weight> weightOfLostTotal(HoldPoint... pointsOfRead) {

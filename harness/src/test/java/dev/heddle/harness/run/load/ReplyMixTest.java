@@ -36,7 +36,8 @@ class ReplyMixTest {
             42                       |   0 | a value
             deadbeef-17              |   0 | a value
             Error(over the limit)    |  -1 | over
-            404 not found            | 404 | HTTP
+            404 not found            | 404 | status 404
+            201 created              | 201 | HTTP
             """)
     void aKindHasNoValues(String text, int status, String name) {
         assertEquals(name, ReplyKind.of(new Reply(text, text, false, status)).name());

@@ -25,7 +25,7 @@ class ExactComparisonTest {
 
     private CliRun fuzz(String program, String options) {
         return CliRun.fuzzCase("ComparedPrograms#" + program, out,
-                ("--executions 8 --trials 100 --no-minimize " + options).strip());
+                ("--executions 8 --no-minimize " + options).strip());
     }
 
     @ParameterizedTest

@@ -225,11 +225,8 @@ final class ComparisonPlanner implements Planner {
         }
     }
 
-    /** With GraphQL or RPC, all requests are of one kind, and only their effects and replies tell them apart. */
     private String kindAndEffect(int index) {
-        List<String> shapeOfReply = survey.exchange(index).details().replyFacts().stream()
-                .map(fact -> fact.source().part() + fact.fields().keySet()).distinct().toList();
-        return request(index).kind() + " " + survey.effectsOf(index) + shapeOfReply;
+        return survey.exchange(index).kindWithReply(request(index).kind()) + " " + survey.effectsOf(index);
     }
 
     /** Returns the pairs of indexes. Those that are close in the list come first, as they most likely share data. */
@@ -244,12 +241,13 @@ final class ComparisonPlanner implements Planner {
         ListedSend first = survey.exchange(earlier).send();
         ListedSend second = survey.exchange(later).send();
         // A request that does nothing at its own place is also overlapped in a state in which it succeeds.
-        List<PairTrials> states = new ArrayList<>();
         List<PairTrials> elsewhere = Stream.of(earlier, later).distinct()
                 .flatMap(index -> survey.successElsewhere(index).stream()).filter(success -> success.state() != earlier)
                 .map(success -> pair(survey.before(success.state()), first, second, false)).toList();
-        states.add(pair(survey.before(earlier), first, second, false));
-        states.addAll(earlier == later ? 0 : 1, elsewhere);
+        List<PairTrials> states = new ArrayList<>(List.of(pair(survey.before(earlier), first, second, false)));
+        // The first state is tried first. Two equal requests would both be refused at their own place.
+        int positionOfElsewhere = earlier == later ? 0 : 1;
+        states.addAll(positionOfElsewhere, elsewhere);
         if (earlier != later) {
             states.add(pair(survey.before(later), first, second, false));
         } else {
@@ -274,7 +272,10 @@ final class ComparisonPlanner implements Planner {
         boolean isWanted = scope.checks.contains(SelfCheck.SURVIVES_RESTART) && canRestart(settings);
         Comparator<Integer> deletionsLast =
                 Comparator.comparing(index -> request(index).semantics() == ListedRequest.Semantics.DELETION);
-        List<Integer> writes = writers().filter(index -> isWanted && !request(index).isRead()).boxed()
+        IntStream refusedWriters = overlappable().filter(index -> !survey.exchange(index).succeeded())
+                .filter(index -> !survey.effectsOf(index).isEmpty() || survey.successElsewhere(index).isPresent());
+        List<Integer> writes = IntStream.concat(writers(), refusedWriters)
+                .filter(index -> isWanted && !request(index).isRead()).boxed()
                 .sorted(deletionsLast.thenComparing(this::followsDeletion).thenComparing(Comparator.reverseOrder()))
                 .toList();
         int seconds = Math.max(RECOVERY_SECONDS, (int) TimeUnit.MILLISECONDS.toSeconds(scope.recoveryMillis));
@@ -300,10 +301,12 @@ final class ComparisonPlanner implements Planner {
     private TrialGroup restartsAfter(int index, List<Restart.Stop> stops, int seconds) {
         List<ListedSend> all = survey.before(survey.size());
         Claim claim = new Claim.Restarted(request(index).name());
+        int state = survey.successElsewhere(index).map(ListSurvey.Success::state).orElse(index);
+        List<ListedSend> later = all.subList(state == index ? index + 1 : state, all.size());
         List<ListTrial> trials = new ArrayList<>();
         for (Restart.Stop stop : stops) {
-            Restart restart = new Restart(Optional.of(all.get(index)), stop, all.subList(index + 1, all.size()));
-            Script script = survey.script(survey.before(index), restart);
+            Restart restart = new Restart(Optional.of(all.get(index)), stop, later);
+            Script script = survey.script(survey.before(state), restart);
             trials.add(ListTrial.ComparedScript.of(script.with(script.waits().withHealing(seconds)), claim));
         }
         return new TrialGroup(BATCH_RUNS, trials, Optional.of(claim));

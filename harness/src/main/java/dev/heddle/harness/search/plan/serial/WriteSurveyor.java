@@ -39,6 +39,9 @@ final class WriteSurveyor {
     private final Masks masks;
     private final SortedMap<Integer, Set<FactSource>> effects = new TreeMap<>();
 
+    /** The request with an index in the list, as it has ended after the given number of the others. */
+    private record Moved(int index, int state, Exchange exchange) {}
+
     WriteSurveyor(ListContext context, SerialRun plain, ObservedPass observed, Masks masks) {
         this.context = context;
         this.plain = plain;
@@ -111,12 +114,9 @@ final class WriteSurveyor {
         List<Integer> idle = new ArrayList<>(withoutEffect().filter(this::mayWorkElsewhere).toList());
         Map<Integer, ListSurvey.Success> successes = new TreeMap<>();
         // A success changes the state, so each run can show only one.
-        Optional<ListSurvey.Success> next = firstSuccessOf(idle);
-        while (next.isPresent()) {
-            int index = plain.script().setup().indexOf(next.get().exchange().send());
-            successes.put(index, next.get());
-            idle.remove(Integer.valueOf(index));
-            next = firstSuccessOf(idle);
+        for (Optional<Moved> next = firstSuccessOf(idle); next.isPresent(); next = firstSuccessOf(idle)) {
+            successes.put(next.get().index, new ListSurvey.Success(next.get().state, next.get().exchange));
+            idle.remove(Integer.valueOf(next.get().index));
         }
         return successes;
     }
@@ -129,31 +129,26 @@ final class WriteSurveyor {
     }
 
     /** Sends some requests at the start, and after each request that may change the state, until one has an effect. */
-    private Optional<ListSurvey.Success> firstSuccessOf(List<Integer> idle) {
+    private Optional<Moved> firstSuccessOf(List<Integer> idle) {
         if (idle.isEmpty()) {
             return Optional.empty();
         }
-        List<ListedSend> sends = new ArrayList<>();
+        List<Integer> indexes = new ArrayList<>();
         List<Integer> states = new ArrayList<>();
         for (int state = 0; state <= plain.exchanges().size(); state++) {
-            List<Integer> next = new ArrayList<>();
             if (state == 0 || (effects.containsKey(state - 1) && !idle.contains(state - 1))) {
-                next.addAll(idle);
+                indexes.addAll(idle);
             }
             if (state < plain.exchanges().size() && !idle.contains(state)) {
-                next.add(state);
+                indexes.add(state);
             }
-            next.forEach(index -> sends.add(exchange(index).send()));
-            states.addAll(Collections.nCopies(next.size(), state));
+            states.addAll(Collections.nCopies(indexes.size() - states.size(), state));
         }
-        List<Exchange> results = play(sends);
-        return IntStream.range(0, results.size()).filter(position -> idle.stream()
-                .anyMatch(index -> isSuccessOf(exchange(index), results.get(position))))
-                .mapToObj(position -> new ListSurvey.Success(states.get(position), results.get(position))).findFirst();
-    }
-
-    private static boolean isSuccessOf(Exchange listed, Exchange moved) {
-        return moved.send().equals(listed.send()) && moved.succeeded() && (!listed.succeeded() || writesRows(moved));
+        List<Exchange> results = play(indexes.stream().map(index -> exchange(index).send()).toList());
+        return IntStream.range(0, results.size())
+                .mapToObj(position -> new Moved(indexes.get(position), states.get(position), results.get(position)))
+                .filter(moved -> idle.contains(moved.index) && moved.exchange.succeeded())
+                .filter(moved -> !exchange(moved.index).succeeded() || writesRows(moved.exchange)).findFirst();
     }
 
     /** Returns the exchanges of a serial run, or none if it breaks. No user has promised that its order works. */
@@ -166,17 +161,18 @@ final class WriteSurveyor {
         return context.transcript().setup();
     }
 
-    /** Returns an entry for each kind of request that may write, and whose effect no comparison could see. */
+    /** Returns an entry for each request that may write, and whose effect no comparison could see. */
     private Ledger evidence() {
         Set<String> visibleKinds = effects.keySet().stream().filter(index -> !effectsOf(index).isEmpty())
-                .map(index -> request(index).kind()).collect(Collectors.toSet());
+                .map(index -> exchange(index).kindWithReply(request(index).kind())).collect(Collectors.toSet());
         List<Integer> candidates = withoutEffect()
-                .filter(index -> exchange(index).succeeded() && exchange(index).details().edits().isEmpty())
-                .filter(index -> !visibleKinds.contains(request(index).kind())).toList();
+                .filter(index -> exchange(index).succeeded() && exchange(index).details().edits().isEmpty()).toList();
         List<Integer> unseen = new ArrayList<>();
         List<Leniency> leniencies = new ArrayList<>();
         for (int index : candidates) {
-            if (exchange(index).writesFile() && restartShowsFiles()) {
+            if (visibleKinds.contains(exchange(index).kindWithReply(request(index).kind()))) {
+                leniencies.add(Leniency.Rule.SIMILAR_WRITE.of(request(index).name()));
+            } else if (exchange(index).writesFile() && restartShowsFiles()) {
                 leniencies.add(Leniency.Rule.ONLY_FILES.of(request(index).name()));
             } else if (!isQuery(index)) {
                 unseen.add(index);
@@ -187,7 +183,8 @@ final class WriteSurveyor {
         unseen.removeAll(unseen.stream().flatMap(index -> shownByLeavingOut(index).stream()).toList());
         Map<Claim, LedgerEntry> entries = new TreeMap<>();
         unseen.forEach(index -> entries.put(
-                new Claim.EffectVisible(request(index).name()), LedgerEntry.obstructedBy(whyUnseen(index))));
+                new Claim.EffectVisible(request(index).name()),
+                LedgerEntry.obstructedBy(hasMaskedEffect(index) ? "is masked" : "no row, reply or call shows")));
         return Ledger.of(entries).plus(Ledger.ofLeniencies(leniencies));
     }
 
@@ -202,8 +199,8 @@ final class WriteSurveyor {
     /** Returns true if a request without an effect only seems to ask for something. */
     private boolean isQuery(int index) {
         if (!request(index).semantics().isHttp()) {
-            return observed.after(index).sources().stream().anyMatch(source -> source.kind().isState())
-                    || masks.hasData(replyAsOutcome(exchange(index)));
+            boolean showsState = observed.after(index).sources().stream().anyMatch(source -> source.kind().isState());
+            return (showsState && !hasMaskedEffect(index)) || masks.hasData(replyAsOutcome(exchange(index)));
         }
         if (request(index).semantics() != Semantics.WRITE || writesRows(exchange(index))) {
             return false;
@@ -223,10 +220,8 @@ final class WriteSurveyor {
         return changed.isEmpty() ? changed : Stream.concat(Stream.of(index), changed.stream()).toList();
     }
 
-    private String whyUnseen(int index) {
+    private boolean hasMaskedEffect(int index) {
         Predicate<FactSource> isData = source -> !source.kind().isReply();
-        boolean isMasked =
-                !observed.after(index).only(isData).counts().equals(observed.before(index).only(isData).counts());
-        return isMasked ? "is masked" : "no row, reply or call shows";
+        return !observed.after(index).only(isData).counts().equals(observed.before(index).only(isData).counts());
     }
 }
