@@ -187,6 +187,19 @@ public final class ComparedPrograms {
         return ((ProcessScenario) views(setup)).ignoresFields("views");
     }
 
+    /** Tells how long each write took, which is longer if it has to wait. */
+    public static Scenario timed() {
+        return service(COUNTER, () -> {
+            AtomicInteger count = new AtomicInteger();
+            return request -> {
+                long startNanos = System.nanoTime();
+                int own = isPost(request) ? count.incrementAndGet() : count.get();
+                long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+                return "{\"count\": " + own + ", \"tookMillis\": " + millis + "}";
+            };
+        });
+    }
+
     /** Gives one parcel in four to the express courier. */
     public static Scenario couriers() {
         return service(COUNTER, () -> {

@@ -95,6 +95,14 @@ public sealed interface Perturbation {
         }
     }
 
+    /** An overlap whose hold lasts a little longer. It shows which numbers are durations, and has no schedule. */
+    record ProlongedOverlap(Overlap overlap) implements Perturbation {
+        @Override
+        public List<ListedSend> sends() {
+            return overlap.sends();
+        }
+    }
+
     /**
      * A request with a fault at one of its calls.
      *

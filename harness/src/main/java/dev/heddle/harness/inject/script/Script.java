@@ -46,39 +46,43 @@ public record Script(List<ListedSend> setup, Perturbation perturbation, Waits wa
     }
 
     /**
+     * The way in which a repeated reference differs from the first run.
+     *
+     * @param shiftSeconds the time after the setup. It changes the clock, and the random numbers of the application.
+     * @param seed 0 for the execution's own seed. Another one also changes the setup, and a database's random numbers.
+     */
+    public record Variation(int shiftSeconds, int seed) {
+        public static final Variation NONE = new Variation(0, 0);
+        public static final Variation SHIFTED = new Variation(Waits.SHIFT_SECONDS, 0);
+    }
+
+    /**
      * The times for which a script waits, in seconds.
      *
      * @param start the time before the first request, in addition to the startup
      * @param pace the time after each reply
-     * @param shift the time after the setup. It changes the clock and the random numbers of a repeated reference.
      * @param healing the time for which a difference may go away again
      */
-    public record Waits(int start, int pace, int shift, int healing) {
-        public static final Waits SHORTEST = new Waits(0, 1, 0, 0);
+    public record Waits(int start, int pace, Variation variation, int healing) {
+        public static final Waits SHORTEST = new Waits(0, 1, Variation.NONE, 0);
 
         /** The delay of a repeated serial run. It changes the seconds and the minutes of every time. */
         public static final int SHIFT_SECONDS = 61;
 
-        /** Returns the 1-based number of a further repetition, which has a seed of its own, or else 0. */
-        public int variation() {
-            return Math.max(0, shift - SHIFT_SECONDS);
-        }
-
-        /** Returns the waits of a repetition; see {@link #variation}. */
-        public Waits repeated(int variation) {
-            return new Waits(start, pace, SHIFT_SECONDS + variation, healing);
+        public Waits with(Variation other) {
+            return new Waits(start, pace, other, healing);
         }
 
         public Waits withStart(int seconds) {
-            return new Waits(seconds, pace, shift, healing);
+            return new Waits(seconds, pace, variation, healing);
         }
 
         public Waits withPace(int seconds) {
-            return new Waits(start, seconds, shift, healing);
+            return new Waits(start, seconds, variation, healing);
         }
 
         public Waits withHealing(int seconds) {
-            return new Waits(start, pace, shift, seconds);
+            return new Waits(start, pace, variation, seconds);
         }
     }
 

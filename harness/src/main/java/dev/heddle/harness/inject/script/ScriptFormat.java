@@ -43,7 +43,7 @@ final class ScriptFormat {
         List<ListedSend> probes = takeAll(Keyword.PROBE).stream().map(ScriptFormat::sendIn).toList();
         boolean restartsAtEnd = take(Keyword.RESTART).isPresent();
         int healing = expect(Keyword.CHECK).seconds();
-        Script.Waits waits = new Script.Waits(start, Math.max(1, pace), 0, healing);
+        Script.Waits waits = new Script.Waits(start, Math.max(1, pace), Script.Variation.NONE, healing);
         return new Script(List.copyOf(setup), perturbation, waits,
                 new Script.ServiceTraits(stateless, reads, probes, restartsAtEnd));
     }

@@ -14,8 +14,10 @@ import java.util.List;
  * @param end the time of the observation
  */
 public record ClockSpan(Instant execution, Instant start, Instant end) {
-    /** The amount by which a time may be rounded, or be computed later than in an equal run. */
-    private static final Duration SLACK = Duration.ofMinutes(2);
+    /** The amount by which a time may be rounded, or be computed earlier than its request is observed. */
+    private static final Duration SLACK = Duration.ofSeconds(3);
+
+    private static final Duration MINUTE = Duration.ofMinutes(1);
 
     /** Returns true for a time that the clock has shown since the starting state. It may be rounded to seconds. */
     boolean contains(Instant time) {
@@ -33,11 +35,16 @@ public record ClockSpan(Instant execution, Instant start, Instant end) {
             return true;
         }
         Duration longer = Collections.max(List.of(length(), otherSpan.length()));
-        return offsetOf(own).minus(otherSpan.offsetOf(other)).abs().compareTo(longer.plus(SLACK)) <= 0;
+        Duration tolerance = longer.plus(isWholeMinute(own) && isWholeMinute(other) ? MINUTE : SLACK);
+        return offsetOf(own).minus(otherSpan.offsetOf(other)).abs().compareTo(tolerance) <= 0;
+    }
+
+    private static boolean isWholeMinute(Instant time) {
+        return time.truncatedTo(ChronoUnit.MINUTES).equals(time);
     }
 
     private boolean hasPassed(Instant time) {
-        return !time.isBefore(execution.minus(SLACK)) && !time.isAfter(end);
+        return !time.isBefore(execution.minus(MINUTE)) && !time.isAfter(end);
     }
 
     private Duration length() {

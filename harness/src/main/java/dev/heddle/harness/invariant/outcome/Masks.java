@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -53,12 +54,31 @@ public record Masks(SortedSet<FieldPath> fields, SortedSet<FactSource> sources, 
         return new Masks(union(fields, more), sources, movingTimes, unlinked);
     }
 
+    public Masks withSources(Collection<FactSource> more) {
+        return new Masks(fields, union(sources, more), movingTimes, unlinked);
+    }
+
     /** Returns these masks, without the links between ids that do not hold once the sequences have been advanced. */
     public Masks learnLinksFrom(Observation run, Observation advanced) {
         Map<FieldPath, FieldPath> confirmed = new KeyLinks(advanced).links();
         List<FieldPath> refuted = new KeyLinks(run).links().entrySet().stream()
                 .filter(link -> !link.getValue().equals(confirmed.get(link.getKey()))).map(Map.Entry::getKey).toList();
         return new Masks(fields, sources, movingTimes, union(unlinked, refuted));
+    }
+
+    /** Returns the masks for two moments of one run, in which a stored time or a whole table differs only by a write. */
+    public Masks withinRun() {
+        Predicate<FactSource> isStored = source -> source.kind().isStored();
+        SortedSet<FactSource> unstable = new TreeSet<>(sources);
+        unstable.removeIf(isStored);
+        SortedSet<FieldPath> times = new TreeSet<>(movingTimes);
+        times.removeIf(path -> isStored.test(path.source()));
+        return new Masks(fields, unstable, times, unlinked);
+    }
+
+    /** Returns these masks without those that a random choice may have caused. */
+    public Masks onlyOfTimes() {
+        return new Masks(new TreeSet<>(), new TreeSet<>(), movingTimes, unlinked);
     }
 
     private static <T> SortedSet<T> union(SortedSet<T> some, Collection<T> more) {

@@ -70,7 +70,7 @@ public record Observation(Map<Fact, Integer> counts, KnownIds ids, ClockSpan spa
     }
 
     /** Returns the value of a field in each added fact. */
-    List<String> addedValuesIn(FieldPath path) {
+    public List<String> addedValuesIn(FieldPath path) {
         return valuesIn(path, 1);
     }
 

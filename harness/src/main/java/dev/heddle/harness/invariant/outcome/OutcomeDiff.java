@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +37,7 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
     private static final Comparator<Fact> ORDER =
             Comparator.comparing(Fact::source).thenComparing(fact -> fact.fields().toString());
 
+    private static final String NUMERAL = "-?\\d+(\\.\\d+)?";
     private static final int MAX_VALUE_LENGTH = 40;
     private static final int MAX_FIELDS = 5;
 
@@ -59,7 +61,7 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
         }
         Function<SortedMap<FieldPath, List<String>>, BigDecimal> firstNumber = values -> values.entrySet().stream()
                 .filter(field -> !field.getKey().field().equals(ReadFacts.STATUS))
-                .flatMap(field -> field.getValue().stream()).filter(value -> value.matches("-?\\d+(\\.\\d+)?"))
+                .flatMap(field -> field.getValue().stream()).filter(value -> value.matches(NUMERAL))
                 .map(BigDecimal::new).findFirst().orElse(BigDecimal.ZERO);
         return firstNumber.apply(extraValues()).compareTo(firstNumber.apply(missingValues())) > 0;
     }
@@ -115,6 +117,16 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
         SortedSet<FieldPath> changed = new TreeSet<>(valuesOnlyIn(extra, missing).keySet());
         changed.retainAll(missingValues().keySet());
         return changed;
+    }
+
+    /** Returns those {@link #changedValues} whose numbers have a larger sum in the outcome than in the reference. */
+    public List<FieldPath> largerNumbers() {
+        ToDoubleFunction<List<String>> sum = values -> values.stream()
+                .mapToDouble(value -> value.matches(NUMERAL) ? Double.parseDouble(value) : Double.NaN).sum();
+        SortedMap<FieldPath, List<String>> actual = extraValues();
+        SortedMap<FieldPath, List<String>> expected = missingValues();
+        return changedValues().stream().filter(path -> sum.applyAsDouble(actual.getOrDefault(path, List.of()))
+                > sum.applyAsDouble(expected.getOrDefault(path, List.of()))).toList();
     }
 
     /** Returns the fields whose values differ in any way. */

@@ -54,9 +54,8 @@ record ReferenceRuns(Coordinator coordinator, Map<Script, Transcript> fresh) {
     Transcript afterFreshStart(Script script) {
         if (!fresh.containsKey(script)) {
             ScriptRunner second = new ScriptRunner(coordinator.forReferences());
-            // A later clock does not change all random numbers, such as those of a database.
             long seed = coordinator.world().seed();
-            int variation = script.waits().variation();
+            int variation = script.waits().variation().seed();
             second.play(variation == 0 ? seed : Mix64.mix(seed, variation), script, StepListener.NONE);
             fresh.put(script, second.transcript().orElse(Transcript.UNFINISHED));
         }

@@ -1,7 +1,9 @@
 package dev.heddle.harness.run.compare;
 
 import dev.heddle.harness.inject.command.RequestList;
+import dev.heddle.harness.inject.script.HoldPoint;
 import dev.heddle.harness.inject.script.ListedSend;
+import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Perturbation.InOrder;
 import dev.heddle.harness.inject.script.Perturbation.InOrder.Numbering;
 import dev.heddle.harness.inject.script.Script;
@@ -14,6 +16,7 @@ import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
 import dev.heddle.harness.invariant.outcome.ReadFacts;
+import dev.heddle.harness.run.script.CallRecord;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.ArrayList;
@@ -39,7 +42,7 @@ public final class Comparison {
     private static final int MAX_VARIATIONS = 24;
 
     private final Expectation expectation;
-    private final List<ListedSend> setup;
+    private final Script script;
     private final Transcript trial;
     private final Masks given;
     private final Map<Script, Transcript> runs;
@@ -51,8 +54,8 @@ public final class Comparison {
     public Comparison(Script script, Transcript trial, Known given, Map<Script, Transcript> runs) {
         this.given = given.masks;
         this.runs = runs;
+        this.script = script;
         this.trial = trial;
-        setup = script.setup();
         expectation = Expectation.of(new ComparedRun(script, trial, given.list));
     }
 
@@ -66,6 +69,7 @@ public final class Comparison {
             return Optional.empty();
         }
         needed.addAll(expectation.comparedReferences().stream().map(Comparison::repetitionOf).toList());
+        needed.addAll(variations());
         needed.addAll(expectation.retimedReferences());
         closestOrder().ifPresent(order -> {
             needed.add(renumbered(order, Numbering.SEQUENCES_ADVANCED));
@@ -73,12 +77,12 @@ public final class Comparison {
                 needed.add(renumbered(order, Numbering.COUNTERS_ADVANCED));
             }
         });
-        needed.addAll(variations());
+        slowedOverlap().ifPresent(overlap -> needed.addAll(List.of(overlap, prolonged(overlap))));
         return needed.stream().filter(reference -> !runs.containsKey(reference)).findFirst();
     }
 
     private static Script repetitionOf(Script reference) {
-        return reference.with(reference.waits().repeated(0));
+        return reference.with(reference.waits().with(Script.Variation.SHIFTED));
     }
 
     /** Returns the further repetitions of the references, in turn, if the service chooses at random. */
@@ -87,12 +91,15 @@ public final class Comparison {
                 .filter(reference -> completeRun(reference).filter(this::choosesAtRandom).isPresent()).toList();
         return IntStream.rangeClosed(1, choosing.isEmpty() ? 0 : MAX_VARIATIONS).mapToObj(number -> {
             Script reference = choosing.get(number % choosing.size());
-            return reference.with(reference.waits().repeated(number));
+            boolean choosesInSql = runOf(reference).exchanges().flatMap(exchange -> exchange.details().calls().stream())
+                    .anyMatch(CallRecord::choosesAtRandom);
+            return reference.with(reference.waits()
+                    .with(new Script.Variation(Script.Waits.SHIFT_SECONDS + number, choosesInSql ? number : 0)));
         }).toList();
     }
 
     private boolean choosesAtRandom(Transcript run) {
-        return run.exchanges().anyMatch(exchange -> exchange.details().work().choosesAtRandom());
+        return run.exchanges().anyMatch(Exchange::choosesAtRandom);
     }
 
     private static Script renumbered(Script order, Numbering numbering) {
@@ -130,19 +137,20 @@ public final class Comparison {
         List<Script> otherChoices = new ArrayList<>();
         for (Reference reference : completed(expectation.comparedReferences())) {
             List<Script> repetitions = new ArrayList<>(List.of(repetitionOf(reference.script())));
-            variations.stream().filter(script -> script.perturbation().equals(reference.script().perturbation()))
+            variations.stream().filter(other -> other.perturbation().equals(reference.script().perturbation()))
                     .forEach(repetitions::add);
-            for (Reference repetition : completed(repetitions)) {
-                masks = masks.learnFrom(expectation.outcomeOf(reference.run()),
-                        expectation.outcomeOf(repetition.run()));
-            }
+            List<Observation> outcomes = Stream.concat(Stream.of(reference), completed(repetitions).stream())
+                    .map(serial -> expectation.outcomeOf(serial.run())).toList();
             if (choosesAtRandom(reference.run())) {
+                masks = new Choices(outcomes).addMasksTo(masks, runs.keySet().containsAll(variations));
                 otherChoices.addAll(repetitions);
+            } else if (outcomes.size() > 1) {
+                masks = masks.learnFrom(outcomes.get(0), outcomes.get(1));
             }
         }
         List<Reference> retimed = completed(expectation.retimedReferences());
         return new References(completed(expectation.references()), retimed, completed(otherChoices),
-                withSerialNumbers(withDurations(masks, retimed)));
+                withSerialNumbers(withOwnDurations(withDurations(masks, retimed))));
     }
 
     private List<Reference> completed(List<Script> scripts) {
@@ -157,6 +165,38 @@ public final class Comparison {
             all = learnFromVariant(all, order.script().with(new InOrder(order.slots())), order.script());
         }
         return all;
+    }
+
+    /** Returns an overlap with a hold, if a number in the trial may be larger because a request has taken longer. */
+    private Optional<Script> slowedOverlap() {
+        Optional<Script> order = closestOrder();
+        if (!(script.perturbation() instanceof Perturbation.Overlap overlap) || order.isEmpty()) {
+            return Optional.empty();
+        }
+        Transcript serial = runOf(order.get());
+        if (given.difference(expectation.outcomeOf(trial), expectation.outcomeOf(serial)).largerNumbers().isEmpty()) {
+            return Optional.empty();
+        }
+        List<HoldPoint> points = completeRun(expectation.references().get(0))
+                .map(first -> first.compared().get(0).details().points()).orElse(List.of());
+        return overlap.hold().or(() -> points.stream().skip(points.size() / 2).findFirst())
+                .map(point -> script.with(overlap.holding(Optional.of(point))));
+    }
+
+    private static Script prolonged(Script overlap) {
+        return overlap.with(new Perturbation.ProlongedOverlap((Perturbation.Overlap) overlap.perturbation()));
+    }
+
+    /** Adds masks for the numbers that grow if the same overlap takes longer, such as the time that a search took. */
+    private Masks withOwnDurations(Masks masks) {
+        Optional<Transcript> usual = slowedOverlap().flatMap(this::completeRun);
+        Optional<Transcript> longer = slowedOverlap().map(Comparison::prolonged).flatMap(this::completeRun);
+        if (usual.isEmpty() || longer.isEmpty()
+                || disagreement(usual.get().compared(), longer.get().compared()).isPresent()) {
+            return masks;
+        }
+        return masks.withFields(masks
+                .difference(expectation.outcomeOf(longer.get()), expectation.outcomeOf(usual.get())).largerNumbers());
     }
 
     /**
@@ -200,8 +240,13 @@ public final class Comparison {
         }
         // A read with a literal id gets 404 if its row has another number. That must not hide a 404 in the trial.
         Predicate<FactSource> isData = source -> !source.part().equals(ReadFacts.STATUS);
-        return masks.learnFieldsFrom(expectation.outcomeOf(runOf(order)).only(isData),
-                expectation.outcomeOf(runOf(variant)).only(isData));
+        Observation varied = expectation.outcomeOf(runOf(variant)).only(isData);
+        // The variant may have made other random choices too. Only its difference from the nearest run is its own.
+        Stream<Script> equalRuns = Stream.concat(Stream.of(order),
+                variations().stream().filter(other -> other.perturbation().equals(order.perturbation())));
+        return completed(equalRuns.toList()).stream()
+                .map(serial -> masks.learnFieldsFrom(expectation.outcomeOf(serial.run()).only(isData), varied))
+                .min(Comparator.comparingInt(learned -> learned.fields().size())).orElseThrow();
     }
 
     /** Returns true if the trial has tested nothing, because its requests always fail, and write nothing. */
@@ -214,7 +259,8 @@ public final class Comparison {
     /** Returns true if a request gets a server error even as the first of a serial order, so no overlap is to blame. */
     public boolean failsOnItsOwn(ListedSend send) {
         return runs.entrySet().stream()
-                .filter(run -> run.getKey().setup().equals(setup) && run.getKey().perturbation() instanceof InOrder)
+                .filter(run -> run.getKey().setup().equals(script.setup())
+                        && run.getKey().perturbation() instanceof InOrder)
                 .flatMap(run -> run.getValue().compared().stream().limit(1))
                 .anyMatch(first -> first.send().equals(send) && first.fate() == Exchange.Fate.FAILED);
     }
@@ -223,8 +269,8 @@ public final class Comparison {
         return Objects.requireNonNull(runs.get(reference), "the reference has not run");
     }
 
-    private Optional<Transcript> completeRun(Script script) {
-        return Optional.ofNullable(runs.get(script)).filter(Transcript::isComplete);
+    private Optional<Transcript> completeRun(Script reference) {
+        return Optional.ofNullable(runs.get(reference)).filter(Transcript::isComplete);
     }
 
     /** Returns the reason why the references cannot serve as a specification, if there is one. */

@@ -64,7 +64,7 @@ public record CallRecord(CallId id, CallSite site, String statement, boolean wri
         return Stream.of(statement.split("\\W+")).anyMatch(name::equalsIgnoreCase);
     }
 
-    boolean choosesAtRandom() {
+    public boolean choosesAtRandom() {
         return RANDOM.matcher(statement).find();
     }
 

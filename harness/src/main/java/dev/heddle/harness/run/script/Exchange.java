@@ -73,6 +73,10 @@ public record Exchange(ListedSend send, Fate fate, int status, String reply, Det
                 .distinct().toList();
     }
 
+    public boolean choosesAtRandom() {
+        return details.work.choosesAtRandom;
+    }
+
     public boolean writesFile() {
         return details.calls().stream().anyMatch(CallRecord::writesFile);
     }

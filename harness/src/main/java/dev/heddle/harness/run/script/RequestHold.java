@@ -81,9 +81,9 @@ final class RequestHold implements Preemptions.Preemptor {
         return held.isPresent();
     }
 
-    /** Returns a routine that runs another request, and then releases the held one. */
-    Routine during(SentRequest other) {
-        return Routine.of(clock.await(() -> shouldEnd(other), LONGEST), Routine.run(this::release));
+    /** Returns a routine that runs another request, and releases the held one after some extra time. */
+    Routine during(SentRequest other, Duration extraTime) {
+        return Routine.of(clock.await(() -> shouldEnd(other), LONGEST), Routine.run(() -> release(extraTime)));
     }
 
     private boolean shouldEnd(SentRequest other) {
@@ -102,7 +102,8 @@ final class RequestHold implements Preemptions.Preemptor {
         return world.time().nextNanos() - world.nowNanos() > IDLE_NANOS;
     }
 
-    private void release() {
-        held.filter(world::isPending).ifPresent(step -> world.time().reschedule(step, world.nowNanos()));
+    private void release(Duration delay) {
+        held.filter(world::isPending)
+                .ifPresent(step -> world.time().reschedule(step, world.nowNanos() + delay.toNanos()));
     }
 }

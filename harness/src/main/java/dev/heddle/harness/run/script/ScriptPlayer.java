@@ -47,6 +47,9 @@ public final class ScriptPlayer {
     /** The time between a crash of all nodes and their restart. Nothing is left that has to notice the crash. */
     private static final Duration DOWNTIME = Duration.ofSeconds(5);
 
+    /** The time by which a hold is prolonged. It shows in milliseconds, and is too short for most timeouts. */
+    private static final Duration PROLONGATION = Duration.ofMillis(20);
+
     /** The time for retries after a fault. A busy system gets only the shorter time, as its seconds are expensive. */
     private static final Duration RETRY_TIME = Duration.ofSeconds(65);
     private static final Duration SHORT_RETRY_TIME = Duration.ofSeconds(10);
@@ -125,7 +128,8 @@ public final class ScriptPlayer {
             return Routine.of(run.of(script.perturbation()), run.finalRequests(script.traits()),
                     Routine.run(() -> result.accept(run.transcript(setup))));
         });
-        return Routine.of(clock.pause(Duration.ofSeconds(script.waits().shift())), client.renewLogins(), performed);
+        return Routine.of(clock.pause(Duration.ofSeconds(script.waits().variation().shiftSeconds())),
+                client.renewLogins(), performed);
     }
 
     /** One run of a perturbation. */
@@ -154,7 +158,9 @@ public final class ScriptPlayer {
             if (perturbation instanceof InOrder order) {
                 return inOrder(order);
             } else if (perturbation instanceof Overlap overlap) {
-                return overlap(overlap);
+                return overlap(overlap, Duration.ZERO);
+            } else if (perturbation instanceof Perturbation.ProlongedOverlap prolonged) {
+                return overlap(prolonged.overlap(), PROLONGATION);
             } else if (perturbation instanceof FailedCall failed) {
                 return withFault(failed);
             } else if (perturbation instanceof Repetition repetition) {
@@ -226,20 +232,21 @@ public final class ScriptPlayer {
             return hold;
         }
 
-        private Routine overlap(Overlap overlap) {
+        private Routine overlap(Overlap overlap, Duration extraHold) {
             List<Attempt> attempts = attempts(overlap.slots());
             Attempt first = attempts.get(0);
             Attempt second = attempts.get(1);
             Routine meeting = Routine.later(() -> overlap.hold().flatMap(point -> watchLines(first, point::matches))
-                    .map(hold -> whileHeld(hold, second)).orElseGet(second::send));
+                    .map(hold -> whileHeld(hold, second, extraHold)).orElseGet(second::send));
             return Routine.of(first.send(), meeting, first.awaitReply(), second.awaitReply(),
                     conclude(overlap.slots(), attempts));
         }
 
-        private Routine whileHeld(RequestHold hold, Attempt other) {
+        private Routine whileHeld(RequestHold hold, Attempt other, Duration extraHold) {
             progress = () -> hold.wasReached() ? Progress.COMPLETE : Progress.MISSED;
             return Routine.of(hold.approach(), other.send(),
-                    Routine.later(() -> other.sent().map(hold::during).orElse(Routine.NOTHING)));
+                    Routine.later(
+                            () -> other.sent().map(sent -> hold.during(sent, extraHold)).orElse(Routine.NOTHING)));
         }
 
         private Routine withFault(FailedCall failed) {

@@ -143,7 +143,7 @@ class ComparisonTest {
     }
 
     private static Numbering numberingOf(Script order) {
-        return ((Perturbation.InOrder) order.perturbation()).numbering();
+        return order.perturbation() instanceof Perturbation.InOrder serial ? serial.numbering() : Numbering.UNCHANGED;
     }
 
     private static Transcript inserting(Object... numbers) {
@@ -222,7 +222,33 @@ class ComparisonTest {
     @CsvSource({"9, false", "1000, true"})
     void anOutcomeFailsOnlyIfNoRandomChoiceHasIt(int variationWithOtherChoice, boolean fails) {
         Comparison comparison = compare(OVERLAP, replying(true, "ann", "bob"), serial -> replying(
-                true, "ann", serial.waits().variation() == variationWithOtherChoice ? "bob" : "ann"));
+                true, "ann",
+                serial.waits().variation().shiftSeconds() == Script.Waits.SHIFT_SECONDS + variationWithOtherChoice
+                        ? "bob" : "ann"));
+
+        assertEquals(fails, comparison.finding().isPresent());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, true", "1000, false"})
+    void aFieldWithFewRandomValuesIsNotMasked(int choices, boolean fails) {
+        Comparison comparison = compare(OVERLAP, replying(true, -1, -1),
+                serial -> replying(true, 0, serial.waits().variation().shiftSeconds() % choices));
+
+        assertEquals(fails, comparison.finding().isPresent());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"21, false", "1, true"})
+    void aNumberIsADurationIfItGrowsWithTheHold(int withLongerHold, boolean fails) {
+        Script held = script(new Overlap(WRITE, Optional.of(new HoldPoint.AtLine("Search.java:7", 1)), WRITE, false));
+
+        Comparison comparison = compare(held, replying(false, 1, 0), other -> {
+            if (other.perturbation() instanceof Perturbation.ProlongedOverlap) {
+                return replying(false, withLongerHold, 0);
+            }
+            return replying(false, other.equals(held) ? 1 : 0, 0);
+        });
 
         assertEquals(fails, comparison.finding().isPresent());
     }

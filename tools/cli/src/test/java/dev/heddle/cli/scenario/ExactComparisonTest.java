@@ -53,6 +53,12 @@ class ExactComparisonTest {
     }
 
     @Test
+    void theTimeThatARequestTookIsNoFailure() {
+        CliRun run = fuzz("timed", "--fail-on-warnings");
+        assertEquals(ExitCode.OK, run.exit(), run::toString);
+    }
+
+    @Test
     void aPrivateCounterOnlyWarns() {
         CliRun run = fuzz("prices", "");
         assertTrue(run.out().contains("misses is 2, not 1"), run::toString);

@@ -51,6 +51,11 @@ record ListSurvey(SerialRun run, Masks masks, Resetting resetting, Reads reads, 
     /** @param loginAge the age up to which a login is known to stay valid */
     record Resetting(DataReset reset, Duration loginAge) {}
 
+    /** Returns the masks that every comparison starts with. Two runs are too few to tell a choice from a salt. */
+    Masks givenMasks() {
+        return run.exchanges().stream().anyMatch(Exchange::choosesAtRandom) ? masks.onlyOfTimes() : masks;
+    }
+
     DataReset reset() {
         return resetting.reset;
     }

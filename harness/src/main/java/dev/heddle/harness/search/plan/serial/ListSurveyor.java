@@ -115,8 +115,8 @@ public final class ListSurveyor {
         fromMemory.addAll(writes.hiddenInMemory());
         ListSurvey.Reads reads = new ListSurvey.Reads(writingReads, fromMemory, writes.probes());
         ListSurvey.Resetting resetting = new ListSurvey.Resetting(trustedReset(masks, fromMemory), loginAge);
-        context.reporter().record(Ledger.ofLeniencies(leniencies(masks)));
         ListSurvey survey = new ListSurvey(paced, masks, resetting, reads, writes.survey());
+        context.reporter().record(Ledger.ofLeniencies(leniencies(survey.givenMasks())));
         survey.writes().elsewhere().values().forEach(success -> record(success.exchange()));
         return Optional.of(survey);
     }

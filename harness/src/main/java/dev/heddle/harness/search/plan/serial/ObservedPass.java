@@ -118,8 +118,14 @@ final class ObservedPass {
 
     /** Returns the tables, reads and other sources that the write with the given index has changed. */
     Set<FactSource> effectsOf(int index, Masks masks) {
-        return masks.difference(after(index), before(index)).sources().stream().map(FactSource::whole)
+        // A table that differs between equal runs is still compared if random choices explain that.
+        Masks exact = choosesAtRandom() ? masks.withinRun() : masks.withinRun().withSources(masks.sources());
+        return exact.difference(after(index), before(index)).sources().stream().map(FactSource::whole)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    boolean choosesAtRandom() {
+        return exchanges.stream().anyMatch(Exchange::choosesAtRandom);
     }
 
     /** Returns true if another pass has had the same outcome after each write, apart from the named requests. */

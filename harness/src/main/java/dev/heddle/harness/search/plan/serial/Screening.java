@@ -42,7 +42,7 @@ final class Screening implements Inquiry {
     }
 
     private PendingComparison pending(Script script) {
-        Comparison.Known known = new Comparison.Known(batch.context().list(), batch.planner().survey.masks());
+        Comparison.Known known = new Comparison.Known(batch.context().list(), batch.planner().survey.givenMasks());
         return new PendingComparison(script, known, trust.references);
     }
 
