@@ -151,6 +151,8 @@ public final class Coordinator implements AutoCloseable {
         private Outcome outcome = new Outcome.Passed();
         private long reportedSteps;
         private boolean cancelled;
+        /** The step that a waiting thread has chosen, but that only a thread of the engine may take. */
+        private @Nullable Action leftToEngine;
 
         Execution(StepListener listener) {
             this.listener = listener;
@@ -185,20 +187,27 @@ public final class Coordinator implements AutoCloseable {
          * another thread takes the next turn.
          */
         private boolean next() {
-            check();
-            if (!isPassing()) {
-                return false;
-            }
-            cancelled = cancellation.getAsBoolean();
-            if (cancelled) {
-                return false;
-            }
-            Action action = choose();
+            Action action = leftToEngine == null ? checkAndChoose() : leftToEngine;
+            leftToEngine = null;
             if (action == null) {
                 return false;
             }
-            apply(action);
+            if (world.threads().isOnLoan() && !world.onlyWakesThreads(action)) {
+                leftToEngine = action;
+                world.threads().endLoan();
+            } else {
+                apply(action);
+            }
             return true;
+        }
+
+        private @Nullable Action checkAndChoose() {
+            check();
+            if (!isPassing()) {
+                return null;
+            }
+            cancelled = cancellation.getAsBoolean();
+            return cancelled ? null : choose();
         }
 
         /** Returns the next action, or null if there is none. At the end of a round, runs the final checks first. */

@@ -177,6 +177,11 @@ public final class World {
                 system::observe);
     }
 
+    /** Returns true if a thread that waits may {@link #apply} an action; see {@link Action#onlyWakesThreads}. */
+    public boolean onlyWakesThreads(Action action) {
+        return action.onlyWakesThreads() && !deliveries.hasTasksAtOnce();
+    }
+
     /** Performs an action and records it. */
     public void apply(Action action) {
         assert threads().isOwnedByCaller() : "a thread ran without being scheduled";

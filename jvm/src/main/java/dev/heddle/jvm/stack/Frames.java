@@ -37,7 +37,11 @@ public final class Frames {
 
     /** Returns the application's frames, innermost first. They are the same on every JDK. */
     public static List<String> ofApplication(Thread thread) {
-        return own(thread.getStackTrace()).map(frame -> methodOf(frame) + "(" + lineOf(frame) + ")").toList();
+        return ofApplication(thread.getStackTrace());
+    }
+
+    public static List<String> ofApplication(StackTraceElement[] stack) {
+        return own(stack).map(frame -> methodOf(frame) + "(" + lineOf(frame) + ")").toList();
     }
 
     static String methodOf(StackTraceElement frame) {

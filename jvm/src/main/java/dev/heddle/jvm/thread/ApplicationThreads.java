@@ -222,7 +222,7 @@ public final class ApplicationThreads {
             return Optional.empty();
         }
         Thread real = thread.carrier.thread;
-        StackTraceElement[] stack = real.getStackTrace();
+        StackTraceElement[] stack = thread.stack();
         if (Frames.awaitsWork(stack, real.isDaemon())) {
             return Optional.empty();
         }

@@ -239,13 +239,13 @@ public final class DeadlockDetector {
     }
 
     private static Clause location(SimulatedThread thread) {
-        return Frames.ofApplication(thread.carrier.thread).stream().findFirst().map(at -> Clause.of(" at %s", at))
+        return Frames.ofApplication(thread.stack()).stream().findFirst().map(at -> Clause.of(" at %s", at))
                 .orElse(Clause.NONE);
     }
 
     private void report(List<SimulatedThread> threads, String kind, Clause description) {
         for (SimulatedThread thread : threads) {
-            List<String> frames = Frames.ofApplication(thread.carrier.thread);
+            List<String> frames = Frames.ofApplication(thread.stack());
             runtime.port.log().addFrom(thread.owner(), LogLine.STACK, String.join(LogLine.CALLED_BY, frames));
         }
         List<String> nodes = threads.stream().map(thread -> thread.process.node().name()).toList();

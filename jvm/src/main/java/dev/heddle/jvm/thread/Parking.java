@@ -46,7 +46,11 @@ public final class Parking {
 
     /** Returns true if a thread waits for a lock of the JDK or a runtime that all simulations in this JVM share. */
     private static boolean isHeldOutside(SimulatedThread thread) {
-        Class<?> lock = thread.blocker == null ? null : thread.blocker.getClass().getEnclosingClass();
+        // Most waits are for a condition, and reflection is slow.
+        if (thread.blocker == null || thread.blocker instanceof AbstractQueuedSynchronizer.ConditionObject) {
+            return false;
+        }
+        Class<?> lock = thread.blocker.getClass().getEnclosingClass();
         if (lock == ConcurrentHashMap.class) {
             return !hasReaderOfMap(thread.process.runtime, thread.blocker.getClass());
         }

@@ -2,6 +2,7 @@ package dev.heddle.jvm.thread;
 
 import dev.heddle.harness.world.thread.ExecutionThreads;
 import dev.heddle.jvm.rewriting.Memory;
+import dev.heddle.jvm.stack.StackBottom;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -30,14 +31,14 @@ final class RealThread implements ExecutionThreads.Waiter {
     private final SimulatedThread simulated;
     private boolean borrowed;
     private boolean started;
-    /** The thread-local variables that are swapped out: the worker's while it is idle, otherwise the lender's. */
+    /** The thread-local variables that are swapped out: the simulated thread's, or else the engine's. */
     private Object locals;
     private Object inheritable;
     private SimulatedThread outerMounted;
     private SimulatedThread outerRunning;
     private boolean lenderInterrupted;
     private ClassLoader lenderLoader;
-    /** The {@code java.util.concurrent} locks that the worker has acquired. */
+    /** The {@code java.util.concurrent} locks that the thread has acquired. */
     private final List<Object> owned = new ArrayList<>();
 
     RealThread(SimulatedThread simulated) {
@@ -102,15 +103,41 @@ final class RealThread implements ExecutionThreads.Waiter {
 
     /** Records that the running thread has taken a lock. */
     void acquired(Object lock) {
-        if (borrowed) {
-            owned.add(lock);
-        }
+        owned.add(lock);
     }
 
     /** Records that the running thread has released a lock. */
     void released(Object lock) {
-        if (borrowed) {
-            owned.remove(lock);
+        owned.remove(lock);
+    }
+
+    /** Returns true if the thread holds a {@code java.util.concurrent} lock. */
+    boolean ownsLock() {
+        for (int i = owned.size() - 1; i >= 0; i--) {
+            if (ownerOf(owned.get(i)) != thread()) {
+                owned.remove(i);
+            }
+        }
+        return !owned.isEmpty();
+    }
+
+    /** Returns false if the thread's class may keep thread-local state in its fields, as Netty's threads do. */
+    boolean isPlain() {
+        return borrowed ? isOutermost() : thread().getClass() == Thread.class;
+    }
+
+    /** Lets the engine's loop run on this thread, as an observer that has other thread-local variables. */
+    void lendToEngine(ThreadRuntime runtime) {
+        ClassLoader ownLoader = thread().getContextClassLoader();
+        useLoader(runtime.loader);
+        swapLocals();
+        simulated.carrier.enter(runtime, null);
+        try {
+            StackBottom.ofLoan(runtime.world.threads()::runWhileWaiting);
+        } finally {
+            simulated.carrier.leave();
+            swapLocals();
+            useLoader(ownLoader);
         }
     }
 

@@ -6,7 +6,6 @@ import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.call.CallLog;
 import dev.heddle.harness.world.delivery.ClientRequest;
-import dev.heddle.harness.world.delivery.Deviations;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.NamedTask;
 import dev.heddle.harness.world.delivery.Pending;
@@ -20,6 +19,7 @@ import dev.heddle.jvm.spin.LoopAccessLimit;
 import dev.heddle.jvm.spin.WakeUp;
 import dev.heddle.jvm.stack.Frames;
 import dev.heddle.jvm.stack.SafePoints;
+import dev.heddle.jvm.stack.StackBottom;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -150,9 +150,14 @@ public final class SimulatedThread {
         return carrier.thread;
     }
 
+    /** Returns the stack of this suspended thread, without the engine's frames if it has lent its real thread. */
+    StackTraceElement[] stack() {
+        return StackBottom.withoutLoan(carrier.thread.getStackTrace());
+    }
+
     /** Returns the application's line at which this suspended thread waits, or else the thread's name. */
     public String lineOfWait() {
-        return process.frames().siteIn(carrier.thread.getStackTrace()).map(Note.Site::location).orElse(name);
+        return process.frames().siteIn(stack()).map(Note.Site::location).orElse(name);
     }
 
     // ---- workers ----
@@ -381,7 +386,7 @@ public final class SimulatedThread {
             membership.inherit();
         }
         state = State.READY;
-        process.runtime.port.ready(new NamedTask(owner, Deviations.RESUME, false), this::resume);
+        process.runtime.port.ready(new NamedTask.ThreadWakeUp(owner), this::resume);
     }
 
     /** Shortens the thread's remaining timeout to at most the given time. */
@@ -469,6 +474,9 @@ public final class SimulatedThread {
                 pool.release();
             }
             runtime.deadlocks.check(this);
+            if (canLendThread()) {
+                real.lendToEngine(runtime);
+            }
             runtime.world.threads().suspend(real);
         } finally {
             carrier.enter(runtime, this);
@@ -479,6 +487,13 @@ public final class SimulatedThread {
         real.restoreInterrupt();
         requireAlive();
         returnTo(request);
+    }
+
+    /** Returns true if the engine can run on this suspended thread without seeing anything that belongs to it. */
+    private boolean canLendThread() {
+        boolean holdsLock = inWait || !locked.isEmpty() || real.ownsLock();
+        return state != State.PREEMPTED && !holdsLock && real.isPlain() && carrier.initializer() == null
+                && process.runtime.world.threads().canRunWhileWaiting();
     }
 
     /**

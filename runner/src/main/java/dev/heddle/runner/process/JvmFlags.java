@@ -2,6 +2,8 @@ package dev.heddle.runner.process;
 
 import dev.heddle.harness.support.text.Durations;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,14 +42,48 @@ public enum JvmFlags {
     /** Matches a choice of garbage collector, and a file of options, which may contain one. */
     private static final Pattern COLLECTOR =
             Pattern.compile("-XX:\\+Use\\w+GC\\b|-XX:(Flags|VMOptionsFile)=|(^|\\s)@");
-    /** The libraries of services and clusters, whose executions are long, and spread over much code. */
-    private static final Pattern SERVICE_LIBRARY =
-            Pattern.compile("((akka|pekko)-(http|remote)|play-server|kafka-clients|postgresql)[-_]");
+    private static final Pattern SEVERAL_PROCESSES = Pattern.compile("(nodes|processes)\\(\\s*([2-9]|\\d\\d)");
 
     private static final long UNLIMITED = Long.MAX_VALUE;
-    private static final long SHORT_NANOS = TimeUnit.SECONDS.toNanos(20);
-    private static final long LARGE_PROGRAM_NANOS = TimeUnit.MINUTES.toNanos(10);
-    private static final long SHORT_EXECUTIONS = 1_000;
+    /** The time that a search without limits takes at least. */
+    private static final long DEFAULT_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** The kinds of program, each with the size of a search at which the optimizing compiler breaks even. */
+    private enum Program {
+        /** The nodes of a cluster run the same few protocols all the time, whatever else they use. */
+        CLUSTER("(akka|pekko)-remote[-_]", 35, 150),
+        /** The work of a service, like that of a test suite, is spread over so much code that optimizing takes long. */
+        SERVICE("((akka|pekko)-http|play-server|kafka-clients|postgresql)[-_]", 600, 1_000),
+        /** Plain actors, or processes with a library such as a Raft. */
+        OTHER("", 20, 1_000);
+
+        private final Pattern library;
+        private final long nanos;
+        private final long executions;
+
+        Program(String library, long seconds, long executions) {
+            this.library = Pattern.compile(library);
+            nanos = TimeUnit.SECONDS.toNanos(seconds);
+            this.executions = executions;
+        }
+
+        /** Returns the first kind whose library is among some names of jars. */
+        static Program with(String jars) {
+            for (Program program : values()) {
+                if (program.library.matcher(jars).find()) {
+                    return program;
+                }
+            }
+            return OTHER;
+        }
+
+        /** Applies the only rule: a search gets the optimizing compiler if its limits reach the break-even point. */
+        JvmFlags flagsFor(long maxNanos, long maxExecutions) {
+            boolean hasDefaultBudget = maxNanos == UNLIMITED && maxExecutions == UNLIMITED;
+            long expectedNanos = hasDefaultBudget ? DEFAULT_NANOS : maxNanos;
+            return expectedNanos <= nanos || maxExecutions <= executions ? SHORT_RUN : LONG_RUN;
+        }
+    }
 
     private final String compiler;
 
@@ -57,27 +93,12 @@ public enum JvmFlags {
 
     /** Returns the flags for a scenario's search. A limit is {@link Long#MAX_VALUE} if there is none. */
     public static JvmFlags ofSearch(long nanos, long executions, List<Path> classPath) {
-        return ofSearch(nanos, executions, SERVICE_LIBRARY.matcher(classPath.toString()).find());
-    }
-
-    private static JvmFlags ofSearch(long nanos, long executions, boolean isService) {
-        if (isService) {
-            return ofLargeProgram(nanos, executions);
-        }
-        return nanos < SHORT_NANOS || executions <= SHORT_EXECUTIONS ? SHORT_RUN : LONG_RUN;
+        return Program.with(classPath.toString()).flagsFor(nanos, executions);
     }
 
     /** Returns the flags for existing tests. A limit is {@link Long#MAX_VALUE} if there is none. */
     public static JvmFlags ofTests(long nanos, long executions) {
-        return ofLargeProgram(nanos, executions);
-    }
-
-    /** Returns the flags for work that is spread over so much code that optimizing it takes minutes. */
-    private static JvmFlags ofLargeProgram(long nanos, long executions) {
-        boolean hasDefaultBudget = nanos == UNLIMITED && executions == UNLIMITED;
-        return hasDefaultBudget || nanos <= LARGE_PROGRAM_NANOS || executions <= SHORT_EXECUTIONS
-                ? SHORT_RUN
-                : LONG_RUN;
+        return Program.SERVICE.flagsFor(nanos, executions);
     }
 
     /** Returns the flags for a command line. It ignores invalid arguments, which the command itself reports. */
@@ -86,9 +107,9 @@ public enum JvmFlags {
         long executions = count.matches("[0-9]{1,18}") ? Long.parseLong(count) : UNLIMITED;
         long nanos = Durations.nanos(value(arguments, "--time")).orElse(UNLIMITED);
         return switch (arguments.isEmpty() ? "" : arguments.get(0)) {
-            case "fuzz" -> expectsFailure(arguments) ? SHORT_RUN : ofSearch(nanos, executions, namesService(arguments));
+            case "fuzz" -> expectsFailure(arguments) ? SHORT_RUN : programOf(arguments).flagsFor(nanos, executions);
             case "test" -> ofTests(nanos, value(arguments, "--schedule").isEmpty() ? executions : 0);
-            case "minimize", "audit" -> namesService(arguments) ? SHORT_RUN : LONG_RUN;
+            case "minimize", "audit" -> programOf(arguments) == Program.OTHER ? LONG_RUN : SHORT_RUN;
             default -> SHORT_RUN;
         };
     }
@@ -112,13 +133,29 @@ public enum JvmFlags {
         return String.join(File.pathSeparator, values);
     }
 
-    private static boolean namesService(List<String> arguments) {
+    private static Program programOf(List<String> arguments) {
+        if (arguments.contains("cluster")) {
+            return Program.CLUSTER;
+        }
         List<String> names = new ArrayList<>();
         for (String entry : value(arguments, "--classpath").split(File.pathSeparator)) {
             names.add(entry.endsWith("/*") ? Arrays.toString(new File(entry).getParentFile().list()) : entry);
         }
-        boolean fromInit = arguments.toString().contains("src/heddle/");
-        return fromInit || arguments.contains("cluster") || SERVICE_LIBRARY.matcher(names.toString()).find();
+        for (String argument : arguments) {
+            if (argument.contains("src/heddle/")) {
+                return hasSeveralProcesses(Path.of(argument)) ? Program.CLUSTER : Program.SERVICE;
+            }
+        }
+        return Program.with(names.toString());
+    }
+
+    /** Reads a scenario that {@code init} has written. Its classpath is not known before the build has run. */
+    private static boolean hasSeveralProcesses(Path scenario) {
+        try {
+            return SEVERAL_PROCESSES.matcher(Files.readString(scenario)).find();
+        } catch (IOException reportedByCommand) {
+            return false;
+        }
     }
 
     /** Returns only the flags that choose the compiler, for a child of a JVM that has the others. */

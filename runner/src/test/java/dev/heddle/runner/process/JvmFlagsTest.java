@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,7 +19,8 @@ class JvmFlagsTest {
     @CsvSource({"replay a.schedule, SHORT_RUN", "merge shards, SHORT_RUN", "fuzz raft, LONG_RUN",
         "fuzz raft --time=5s, SHORT_RUN", "fuzz raft --executions 200, SHORT_RUN", "fuzz raft --time, LONG_RUN",
         "fuzz Shop --classpath a:akka-http_2.13-10.2.10.jar, SHORT_RUN", "fuzz cluster --time 1h, LONG_RUN",
-        "fuzz cluster --time 10m, SHORT_RUN", "fuzz cluster --executions 20, SHORT_RUN",
+        "fuzz cluster --time 30s, SHORT_RUN", "fuzz cluster --executions 20, SHORT_RUN", "fuzz cluster, LONG_RUN",
+        "fuzz Shop --time 5m --classpath akka-http_2.13-10.2.10.jar:akka-remote_2.13-2.6.21.jar, LONG_RUN",
         "fuzz raft --executions 20000, LONG_RUN", "fuzz raft --bug raft-45, SHORT_RUN",
         "fuzz raft --bug raft-45 --keep-going, LONG_RUN", "minimize a.schedule, LONG_RUN",
         "minimize a.schedule --classpath postgresql-42.7.4.jar, SHORT_RUN",
@@ -23,6 +28,15 @@ class JvmFlagsTest {
         "test, SHORT_RUN", "test --executions 1, SHORT_RUN", "test --schedule a.schedule, SHORT_RUN"})
     void onlyALongRunGetsTheOptimizingCompiler(String command, JvmFlags expected) {
         assertEquals(expected, JvmFlags.ofCommand(List.of(command.split(" "))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, SHORT_RUN", "3, LONG_RUN"})
+    void aScenarioFileTellsHowManyProcessesItHas(int count, JvmFlags expected, @TempDir Path project)
+            throws IOException {
+        Path file = Files.createDirectories(project.resolve("src/heddle")).resolve("Shop.java");
+        Files.writeString(file, "var nodes = Scenario.nodes(" + count + ", i -> process(i));");
+        assertEquals(expected, JvmFlags.ofCommand(List.of("fuzz", file.toString())));
     }
 
     @Test

@@ -4,10 +4,14 @@ import dev.heddle.api.HttpReply;
 import java.lang.reflect.Method;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The status of an HTTP response, regardless of which library created the object. */
 final class HttpStatus {
+    private static final Pattern LIBRARY_RESPONSE =
+            Pattern.compile("(okhttp3|io\\.vertx|org\\.(apache|eclipse|glassfish|jboss))\\..*Response.*");
+
     /** The getters used by Vert.x, OkHttp, Apache HttpClient 5, and JAX-RS or Jetty. */
     private static final List<String> GETTERS = List.of("statusCode", "code", "getCode", "getStatus");
 
@@ -30,8 +34,7 @@ final class HttpStatus {
 
     /** Returns true for an HTTP library's class. A status code in an application class may mean something else. */
     private static boolean isOfHttpLibrary(Class<?> type) {
-        return type.getName()
-                .matches("(okhttp3|io\\.vertx|org\\.(apache|eclipse|glassfish|jboss))\\..*Response.*");
+        return LIBRARY_RESPONSE.matcher(type.getName()).matches();
     }
 
     private static int read(Method getter, Object response) {

@@ -35,7 +35,8 @@ public final class Payloads {
         return new Serialized(serializer, manifest, bytes, runningVersion());
     }
 
-    private static AppVersion runningVersion() {
+    /** Returns the version of the application that the calling code belongs to. */
+    public static AppVersion runningVersion() {
         Endpoint owner = SimulatedThread.currentOwner();
         return owner == null ? AppVersion.ONLY : owner.node().version();
     }

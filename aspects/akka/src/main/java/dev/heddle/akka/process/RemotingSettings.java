@@ -83,9 +83,11 @@ final class RemotingSettings {
         List<Pattern> paths = remote.getStringList("artery.large-message-destinations").stream()
                 .map(path -> Pattern.compile(("\\Q" + path).replace("**", "\\E.+\\Q").replace("*", "\\E[^/]+\\Q")))
                 .toList();
-        return to -> artery && paths.stream().anyMatch(path -> path.matcher(to.toStringWithoutAddress()).matches())
-                ? large
-                : ordinary;
+        boolean hasLargeDestinations = artery && !paths.isEmpty();
+        return to -> hasLargeDestinations
+                && paths.stream().anyMatch(path -> path.matcher(to.toStringWithoutAddress()).matches())
+                        ? large
+                        : ordinary;
     }
 
     /** Returns the capacity of the outbound message queue for each remote system. */

@@ -34,6 +34,7 @@ import akka.serialization.Serialization$;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.internal.Payloads;
 import dev.heddle.akka.text.Texts;
+import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.cluster.RemoteSystem;
 import dev.heddle.system.cluster.SystemAddress;
@@ -55,6 +56,10 @@ import scala.concurrent.Future;
  * nodes.
  */
 final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
+    private static final String OWN_PACKAGE = "akka.";
+    /** The cluster module is optional, so its class cannot be linked here. */
+    private static final String GOSSIP_STATUS = "akka.cluster.GossipStatus";
+
     private final Wire wire;
     private final Address own;
     private final RemotingSettings settings;
@@ -205,19 +210,12 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
             }
         }
         try {
-            SerializedMessage serialized = MessageSerializer.serialize(system(), message);
-            long limit = frameBytes.applyAsLong(recipient.path());
-            if (serialized.getSerializedSize() > limit) {
-                throw new OversizedPayloadException("a " + content.getClass().getSimpleName()
-                        + " was dropped because it exceeds the maximum-frame-size of " + limit + " bytes");
-            }
+            StoredObject payload = canShare(content, address) ? Payloads.reference(message) : serialized(outgoing);
             String receiver = recipient.path().toSerializationFormat();
             String from = sender == null ? null : pathWithAddress(sender);
-            StoredObject bytes = Payloads.written(serialized.getSerializerId(),
-                    serialized.getMessageManifest().toStringUtf8(), serialized.getMessage().toByteArray());
             wire.send(recipient.path(), content, route, there -> {
                 unacknowledged.computeIfPresent(peer, (any, count) -> count - 1);
-                there.receive(this, new WireMessage(bytes, receiver, from, route == Route.HEARTBEAT));
+                there.receive(this, new WireMessage(payload, receiver, from, route == Route.HEARTBEAT));
                 order.check(outgoing.number, receiver, route);
             });
             if (!(message instanceof SystemMessage)) {
@@ -234,6 +232,27 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
             }
             wire.failed(cause);
         }
+    }
+
+    /**
+     * Returns true for a periodic message of Akka's own that need not be serialized, because it is small and immutable,
+     * and its receiver has the same classes. In an upgrade, the receiver may have other classes when it arrives.
+     */
+    private boolean canShare(Object content, SystemAddress receiver) {
+        boolean isPeriodic = content instanceof HeartbeatMessage || content.getClass().getName().equals(GOSSIP_STATUS);
+        return isPeriodic && content.getClass().getName().startsWith(OWN_PACKAGE)
+                && Payloads.runningVersion() == AppVersion.ONLY && wire.at(receiver) instanceof SimulatedTransport;
+    }
+
+    private StoredObject serialized(Outgoing outgoing) {
+        SerializedMessage serialized = MessageSerializer.serialize(system(), outgoing.message);
+        long limit = frameBytes.applyAsLong(outgoing.recipient.path());
+        if (serialized.getSerializedSize() > limit) {
+            throw new OversizedPayloadException("a " + contentOf(outgoing.message).getClass().getSimpleName()
+                    + " was dropped because it exceeds the maximum-frame-size of " + limit + " bytes");
+        }
+        return Payloads.written(serialized.getSerializerId(), serialized.getMessageManifest().toStringUtf8(),
+                serialized.getMessage().toByteArray());
     }
 
     /**

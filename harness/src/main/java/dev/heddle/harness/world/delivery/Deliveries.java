@@ -59,6 +59,10 @@ public final class Deliveries {
         run(pending, null);
     }
 
+    public boolean hasTasksAtOnce() {
+        return pendingEvents.nextAtOnce() != null;
+    }
+
     /** Runs the tasks that belong to the current step, unless another thread is about to continue the step. */
     public void runAtOnce() {
         while (pendingEvents.nextAtOnce() != null && !context.threads().isHandingOver()) {

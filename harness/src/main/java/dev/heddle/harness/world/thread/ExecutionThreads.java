@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
  * The threads of one execution, of which exactly one runs at any time.
  *
  * <p>An execution needs a single thread as long as no code waits. Code that waits keeps its thread, and the engine's
- * loop continues on another thread. When the code is resumed, its thread takes over again. A thread started by the
- * application never runs the loop: it hands control back to an idle thread when it waits or ends.
+ * loop continues on another thread. When the code is resumed, its thread takes over again.
+ *
+ * <p>Handing over is slow. So code that waits may first {@linkplain #runWhileWaiting lend its thread} to the loop, for
+ * as long as the steps only wake threads.
  */
 public final class ExecutionThreads {
     /** The name of the threads that continue the loop. */
@@ -66,6 +68,9 @@ public final class ExecutionThreads {
     private @Nullable Runnable atEndOfStep;
     private @Nullable Throwable thrown;
     private long suspensions;
+    private boolean isOnLoan;
+    /** True once the loop has returned false, on whichever thread. */
+    private boolean hasFinished;
     private final AtomicLong visits = new AtomicLong();
     private volatile Thread running;
     private volatile boolean over = true;
@@ -92,6 +97,7 @@ public final class ExecutionThreads {
         atEndOfStep = null;
         thrown = null;
         suspensions = 0;
+        hasFinished = false;
         over = false;
         markActive();
         try {
@@ -119,7 +125,37 @@ public final class ExecutionThreads {
     /** Lets the loop continue on another thread, and blocks the calling code until it is resumed. */
     public void suspend(Waiter own) {
         suspensions++;
-        switchTo(takeSuccessor(), own);
+        Waiter successor = takeSuccessor();
+        if (successor != own) {
+            switchTo(successor, own);
+        }
+    }
+
+    /** Returns false if the step that is about to wait still has work for a thread of the engine. */
+    public boolean canRunWhileWaiting() {
+        return next == null && atEndOfStep == null;
+    }
+
+    /**
+     * Runs the loop on a thread whose code is about to {@link #suspend}, until a thread is resumed or the loan ends.
+     * The caller must hide that code's locks and thread-local variables.
+     */
+    public void runWhileWaiting() {
+        isOnLoan = true;
+        while (isOnLoan && next == null && !hasFinished) {
+            takeStep();
+        }
+        isOnLoan = false;
+    }
+
+    /** Returns true within {@link #runWhileWaiting}. The loop must then run no code that may wait. */
+    public boolean isOnLoan() {
+        return isOnLoan;
+    }
+
+    /** Leaves the next turn of the loop to a thread of the engine. */
+    public void endLoan() {
+        isOnLoan = false;
     }
 
     /** Returns a number that increases each time code is {@linkplain #suspend suspended}. */
@@ -224,23 +260,12 @@ public final class ExecutionThreads {
     }
 
     private void runSteps() {
-        boolean more = true;
-        while (more) {
-            try {
-                more = thrown == null && !aborted && step.getAsBoolean();
-            } catch (RuntimeException | Error e) {
-                thrown = e;
-                more = false;
-            }
+        do {
+            takeStep();
             if (isHandingOver()) {
                 handOverAndIdle();
-                // Other threads have taken steps since, so the result of this thread's last step is stale.
-                more = true;
             }
-            if (over) {
-                more = false;
-            }
-        }
+        } while (!hasFinished && !over);
         if (!over) {
             try {
                 beforeEnd.run();
@@ -249,6 +274,16 @@ public final class ExecutionThreads {
                 over = true;
                 left.forEach(waiter -> LockSupport.unpark(waiter.thread()));
             }
+        }
+    }
+
+    private void takeStep() {
+        try {
+            boolean goesOn = !hasFinished && thrown == null && !aborted && step.getAsBoolean();
+            hasFinished |= !goesOn;
+        } catch (RuntimeException | Error e) {
+            thrown = e;
+            hasFinished = true;
         }
     }
 
