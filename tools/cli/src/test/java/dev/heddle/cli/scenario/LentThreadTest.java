@@ -16,6 +16,7 @@ class LentThreadTest {
         CliRun run = CliRun.fuzzCase("LentThread", out, "--executions 3 --trials 0");
 
         assertEquals(ExitCode.OK, run.exit(), run::toString);
-        assertFalse(run.out().contains("never"), run::toString);
+        // A result names a "sometimes" condition only if it never held.
+        assertFalse(run.out().contains("runs-on-the-thread"), run::toString);
     }
 }
