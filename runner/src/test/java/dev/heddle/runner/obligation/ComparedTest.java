@@ -55,7 +55,8 @@ class ComparedTest {
         search.pass(new Claim.ComparisonBatch(0));
         search.assertMissing(
                 restart,
-                "the time ran out before 'restart after POST /a' was compared with serial runs; increase the time limit");
+                "the time ran out before 'restart after POST /a' was compared with serial runs;"
+                        + " increase the time limit");
 
         search.pass(new Claim.ComparisonBatch(1));
         search.assertRefuted(restart,

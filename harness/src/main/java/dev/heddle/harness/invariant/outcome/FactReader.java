@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The reader of one object in a document. It turns that object into a fact, and the elements of its lists into more. */
+/** The reader of one object in a document. That object becomes a fact, and so does each element of its lists. */
 final class FactReader {
     /** The depth below which a document is compared as text. */
     private static final int MAX_DEPTH = 12;

@@ -15,8 +15,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The numeric ids in one outcome, and the keys to which they refer. Each table counts from 1, so a number alone does not
- * tell which record it means.
+ * The numeric ids in one outcome, and the keys to which they refer. Each table counts from 1, so a number alone does
+ * not tell which record it means.
  */
 final class KeyLinks {
     private final Observation outcome;

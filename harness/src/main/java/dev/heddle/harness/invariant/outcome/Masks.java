@@ -66,7 +66,7 @@ public record Masks(SortedSet<FieldPath> fields, SortedSet<FactSource> sources, 
         return new Masks(fields, sources, movingTimes, union(unlinked, refuted));
     }
 
-    /** Returns the masks for two moments of one run, in which a stored time or a whole table differs only by a write. */
+    /** Returns the masks for two moments of one run, in which only a write changes a stored time or a table. */
     public Masks withinRun() {
         Predicate<FactSource> isStored = source -> source.kind().isStored();
         SortedSet<FactSource> unstable = new TreeSet<>(sources);
