@@ -1,6 +1,8 @@
 package dev.heddle.system;
 
 import dev.heddle.api.Commands;
+import dev.heddle.api.NodeSpec;
+import dev.heddle.api.ScenarioSpec;
 import dev.heddle.harness.inject.command.RequestCatalog;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.FaultKind;
@@ -10,6 +12,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Declarations;
 import dev.heddle.harness.run.Preferences;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -54,6 +57,12 @@ final class ScenarioTarget implements Target {
     @Override
     public List<String> nodes() {
         return definition.nodes();
+    }
+
+    @Override
+    public List<String> replicas() {
+        return CallId.largestGroupOfReplicas(
+                definition.specs().stream().filter(node -> !ScenarioSpec.isServer(node)).map(NodeSpec::name).toList());
     }
 
     @Override

@@ -211,14 +211,18 @@ public final class Monitors {
         return IntStream.range(0, monitors.length).allMatch(i -> ask(i, false, () -> monitors[i].isSettled(views[i])));
     }
 
-    /** Records that a recovery phase reached its delivery limit, which leaves the waiting monitors undecided. */
-    public void cutOff(List<Goal> met) {
+    /**
+     * Records that a recovery phase reached its delivery limit, which leaves the waiting monitors undecided.
+     *
+     * @param clause the reason and the remedy
+     */
+    public void cutOff(List<Goal> met, String clause) {
         for (int i = 0; i < monitors.length; i++) {
             if (met.contains(goals.get(i))) {
                 continue;
             }
             if (awaits(i) || goals.get(i).mustLast()) {
-                undecided[i] = true;
+                goals.get(i).giveUp(clause);
             }
         }
     }

@@ -391,6 +391,11 @@ public final class Coordinator implements AutoCloseable {
         return steps;
     }
 
+    /** Returns the number of steps in all executions so far, including those of references. */
+    public long totalSteps() {
+        return stepCounter.total;
+    }
+
     public Target target() {
         return target;
     }

@@ -134,7 +134,7 @@ final class PhaseDriver {
             return checkSafety();
         }
         if (!recovery.completed()) {
-            monitors.cutOff(recovery.met());
+            monitors.cutOff(recovery.met(), whyCutOff());
             return checkSafety();
         }
         if (recovery.missed() != null) {
@@ -143,6 +143,12 @@ final class PhaseDriver {
         // If the target does not declare a recovery time, the recovery phase between two rounds is only a quiet period.
         boolean onlyQuietPeriod = target.recoveryMillis() == 0 && phases.continuesAfterRecovery();
         return onlyQuietPeriod ? checkSafety() : checkSafetyAndLiveness();
+    }
+
+    private String whyCutOff() {
+        return "the recovery phase reached its limit of steps"
+                + world.history().busiestReceiver().map(name -> ", in which " + name + " was the busiest").orElse("")
+                + "; look there for a livelock or a flood of messages";
     }
 
     private Outcome.@Nullable Violated checkSafety() {

@@ -4,6 +4,7 @@ import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.schedule.event.CallId;
 import dev.heddle.harness.world.ServerFaults;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -18,6 +19,11 @@ import java.util.stream.Stream;
 public interface Target {
     /** Returns the names of the nodes. */
     List<String> nodes();
+
+    /** Returns the largest group of the application's nodes whose names differ only in a trailing number. */
+    default List<String> replicas() {
+        return CallId.largestGroupOfReplicas(nodes());
+    }
 
     /** Returns the invariants that are checked by default. */
     List<Invariant> invariants();

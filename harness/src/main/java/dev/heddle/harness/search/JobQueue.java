@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 final class JobQueue {
     private final LongSupplier numbers;
     private final Supplier<List<Planner>> planners;
-    private final boolean urgentFirst;
+    private final Supplier<Order> order;
+    private final StepShares shares = new StepShares();
 
     /** The batches that have not begun, by their planner. Those of one planner become ready in order. */
     private final Map<Integer, Deque<BatchId>> waiting = new TreeMap<>();
@@ -38,21 +39,30 @@ final class JobQueue {
     private long lastNumber = -1;
     private boolean exhausted;
 
+    /** The orders in which ready batches begin. */
+    enum Order {
+        BY_NUMBER,
+        /** The {@linkplain Priority#isUrgent urgent} batches overtake all others. */
+        URGENT_FIRST,
+        /** Like {@link #URGENT_FIRST}, but random executions overtake those too until they have half of the steps. */
+        HALF_RANDOM
+    }
+
     /**
      * @param numbers returns the next execution number, or a negative one at the end
      * @param planners returns the planners, which are known once a worker has opened its target
-     * @param urgentFirst true if {@linkplain Priority#isUrgent urgent} batches overtake all others
+     * @param order returns the order, which is known with the planners
      */
-    JobQueue(LongSupplier numbers, Supplier<List<Planner>> planners, boolean urgentFirst) {
+    JobQueue(LongSupplier numbers, Supplier<List<Planner>> planners, Supplier<Order> order) {
         this.numbers = numbers;
         this.planners = planners;
-        this.urgentFirst = urgentFirst;
+        this.order = order;
     }
 
     /** Returns the next job, or empty if none is left. Blocks while all remaining ones depend on running ones. */
     synchronized Optional<Job> take() throws InterruptedException {
         while (true) {
-            while (!exhausted && batchesOf(lastNumber + 1).anyMatch(this::isUrgent)) {
+            while (!exhausted && needsNextNumber()) {
                 addNextNumber();
             }
             Optional<BatchId> ready = firstReady();
@@ -69,6 +79,23 @@ final class JobQueue {
                 addNextNumber();
             }
         }
+    }
+
+    private boolean needsNextNumber() {
+        if (isRandomNext() && !areLaterNumbersHeldUp()) {
+            return true;
+        }
+        return batchesOf(lastNumber + 1).anyMatch(this::isUrgent);
+    }
+
+    private boolean isRandomNext() {
+        return order.get() == Order.HALF_RANDOM && shares.isRandomNext();
+    }
+
+    /** Records that a job has ended after the given number of steps. */
+    synchronized void finish(Job job, long steps) {
+        shares.add(job.priority(), steps);
+        finish(job.id());
     }
 
     /** Records that a batch has ended, in whatever way. */
@@ -109,11 +136,13 @@ final class JobQueue {
 
     private Optional<BatchId> firstReady() {
         List<BatchId> ready = firstOfEachPlanner().stream().filter(this::isReady).toList();
-        return ready.stream().filter(this::isUrgent).findFirst().or(() -> ready.stream().findFirst());
+        return ready.stream().filter(batch -> isRandomNext() && priorityOf(batch) == Priority.RANDOM_EXECUTION)
+                .findFirst().or(() -> ready.stream().filter(this::isUrgent).findFirst())
+                .or(() -> ready.stream().findFirst());
     }
 
     private boolean isUrgent(BatchId batch) {
-        return urgentFirst && priorityOf(batch).isUrgent();
+        return order.get() != Order.BY_NUMBER && priorityOf(batch).isUrgent();
     }
 
     /** Returns true if a random execution is waiting. Further numbers would only bring more that have to wait. */

@@ -203,6 +203,9 @@ final class JobReporter implements Reporter {
     public Optional<KnownDefect> runRandom(Supplier<Outcome> execution, String purpose) {
         Outcome outcome = TrialContext.orFaulty(() -> profile(execution));
         if (outcome instanceof Outcome.Passed) {
+            if (!coordinator.undecided().isEmpty()) {
+                supervisor.undecided(job, () -> asRandomFailure(outcome, purpose).schedule());
+            }
             Optional<KnownDefect> defect = reportFindingsOf(purpose).stream()
                     .flatMap(finding -> finding.violation().defect().stream()).findFirst();
             count(defect.map(this::discardLast).orElseGet(() -> tallyOfLast("")));

@@ -2,6 +2,7 @@ package dev.heddle.harness.search;
 
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.search.SearchClock.BudgetStage;
 import dev.heddle.harness.search.plan.PlanOptions;
 import dev.heddle.harness.search.plan.Planners;
@@ -17,7 +18,9 @@ import dev.heddle.harness.world.error.UncontrolledException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -43,6 +46,7 @@ public final class Search {
     private final AtomicLong upcoming = new AtomicLong();
     private final EarliestFailures failures;
     private final StartFailures failedStarts = new StartFailures();
+    private final NavigableMap<BatchId, Schedule> undecided = new ConcurrentSkipListMap<>();
     private final SearchClock clock;
     private final AtomicReference<Tally> runningTally = new AtomicReference<>(Tally.NONE);
     /** The results that count even if an earlier batch ends the search. */
@@ -57,6 +61,7 @@ public final class Search {
     /** The planners; empty until a worker has its target. */
     private volatile List<Planner> planners = List.of();
 
+    private volatile JobQueue.Order order = JobQueue.Order.BY_NUMBER;
     private Predicate<String> accepted = signature -> false;
     private Function<Tally, MissingEvidence> missing = tally -> MissingEvidence.NONE;
     private Predicate<String> mustStart = process -> false;
@@ -155,7 +160,7 @@ public final class Search {
     /** Runs the search and blocks until it finishes. Rethrows unexpected exceptions from workers. */
     public SearchResult run(Runnable tick) {
         startNanos = realNanos.getAsLong();
-        JobQueue common = new JobQueue(this::take, () -> planners, options.time().isLimited());
+        JobQueue common = new JobQueue(this::take, () -> planners, () -> order);
         try {
             pool.run(options.jobs(),
                     () -> work(queue.isLocal() ? common : newQueueForOneWorker()),
@@ -172,16 +177,24 @@ public final class Search {
 
     /** Returns a queue for a search in several processes, which hands out its numbers to individual workers. */
     private JobQueue newQueueForOneWorker() {
-        boolean urgentFirst = false;
-        return new JobQueue(this::take, () -> planners, urgentFirst);
+        return new JobQueue(this::take, () -> planners, () -> JobQueue.Order.BY_NUMBER);
     }
 
     private synchronized void planFor(Target target) {
         if (planners.isEmpty()) {
             PlanOptions.Conditions conditions = new PlanOptions.Conditions(queue.isLocal(), options.dependsOnTime());
             PlanOptions plan = new PlanOptions(options.settings(), options.run(), options.header().seed(), conditions);
+            order = orderFor(target);
             planners = Planners.of(target, plan, () -> missing.apply(firstTally.get()));
         }
+    }
+
+    private JobQueue.Order orderFor(Target target) {
+        if (!options.time().isLimited() || !queue.isLocal()) {
+            return JobQueue.Order.BY_NUMBER;
+        }
+        boolean sharesSteps = options.dependsOnTime() && Planners.favorRandomExecutions(target, options.settings());
+        return sharesSteps ? JobQueue.Order.HALF_RANDOM : JobQueue.Order.URGENT_FIRST;
     }
 
     /** Returns the time of this search. One process of several cannot know what a pass still needs. */
@@ -291,6 +304,11 @@ public final class Search {
         return failedStarts.list();
     }
 
+    /** Returns the schedule of the first random execution that has left a property undecided. */
+    public Optional<Schedule> firstUndecided() {
+        return undecided.values().stream().findFirst();
+    }
+
     /** Returns the running totals of all workers. */
     public Tally tally() {
         return Objects.requireNonNull(runningTally.get()).lasting(realNanos.getAsLong() - startNanos);
@@ -345,6 +363,13 @@ public final class Search {
         }
 
         @Override
+        public void undecided(Job job, Supplier<Schedule> schedule) {
+            if (undecided.lowerKey(job.id()) == null) {
+                undecided.putIfAbsent(job.id(), schedule.get());
+            }
+        }
+
+        @Override
         public void count(Job job, Tally results) {
             Search.this.count(job, results);
         }
@@ -386,6 +411,10 @@ public final class Search {
         }
         failures.add(job.id(), failing);
         queue.found(failing, failures.endsSearch(failing));
+        if (failures.endsSearch(failing) && order == JobQueue.Order.HALF_RANDOM) {
+            // The planned batches lag far behind, and the result depends on the time anyway.
+            queue.stop();
+        }
         return failures.endsSearch(failing);
     }
 }

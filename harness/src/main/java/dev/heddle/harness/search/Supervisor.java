@@ -1,7 +1,9 @@
 package dev.heddle.harness.search;
 
+import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.StartFailure;
+import java.util.function.Supplier;
 
 /** The search, as a worker sees it. */
 interface Supervisor {
@@ -16,6 +18,9 @@ interface Supervisor {
 
     /** Records a failed start. Throws a {@link HookError} if the search must end with it. */
     default void startFailed(Job job, StartFailure start) {}
+
+    /** Records an execution that has left a property undecided. The supplier is called at once, or never. */
+    default void undecided(Job job, Supplier<Schedule> schedule) {}
 
     void count(Job job, Tally results);
 

@@ -56,8 +56,9 @@ final class Worker {
             for (Optional<Job> next = jobs.take(); next.isPresent(); next = jobs.take()) {
                 JobReporter reporter = new JobReporter(next.get(), sources, supervisor, unconfirmed);
                 current = Optional.of(reporter);
+                long stepsBefore = own.totalSteps();
                 run(next.get().batch(), new TrialContext(checker, settings, options.header().seed(), reporter));
-                jobs.finish(next.get().id());
+                jobs.finish(next.get(), own.totalSteps() - stepsBefore);
             }
         }
     }

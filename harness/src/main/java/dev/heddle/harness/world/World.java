@@ -182,6 +182,11 @@ public final class World {
         return action.onlyWakesThreads() && !deliveries.hasTasksAtOnce();
     }
 
+    /** Returns true if the current step has created a message, a timer or a task so far. */
+    public boolean hasStepCreatedWork() {
+        return history.createdInStep() > 0 || deliveries.hasTasksAtOnce();
+    }
+
     /** Performs an action and records it. */
     public void apply(Action action) {
         assert threads().isOwnedByCaller() : "a thread ran without being scheduled";

@@ -89,7 +89,8 @@ class ExecutionProfilerTest {
         SearchOptions options = SearchSetup.of(Bug.NONE, 2).options();
         List<Planner> planners = List.of(new RandomPlanner(options.settings(), options.header().seed(), false));
         Worker worker = new Worker(options, profiler, new PatientSupervisor());
-        JobQueue jobs = new JobQueue(LongStream.of(0, 1, -1).iterator()::nextLong, () -> planners, false);
+        JobQueue jobs = new JobQueue(LongStream.of(0, 1, -1).iterator()::nextLong, () -> planners,
+                () -> JobQueue.Order.BY_NUMBER);
         assertDoesNotThrow(() -> worker.run(target, jobs));
     }
 

@@ -2,6 +2,7 @@ package dev.heddle.harness.search;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.harness.search.JobQueue.Order;
 import dev.heddle.harness.search.ledger.TrialStatus;
 import dev.heddle.harness.search.trial.Attempt;
 import dev.heddle.harness.search.trial.Batch;
@@ -57,9 +58,9 @@ class JobQueueTest {
         }
     }
 
-    private JobQueue queue(boolean urgentFirst, long... numbers) {
+    private JobQueue queue(Order order, long... numbers) {
         LongSupplier source = LongStream.concat(LongStream.of(numbers), LongStream.of(-1)).iterator()::nextLong;
-        return new JobQueue(source, () -> List.of(survey, trials, random, last), urgentFirst);
+        return new JobQueue(source, () -> List.of(survey, trials, random, last), () -> order);
     }
 
     private static String nameOf(Job job) {
@@ -72,7 +73,7 @@ class JobQueueTest {
         for (Optional<Job> next = jobs.take(); next.isPresent(); next = jobs.take()) {
             order.add(nameOf(next.get()));
             isSurveyed |= surveySucceeds && next.get().id().planner() == 0;
-            jobs.finish(next.get().id());
+            jobs.finish(next.get(), next.get().priority() == Priority.RANDOM_EXECUTION ? 100 : 90);
         }
         return order;
     }
@@ -80,30 +81,36 @@ class JobQueueTest {
     @Test
     void withoutATimeLimitTheBatchesRunInTheirOrder() throws InterruptedException {
         assertEquals(List.of("survey 0", "trials 0", "random 0", "last 0", "trials 1", "random 1"),
-                drain(queue(false, 0, 1), true));
+                drain(queue(Order.BY_NUMBER, 0, 1), true));
     }
 
     @Test
     void underATimeLimitRandomExecutionsWaitForTheRequiredTrials() throws InterruptedException {
         assertEquals(
                 List.of("survey 0", "trials 0", "trials 1", "random 0", "last 0", "random 1", "trials 2", "random 2"),
-                drain(queue(true, 0, 1, 2), true));
+                drain(queue(Order.URGENT_FIRST, 0, 1, 2), true));
+    }
+
+    @Test
+    void withReplicasRandomExecutionsStayAheadOfThePlannedSteps() throws InterruptedException {
+        assertEquals(List.of("random 0", "survey 0", "random 1", "trials 0", "random 2", "trials 1", "random 3"),
+                drain(queue(Order.HALF_RANDOM, 0, 1, 2, 3), true).subList(0, 7));
     }
 
     @Test
     void aShardRepeatsTheSurveyOnce() throws InterruptedException {
         assertEquals(List.of("survey 0 again", "trials 1", "random 1", "trials 3", "random 3"),
-                drain(queue(false, 1, 3), true));
+                drain(queue(Order.BY_NUMBER, 1, 3), true));
     }
 
     @Test
     void aBatchIsLeftOutIfItsInputIsCancelledAgain() throws InterruptedException {
-        assertEquals(List.of("survey 0 again", "random 1"), drain(queue(false, 1), false));
+        assertEquals(List.of("survey 0 again", "random 1"), drain(queue(Order.BY_NUMBER, 1), false));
     }
 
     @Test
     void otherWorkersNeitherWaitForTheSurveyNorRepeatIt() throws InterruptedException {
-        JobQueue jobs = queue(true, 0, 1, 2);
+        JobQueue jobs = queue(Order.URGENT_FIRST, 0, 1, 2);
         Job running = jobs.take().orElseThrow();
         assertEquals("random 0", nameOf(jobs.take().orElseThrow()));
         assertEquals("random 1", nameOf(jobs.take().orElseThrow()));
@@ -118,7 +125,7 @@ class JobQueueTest {
     void otherWorkOvertakesARandomExecutionThatWaitsForEarlierOnes() throws InterruptedException {
         isSurveyed = true;
         randomWaitsBelow = 2;
-        JobQueue jobs = queue(false, 1, 2);
+        JobQueue jobs = queue(Order.BY_NUMBER, 1, 2);
         jobs.finish(jobs.take().orElseThrow().id());
         Job running = jobs.take().orElseThrow();
         assertEquals("trials 2", nameOf(jobs.take().orElseThrow()));

@@ -8,20 +8,41 @@ import java.util.Optional;
 /** The timer that ends a thread's wait, or its pause in a busy loop. */
 public final class WakeUp extends Timer {
     private final Cause cause;
+    private final long slackNanos;
     private final Runnable timeOut;
 
     /** The reasons for which a thread waits. */
     public enum Cause {
         BUSY_LOOP,
+        /** The thread keeps waking from short waits without anything to do; see {@link IdleTurns}. */
+        IDLE_LOOP,
         SLEEP,
         /** The thread waits for something else, but only for a limited time. */
         TIMEOUT
     }
 
-    public WakeUp(Endpoint owner, long deadlineNanos, Cause cause, Runnable timeOut) {
+    /**
+     * The reason for a wait, and its precision.
+     *
+     * @param slackNanos see {@link Timer#slackNanos}
+     */
+    public record Terms(Cause cause, long slackNanos) {}
+
+    public WakeUp(Endpoint owner, long deadlineNanos, Terms terms, Runnable timeOut) {
         super(owner, deadlineNanos);
-        this.cause = cause;
+        cause = terms.cause;
+        slackNanos = terms.slackNanos;
         this.timeOut = timeOut;
+    }
+
+    @Override
+    public boolean isIdleTurn() {
+        return cause == Cause.IDLE_LOOP;
+    }
+
+    @Override
+    protected long slackNanos() {
+        return slackNanos;
     }
 
     @Override

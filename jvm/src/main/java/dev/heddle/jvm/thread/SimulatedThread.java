@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.call.CallLog;
 import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.delivery.Endpoint;
@@ -15,6 +16,7 @@ import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.jvm.race.Access;
+import dev.heddle.jvm.spin.IdleTurns;
 import dev.heddle.jvm.spin.LoopAccessLimit;
 import dev.heddle.jvm.spin.WakeUp;
 import dev.heddle.jvm.stack.Frames;
@@ -82,6 +84,9 @@ public final class SimulatedThread {
     boolean interrupted;
     final RealThread real = new RealThread(this);
     private final LoopAccessLimit loopAccesses = new LoopAccessLimit();
+    final IdleTurns idleTurns = new IdleTurns();
+    /** The step in which the thread's last timeout fired. */
+    private long timedOutAtStep = -1;
     private Endpoint owner;
     private Object attachment;
     private Timer timeout;
@@ -346,15 +351,32 @@ public final class SimulatedThread {
             // That work may have unparked this thread. If not, the caller parks again, as after a spurious wake-up.
             return;
         }
+        long leftNanos = spinning.isPausing() ? nanos : endTurn(why, Math.max(SHORTEST_WAIT_NANOS, nanos));
+        if (leftNanos == 0 && !spinning.isPausing()) {
+            return;
+        }
         state = why;
-        if (nanos < LONGEST_WAIT_NANOS) {
-            armTimeout(spinning.isPausing() ? nanos : Math.max(SHORTEST_WAIT_NANOS, nanos));
+        if (leftNanos < LONGEST_WAIT_NANOS) {
+            armTimeout(leftNanos);
         }
         WaitNotes.noteWait(this);
         noteTask();
         Runnable endWait = WaitNotes.reportBacklog(this);
         suspend();
         endWait.run();
+    }
+
+    /** Returns the part of a wait that the thread has not overslept already; see {@link IdleTurns}. */
+    private long endTurn(State why, long nanos) {
+        World world = process.runtime.world;
+        if (why == State.WAITING || blocker != null) {
+            // Monitors and the JDK's locks and queues wait until a deadline, so their waits cannot return at once.
+            idleTurns.recordClockRead();
+        }
+        // An existing test has a budget for all its delays, which only its scheduler may spend.
+        boolean mayOversleep = world.simulated() && !world.deviations().areEnabled();
+        boolean wasQuiet = timedOutAtStep == world.history().steps() && !world.hasStepCreatedWork();
+        return idleTurns.endTurn(mayOversleep && wasQuiet, nanos);
     }
 
     /** Records for explanations that the step belongs to a task, and not to the actor that owns the task. */
@@ -368,6 +390,7 @@ public final class SimulatedThread {
     public void readsClock() {
         process.recordVariation();
         spinning.countClockRead();
+        idleTurns.recordClockRead();
     }
 
     /** Returns true if the thread is waiting without a timeout. */
@@ -402,18 +425,24 @@ public final class SimulatedThread {
     }
 
     private void armTimeout(long nanos) {
-        timeout = new WakeUp(owner, process.trueNanosAfter(nanos), causeOfWait(), this::timedOut);
+        timeout = new WakeUp(owner, process.trueNanosAfter(nanos), termsOfWait(), this::timedOut);
         process.runtime.port.arm(timeout);
     }
 
-    private WakeUp.Cause causeOfWait() {
+    private WakeUp.Terms termsOfWait() {
         if (spinning.isPausing()) {
-            return WakeUp.Cause.BUSY_LOOP;
+            return new WakeUp.Terms(WakeUp.Cause.BUSY_LOOP, 0);
         }
-        return state == State.SLEEPING ? WakeUp.Cause.SLEEP : WakeUp.Cause.TIMEOUT;
+        if (idleTurns.isIdle()) {
+            return new WakeUp.Terms(WakeUp.Cause.IDLE_LOOP, idleTurns.slackNanos());
+        }
+        return new WakeUp.Terms(state == State.SLEEPING ? WakeUp.Cause.SLEEP : WakeUp.Cause.TIMEOUT, 0);
     }
 
     private void timedOut() {
+        World world = process.runtime.world;
+        timedOutAtStep = world.history().steps();
+        idleTurns.recordTimeout(timeout.isIdleTurn() ? world.nowNanos() - timeout.deadlineNanos() : 0);
         timeout = null;
         resume();
     }

@@ -22,6 +22,7 @@ public final class WaitingThreads implements WaitQueue {
             if (left <= 0 || Thread.currentThread().isInterrupted()) {
                 return false;
             }
+            thread.idleTurns.recordClockRead();
             threads.add(thread);
             try {
                 thread.await(SimulatedThread.State.PARKED, left);

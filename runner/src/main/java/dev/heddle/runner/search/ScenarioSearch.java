@@ -2,6 +2,9 @@ package dev.heddle.runner.search;
 
 import dev.heddle.harness.invariant.coverage.CodeUnderTest;
 import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.schedule.ScheduleOrigin;
 import dev.heddle.harness.search.ExecutionProfiler;
 import dev.heddle.harness.search.FailingExecution;
 import dev.heddle.harness.search.Search;
@@ -90,6 +93,9 @@ public final class ScenarioSearch {
         Tally total = context.control().stopRequested() ? own.tally() : distribution.total(own.tally());
         search.failedStarts().stream().filter(start -> explainsResult(start, failures, evidence.apply(total)))
                 .forEach(this::saveLog);
+        if (failures.isEmpty() && hasUndecidedProperty(evidence.apply(total))) {
+            search.firstUndecided().ifPresent(this::saveUndecided);
+        }
         // Another process may have started this search earlier.
         long headStartNanos = Math.max(0, total.nanos() - own.tally().nanos());
         long ownNanos = nanosToFailure.orElse(own.tally().nanos());
@@ -104,6 +110,18 @@ public final class ScenarioSearch {
         }
         boolean hasError = failures.stream().anyMatch(one -> !(one.failing().outcome() instanceof Outcome.Violated));
         return hasError && start.effect() != StartFailure.Effect.COUNTS;
+    }
+
+    private static boolean hasUndecidedProperty(SearchEvidence evidence) {
+        return evidence.unmet().stream().anyMatch(unmet -> unmet.type() == ObligationType.DECIDED);
+    }
+
+    private void saveUndecided(Schedule schedule) {
+        Path file = runFiles.saveSchedule("undecided.schedule",
+                ScheduleFormat.write(schedule, ScheduleOrigin.FOUND, List.of("a property is left undecided")));
+        if (file != null) {
+            context.listener().note("saved an execution that left a property undecided: " + file);
+        }
     }
 
     private void saveLog(StartFailure start) {

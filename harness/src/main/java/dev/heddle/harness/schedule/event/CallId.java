@@ -2,11 +2,14 @@ package dev.heddle.harness.schedule.event;
 
 import dev.heddle.harness.support.text.Escapes;
 import dev.heddle.harness.support.text.RequestKinds;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The identity of a call in the sweep, in schedules, in failure signatures and in explanations. It contains no time and
@@ -76,6 +79,12 @@ public record CallId(Route route, int occurrence, String request, List<String> m
     /** Returns true if two different nodes have the same role. */
     public static boolean areReplicas(String node, String other) {
         return !node.equals(other) && role(node).equals(role(other));
+    }
+
+    /** Returns the most nodes that have one role, in their order. Of equal groups, it returns the first. */
+    public static List<String> largestGroupOfReplicas(List<String> nodes) {
+        return nodes.stream().collect(Collectors.groupingBy(CallId::role, LinkedHashMap::new, Collectors.toList()))
+                .values().stream().max(Comparator.comparingInt(List::size)).orElse(List.of());
     }
 
     private static String role(String node) {

@@ -22,6 +22,14 @@ public final class Planners {
     private Planners() {}
 
     /**
+     * Returns true if the planned trials must leave half of the steps to the random executions. The bugs of a
+     * replicated system need several faults, and its trials are slow. A list or a load is tested only by trials.
+     */
+    public static boolean favorRandomExecutions(Target target, FuzzSettings settings) {
+        return target.replicas().size() > 1 && !ListSurveyor.appliesTo(settings) && !LoadExecution.appliesTo(settings);
+    }
+
+    /**
      * Returns the planners of a search, in the order in which their batches with equal numbers run.
      *
      * @param missing returns the evidence that a pass needs beyond that of the batches with the number 0

@@ -47,6 +47,7 @@ public final class Deliveries {
     /** Takes a message from the network, or fires a timer. */
     public void arrive(Pending pending) {
         if (pending instanceof Timer timer) {
+            pendingEvents.time().endSlack(timer);
             pendingEvents.timers().fire(timer);
             context.advanceTo(timer.deadlineNanos());
         } else {
@@ -76,6 +77,14 @@ public final class Deliveries {
         run(pending, turn);
     }
 
+    private void count(Pending pending) {
+        if (pending.isIdleTurn()) {
+            context.countIdleTurn();
+        } else {
+            context.countDelivery(pending.isInternal());
+        }
+    }
+
     private void advanceTo(Pending pending) {
         context.advanceTo(SimulatedTime.dueNanos(pending));
     }
@@ -89,7 +98,7 @@ public final class Deliveries {
         if (!pending.delivered && pending.isRecorded()) {
             pending.delivered = true;
             pending.arrivalListener.run();
-            context.countDelivery(pending.isInternal());
+            count(pending);
             if (pending instanceof Message message) {
                 failures.delivers(message);
             }

@@ -7,12 +7,18 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The record of an execution. It contains references only; strings are created on demand. */
 public final class History {
+    private static final int RECENT_EVENTS = 10_000;
+
     private final ArrayList<Action> performed = new ArrayList<>();
     private final ArrayList<Pending> created = new ArrayList<>();
     private final ArrayList<Response> responses = new ArrayList<>();
@@ -154,6 +160,15 @@ public final class History {
     /** Returns all messages, timers and tasks in the order in which they were created. */
     public List<Pending> created() {
         return Collections.unmodifiableList(created);
+    }
+
+    /** Returns the name of the actor or thread that has got most of the latest messages, timers and tasks. */
+    public Optional<String> busiestReceiver() {
+        SortedMap<String, Integer> counts = new TreeMap<>();
+        for (Pending pending : created.subList(Math.max(0, created.size() - RECENT_EVENTS), created.size())) {
+            counts.merge(pending.receiver().name(), 1, Integer::sum);
+        }
+        return counts.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
     }
 
     /** Returns the replies to clients, in order. */

@@ -97,6 +97,11 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         return false;
     }
 
+    /** Returns true for the wake-up of a thread that keeps finding nothing to do. It hardly counts as a delivery. */
+    public boolean isIdleTurn() {
+        return false;
+    }
+
     /** Returns true for a library's inter-node protocol message, such as a heartbeat. */
     public boolean isProtocol() {
         return false;

@@ -355,9 +355,17 @@ public final class SimulatedTime extends TimeModel {
         } else if (!timer.isExact()) {
             timer.dueNanos += latencies.latenessNanos(timer);
         }
+        timer.dueNanos += timer.slackNanos();
         timers.schedule(timer);
         if (firstTimer != null && firstTimer.armed()) {
             firstTimer = (Timer) earlier(firstTimer, timer);
+        }
+    }
+
+    @Override
+    void endSlack(Timer timer) {
+        if (timer.slackNanos() > 0) {
+            timers.reschedule(timer, Math.min(timer.dueNanos, nextNanos()));
         }
     }
 
@@ -390,6 +398,10 @@ public final class SimulatedTime extends TimeModel {
         }
         next = first;
         nextNanos = first == null ? Long.MAX_VALUE : Math.max(context.nowNanos(), dueNanos(first));
+        Timer overdue = first == null ? null : timers.overdueBefore(first, nextNanos);
+        if (overdue != null && !overdue.owner().requireNode().isPaused(nextNanos)) {
+            next = overdue;
+        }
     }
 
     /** Returns the armed timer that is due first, or null. */

@@ -23,6 +23,9 @@ public final class StepContext {
      */
     private static final int INTERNAL_STEPS_PER_DELIVERY = 15;
 
+    /** The same number for the turns of idle loops, of which there may be dozens in a millisecond. */
+    private static final int IDLE_TURNS_PER_DELIVERY = 100;
+
     private final boolean simulated;
     private final NodeRandom ownerless = new NodeRandom();
     private final ExecutionThreads threads = new ExecutionThreads();
@@ -31,6 +34,7 @@ public final class StepContext {
     private long deliveries;
     private long deliveriesBefore;
     private long internalSteps;
+    private long idleTurns;
     private @Nullable Endpoint running;
     private @Nullable Pending handled;
     private ClientRequest request = ClientRequest.NONE;
@@ -49,6 +53,7 @@ public final class StepContext {
         deliveries = 0;
         deliveriesBefore = 0;
         internalSteps = 0;
+        idleTurns = 0;
         running = null;
         handled = null;
         acted = NOBODY;
@@ -134,6 +139,13 @@ public final class StepContext {
         }
         internalSteps++;
         if (internalSteps % INTERNAL_STEPS_PER_DELIVERY == 0) {
+            deliveries++;
+        }
+    }
+
+    void countIdleTurn() {
+        idleTurns++;
+        if (idleTurns % IDLE_TURNS_PER_DELIVERY == 0) {
             deliveries++;
         }
     }

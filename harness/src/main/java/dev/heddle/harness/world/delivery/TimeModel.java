@@ -67,6 +67,9 @@ public abstract sealed class TimeModel permits AsynchronousTime, SimulatedTime {
     /** Sets the time at which a timer fires. */
     void arm(Timer timer) {}
 
+    /** Lets the next step's timer fire now, although its {@linkplain Timer#slackNanos slack} may not be used up. */
+    void endSlack(Timer timer) {}
+
     /** Moves the time at which an armed timer fires. */
     void shift(Timer timer, long nanos) {}
 

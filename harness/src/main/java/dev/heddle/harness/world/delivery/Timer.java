@@ -67,6 +67,14 @@ public abstract non-sealed class Timer extends Pending {
         return true;
     }
 
+    /**
+     * Returns the nanoseconds by which the timer fires late in simulated time, unless its node takes another step after
+     * the deadline. The timer then fires just before that step.
+     */
+    protected long slackNanos() {
+        return 0;
+    }
+
     /** Returns true until the timer expires, is cancelled or its node crashes. */
     public final boolean armed() {
         return index >= 0;

@@ -23,6 +23,9 @@ public final class Timers {
     private final NavigableSet<Timer> byDueTime = new TreeSet<>((a, b) -> a.dueNanos != b.dueNanos
             ? Long.compare(a.dueNanos, b.dueNanos) : Long.compare(a.serial, b.serial));
 
+    /** The scheduled timers that have {@linkplain Timer#slackNanos slack}. */
+    private final List<Timer> withSlack = new ArrayList<>();
+
     private final Queue<DelayedTask> delayedTasks =
             new PriorityQueue<>(Comparator.comparingLong(DelayedTask::dueNanos));
 
@@ -103,6 +106,21 @@ public final class Timers {
     /** Records that an armed timer has been assigned its due time. Only {@link #reschedule} may change it. */
     void schedule(Timer timer) {
         byDueTime.add(timer);
+        if (timer.slackNanos() > 0) {
+            withSlack.add(timer);
+        }
+    }
+
+    /** Returns a timer with slack that must fire before another step of its node at the given time, or null. */
+    @Nullable
+    Timer overdueBefore(Pending step, long nanos) {
+        for (int i = 0; i < withSlack.size(); i++) {
+            Timer timer = withSlack.get(i);
+            if (timer != step && timer.owner().node() == step.receiver().node() && timer.deadlineNanos <= nanos) {
+                return timer;
+            }
+        }
+        return null;
     }
 
     void reschedule(Timer timer, long dueNanos) {
@@ -130,6 +148,9 @@ public final class Timers {
         }
         timer.index = -1;
         byDueTime.remove(timer);
+        if (timer.slackNanos() > 0) {
+            withSlack.remove(timer);
+        }
     }
 
     void removeAll(Node node) {
@@ -144,6 +165,7 @@ public final class Timers {
         armed.forEach(timer -> timer.index = -1);
         armed.clear();
         byDueTime.clear();
+        withSlack.clear();
         delayedTasks.clear();
         fired.clear();
     }
