@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /** Programs whose verdicts depend on an exact comparison with serial runs. The bug {@code mistake} breaks them. */
 public final class ComparedPrograms {
@@ -153,6 +154,42 @@ public final class ComparedPrograms {
                 return "{}";
             };
         });
+    }
+
+    /** Lists its purge last, where it would destroy the evidence if it were the first probe. */
+    public static Scenario purgedLast(Setup setup) {
+        boolean forgetsPurge = setup.bug(MISTAKE, "the queue is purged only in memory");
+        return queue("requests/purged-last.http", operation -> !forgetsPurge || !operation.equals("purge"));
+    }
+
+    /** Lists its only query after a purge, which hides whether the message before has survived a restart. */
+    public static Scenario countedLast(Setup setup) {
+        boolean forgetsMessage = setup.bug(MISTAKE, "a message is added only in memory");
+        return queue("requests/counted-last.http", operation -> !forgetsMessage || !operation.equals("send"));
+    }
+
+    /** Returns a queue that has no GET, and that gives each reply the same envelope. */
+    private static Scenario queue(String requests, Predicate<String> isStored) {
+        Path file = Path.of("queue");
+        return service(requests, () -> {
+            int[] messages = {Files.exists(file) ? (int) Files.size(file) : 0};
+            return request -> {
+                String operation = lastWordOf(request);
+                synchronized (messages) {
+                    if (operation.equals("count")) {
+                        return "{\"api\": \"v1\", \"status\": \"ok\", \"messages\": " + messages[0] + "}";
+                    }
+                    messages[0] = operation.equals("send") ? messages[0] + 1 : 0;
+                    if (isStored.test(operation)) {
+                        try (RandomAccessFile stored = new RandomAccessFile(file.toFile(), "rw")) {
+                            stored.setLength(messages[0]);
+                            stored.getFD().sync();
+                        }
+                    }
+                    return "{\"api\": \"v1\", \"status\": \"ok\"}";
+                }
+            };
+        }).tolerates(Fault.CRASH);
     }
 
     /** Loses updates where no request can see it. */

@@ -36,6 +36,8 @@ class ExactComparisonTest {
             unsynced     | survives-restart       | a power loss and a restart undo an acknowledged request
             overwritten  | isolation              | count is 1, not 2
             rpc          | isolation              | POST /rpc/count: count is 1, not 2
+            purgedLast   | survives-restart       | POST /queue/count: messages is 1, not 0
+            countedLast  | survives-restart       | POST /queue/count: messages is 0, not 1
             viewsIgnored | isolation              | likes is 1, not 2
             projection   | no-recurring-exception | no view
             prices       | isolation              | gets no reply

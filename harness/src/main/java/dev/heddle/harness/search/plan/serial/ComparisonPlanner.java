@@ -302,7 +302,10 @@ final class ComparisonPlanner implements Planner {
         List<ListedSend> all = survey.before(survey.size());
         Claim claim = new Claim.Restarted(request(index).name());
         int state = survey.successElsewhere(index).map(ListSurvey.Success::state).orElse(index);
-        List<ListedSend> later = all.subList(state == index ? index + 1 : state, all.size());
+        List<ListedSend> rest = all.subList(state == index ? index + 1 : state, all.size());
+        // Like the GETs, the queries look at the state before the rest of the list can overwrite a loss.
+        List<ListedSend> later =
+                rest.isEmpty() ? rest : Stream.concat(survey.reads().queries().stream(), rest.stream()).toList();
         List<ListTrial> trials = new ArrayList<>();
         for (Restart.Stop stop : stops) {
             Restart restart = new Restart(Optional.of(all.get(index)), stop, later);

@@ -31,8 +31,9 @@ record ListSurvey(SerialRun run, Masks masks, Resetting resetting, Reads reads, 
      * @param fromMemory the names of the requests whose replies may come from a cache or an actor, or whose effects may
      *     be hidden there
      * @param probes see {@link Script.ServiceTraits#probes}
+     * @param queries the probes that change nothing, so that they may be sent at any time
      */
-    record Reads(List<String> writing, Set<String> fromMemory, List<ListedSend> probes) {}
+    record Reads(List<String> writing, Set<String> fromMemory, List<ListedSend> probes, List<ListedSend> queries) {}
 
     /**
      * The effects of the requests, by their indexes in the list.

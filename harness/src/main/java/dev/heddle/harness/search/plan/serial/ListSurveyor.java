@@ -113,7 +113,7 @@ public final class ListSurveyor {
         WriteSurveyor writes = new WriteSurveyor(context, paced, first, masks);
         Set<String> fromMemory = new TreeSet<>(first.readsFromMemory(masks));
         fromMemory.addAll(writes.hiddenInMemory());
-        ListSurvey.Reads reads = new ListSurvey.Reads(writingReads, fromMemory, writes.probes());
+        ListSurvey.Reads reads = new ListSurvey.Reads(writingReads, fromMemory, writes.probes(), writes.queries());
         ListSurvey.Resetting resetting = new ListSurvey.Resetting(trustedReset(masks, fromMemory), loginAge);
         ListSurvey survey = new ListSurvey(paced, masks, resetting, reads, writes.survey());
         context.reporter().record(Ledger.ofLeniencies(leniencies(survey.givenMasks())));

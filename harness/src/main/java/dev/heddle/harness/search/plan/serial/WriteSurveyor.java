@@ -38,6 +38,17 @@ final class WriteSurveyor {
     private final ObservedPass observed;
     private final Masks masks;
     private final SortedMap<Integer, Set<FactSource>> effects = new TreeMap<>();
+    private final SortedMap<Integer, Role> roles = new TreeMap<>();
+
+    /** The purpose of a POST whose effect is hidden in memory, in the order in which probes are sent. */
+    private enum Role {
+        /** Its reply depends on the state, and it leaves the replies to the others as they are. */
+        QUERY,
+        /** Its reply depends on the state, which it changes. */
+        COMMAND_WITH_RESULT,
+        /** Its reply is always the same. */
+        COMMAND
+    }
 
     /** The request with an index in the list, as it has ended after the given number of the others. */
     private record Moved(int index, int state, Exchange exchange) {}
@@ -48,6 +59,8 @@ final class WriteSurveyor {
         this.observed = observed;
         this.masks = masks;
         observed.settled.keySet().forEach(index -> effects.put(index, observed.effectsOf(index, masks)));
+        probesOverHttp().sorted(Comparator.reverseOrder()).limit(MAX_PROBES)
+                .forEachOrdered(index -> roles.put(index, roleOf(index)));
     }
 
     ListSurvey.Writes survey() {
@@ -92,17 +105,59 @@ final class WriteSurveyor {
     }
 
     /**
-     * Returns the requests whose replies may show state that no GET does. Those without an effect come first, and the
-     * later ones before the earlier, since a list mostly asks for something after it has changed it.
+     * Returns the requests whose replies may show state that no GET does. A probe may destroy what the next one is to
+     * show, so queries come first, then those without an effect, and the later ones before the earlier, since a list
+     * mostly asks for something after it has changed it.
      */
     List<ListedSend> probes() {
-        Stream<Integer> overHttp = withoutEffect().filter(this::isHidden)
-                .filter(index -> request(index).semantics() == Semantics.WRITE)
-                .filter(index -> !masks.comparedValues(replyAsOutcome(exchange(index))).isEmpty());
         Stream<Integer> asks = effects.keySet().stream().filter(index -> request(index).semantics() == Semantics.ASK);
-        Comparator<Integer> queriesFirst = Comparator.comparing(index -> !effectsOf(index).isEmpty());
-        return Stream.concat(overHttp, asks).sorted(queriesFirst.thenComparing(Comparator.reverseOrder()))
+        Comparator<Integer> byRole = Comparator.comparing(index -> roles.getOrDefault(index, Role.COMMAND));
+        Comparator<Integer> queriesFirst = byRole.thenComparing(index -> !effectsOf(index).isEmpty());
+        return Stream.concat(probesOverHttp(), asks).sorted(queriesFirst.thenComparing(Comparator.reverseOrder()))
                 .limit(MAX_PROBES).map(index -> exchange(index).send()).toList();
+    }
+
+    private Stream<Integer> probesOverHttp() {
+        return withoutEffect().filter(this::isHidden).filter(index -> request(index).semantics() == Semantics.WRITE)
+                .filter(index -> !masks.comparedValues(replyAsOutcome(exchange(index))).isEmpty());
+    }
+
+    /** Returns the probes that are known to show state without changing it. */
+    List<ListedSend> queries() {
+        return roles.keySet().stream().filter(index -> roles.get(index) == Role.QUERY)
+                .map(index -> exchange(index).send()).toList();
+    }
+
+    /** Sends a request after each other one, and tells from the replies what it does. */
+    private Role roleOf(int probe) {
+        List<Integer> indexes = new ArrayList<>();
+        for (int index = 0; index < plain.exchanges().size(); index++) {
+            indexes.add(index);
+            if (index != probe && effects.containsKey(index)) {
+                indexes.add(probe);
+            }
+        }
+        List<Exchange> results = play(indexes.stream().map(index -> exchange(index).send()).toList());
+        boolean showsState = false;
+        boolean disturbsOthers = false;
+        for (int position = 0; position < results.size(); position++) {
+            int index = indexes.get(position);
+            Exchange result = results.get(position);
+            if (index == probe) {
+                showsState |= result.succeeded() && repliesDiffer(result, exchange(index));
+            } else {
+                disturbsOthers |= !result.endsLike(exchange(index)) || repliesDiffer(result, exchange(index));
+            }
+        }
+        if (!showsState) {
+            return Role.COMMAND;
+        }
+        return disturbsOthers ? Role.COMMAND_WITH_RESULT : Role.QUERY;
+    }
+
+    /** Compares the replies that a request has got at two different times. */
+    private boolean repliesDiffer(Exchange one, Exchange other) {
+        return !masks.withFields(masks.movingTimes()).difference(replyAsOutcome(one), replyAsOutcome(other)).isEmpty();
     }
 
     private Observation replyAsOutcome(Exchange exchange) {

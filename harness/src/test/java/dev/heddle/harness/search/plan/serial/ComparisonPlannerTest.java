@@ -85,7 +85,7 @@ class ComparisonPlannerTest {
         Script serial = Script.serial(exchanges.stream().map(Exchange::send).toList(), Script.Waits.SHORTEST);
         ListSurvey survey = new ListSurvey(new SerialRun(serial, new Outcome.Passed(), exchanges), Masks.BUILT_IN,
                 new ListSurvey.Resetting(DataReset.ROWS, Duration.ZERO),
-                new ListSurvey.Reads(List.of(), Set.of(), List.of()),
+                new ListSurvey.Reads(List.of(), Set.of(), List.of(), List.of()),
                 new ListSurvey.Writes(effects, elsewhere, Ledger.EMPTY, false));
         FuzzSettings settings =
                 new FuzzSettings(workload, 1, -1, Set.of(Crash.KIND), Map.of(), FuzzSettings.ROLLOUT_GAP, limits);
