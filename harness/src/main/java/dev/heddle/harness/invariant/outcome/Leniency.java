@@ -20,6 +20,7 @@ public record Leniency(Rule rule, String subject) implements Comparable<Leniency
         REFUSAL("refused request", "left out of a serial order"),
         DONE_DESPITE_ERROR("request", "that got a server error or no reply, but took effect"),
         DOUBLE_DELETION("pair", "of deletions that both succeeded"),
+        DIVIDED_WORK("count", "that two replies have divided, with the total of a serial order"),
         OTHER_TIMING("outcome", "seen in a serial run only with the timing of the overlap"),
         OTHER_CHOICE("outcome", "seen in a serial run only with other random choices"),
         BACKLOG("outcome", "reached later than in a serial run"),

@@ -199,6 +199,7 @@ final class Isolation extends SerialOrders {
         if (needsDoubleDeletion(order, references)) {
             needed.add(Leniency.Rule.DOUBLE_DELETION.of(pair));
         }
+        dividedCounts(order, references).forEach(path -> needed.add(Leniency.Rule.DIVIDED_WORK.of(path.words())));
         if (healedAt(references).orElseThrow() > serialLag(references)) {
             needed.add(Leniency.Rule.BACKLOG.of(pair));
         }

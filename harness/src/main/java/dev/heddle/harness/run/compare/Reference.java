@@ -19,4 +19,9 @@ record Reference(Script script, Transcript run) {
         int position = slots().indexOf(slot);
         return position < 0 ? Optional.empty() : Optional.of(run.compared().get(position));
     }
+
+    /** Returns the exchanges of some requests, as far as this order has them. */
+    List<Exchange> exchangesOf(List<Slot> slots) {
+        return slots.stream().flatMap(slot -> exchangeOf(slot).stream()).toList();
+    }
 }

@@ -3,7 +3,9 @@ package dev.heddle.harness.run.compare;
 import dev.heddle.harness.inject.script.Perturbation.InOrder;
 import dev.heddle.harness.inject.script.Perturbation.Slot;
 import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.FieldPath;
 import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
@@ -64,10 +66,11 @@ abstract class SerialOrders implements Expectation {
     /** Returns the difference between the trial and a reference at the moment with the given index. */
     protected final OutcomeDiff differenceAt(int moment, Reference reference, References references) {
         List<Slot> replying = comparedReplies(reference, references);
+        Set<FieldPath> divided = dividedCounts(reference, references);
         Observation actual = run.transcript().observations().get(moment).outcome()
-                .plus(ComparedRun.repliesOf(replying.stream().map(this::exchangeOf)));
+                .plus(repliesWithout(divided, replying.stream().map(this::exchangeOf).toList()));
         Observation expected = reference.run().observations().get(moment).outcome()
-                .plus(ComparedRun.repliesOf(replying.stream().flatMap(slot -> reference.exchangeOf(slot).stream())));
+                .plus(repliesWithout(divided, reference.exchangesOf(replying)));
         if (moment == moments(references) - 1) {
             actual = actual.plus(ComparedRun.probeReplies(run.transcript(), reference.run()));
             expected = expected.plus(ComparedRun.probeReplies(reference.run(), run.transcript()));
@@ -82,6 +85,16 @@ abstract class SerialOrders implements Expectation {
         Predicate<FactSource> visible = compared.and(isPrivate.negate());
         return references.masks().difference(actual.only(visible), expected.only(visible)).plus(references.masks()
                 .difference(actual.only(compared.and(isPrivate)), expected.only(compared.and(isPrivate))));
+    }
+
+    /** Returns the fields of the compared replies that count {@link DividedWork}. */
+    protected final Set<FieldPath> dividedCounts(Reference reference, References references) {
+        List<Slot> replying = comparedReplies(reference, references);
+        return DividedWork.fields(replying.stream().map(this::exchangeOf).toList(), reference.exchangesOf(replying));
+    }
+
+    private static List<Fact> repliesWithout(Set<FieldPath> fields, List<Exchange> exchanges) {
+        return ComparedRun.repliesOf(exchanges.stream()).stream().map(fact -> fact.without(fields::contains)).toList();
     }
 
     protected final OutcomeDiff lastDifference(Reference reference, References references) {

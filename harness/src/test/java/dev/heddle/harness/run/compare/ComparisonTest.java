@@ -219,6 +219,17 @@ class ComparisonTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1, 3, 4, 0, false", "4, 4, 4, 0, true", "1, 2, 4, 0, true", "2, 2, 1, 3, true", "-1, 5, 4, 0, true"})
+    void twoRepliesMayDivideTheWorkThatOneDoesAloneAndThatIsCounted(
+            int first, int second, int serialFirst, int serialSecond, boolean fails) {
+        Comparison comparison =
+                compare(OVERLAP, replying(false, first, second), serial -> replying(false, serialFirst, serialSecond));
+
+        assertEquals(fails, comparison.finding().isPresent());
+        assertEquals(!fails, comparison.leniencies().contains(Leniency.Rule.DIVIDED_WORK.of("POST /x: number")));
+    }
+
+    @ParameterizedTest
     @CsvSource({"9, false", "1000, true"})
     void anOutcomeFailsOnlyIfNoRandomChoiceHasIt(int variationWithOtherChoice, boolean fails) {
         Comparison comparison = compare(OVERLAP, replying(true, "ann", "bob"), serial -> replying(
