@@ -30,7 +30,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Predicate;
 
 /** Programs whose verdicts depend on an exact comparison with serial runs. The bug {@code mistake} breaks them. */
@@ -190,6 +193,37 @@ public final class ComparedPrograms {
                 }
             };
         }).tolerates(Fault.CRASH);
+    }
+
+    /** Has a list that cleans up after itself, unlike its trials. */
+    public static Scenario cleanedUp(Setup setup) {
+        return clearedCounter("requests/cleaned-up.http", setup);
+    }
+
+    public static Scenario cleanedUpRpc(Setup setup) {
+        return clearedCounter("requests/purged-last.http", setup);
+    }
+
+    private static Scenario clearedCounter(String requests, Setup setup) {
+        boolean readsThenWrites = setup.bug(MISTAKE, "the increment is not atomic");
+        return service(requests, () -> {
+            AtomicInteger messages = new AtomicInteger();
+            // A purge runs alone, so only two increments can meet.
+            ReadWriteLock purging = new ReentrantReadWriteLock();
+            return request -> {
+                String operation = lastWordOf(request);
+                Lock lock = operation.equals("purge") ? purging.writeLock() : purging.readLock();
+                lock.lock();
+                int old = messages.get();
+                if (operation.equals("send")) {
+                    messages.updateAndGet(current -> (readsThenWrites ? old : current) + 1);
+                } else if (operation.equals("purge")) {
+                    messages.set(0);
+                }
+                lock.unlock();
+                return operation.equals("count") ? "{\"messages\": " + old + "}" : "{\"status\": \"ok\"}";
+            };
+        });
     }
 
     /** Loses updates where no request can see it. */

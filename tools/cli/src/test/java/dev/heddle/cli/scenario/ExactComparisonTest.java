@@ -38,6 +38,8 @@ class ExactComparisonTest {
             rpc          | isolation              | POST /rpc/count: count is 1, not 2
             purgedLast   | survives-restart       | POST /queue/count: messages is 1, not 0
             countedLast  | survives-restart       | POST /queue/count: messages is 0, not 1
+            cleanedUp    | isolation              | GET /queue/count: messages is 1, not 2
+            cleanedUpRpc | isolation              | POST /queue/count: messages is 1, not 2
             viewsIgnored | isolation              | likes is 1, not 2
             projection   | no-recurring-exception | no view
             prices       | isolation              | gets no reply
@@ -58,6 +60,13 @@ class ExactComparisonTest {
     void theTimeThatARequestTookIsNoFailure() {
         CliRun run = fuzz("timed", "--fail-on-warnings");
         assertEquals(ExitCode.OK, run.exit(), run::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cleanedUp", "cleanedUpRpc"})
+    void stateThatAnEarlierTrialLeftIsNoReasonForAMask(String program) {
+        CliRun run = fuzz(program, "--json");
+        assertEquals(List.of(), run.json().get("masks"), run::toString);
     }
 
     @Test

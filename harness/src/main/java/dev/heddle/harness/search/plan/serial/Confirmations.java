@@ -50,7 +50,9 @@ final class Confirmations {
     TrialStatus run(Confirmation confirmation) {
         ComparedScript trial = confirmation.trial();
         if (confirmation.suspicion().isEmpty()) {
-            return runAsItIs(trial, withHealing(trial.script(), HEALING_SECONDS));
+            FreshRun run = play(withHealing(trial.script(), HEALING_SECONDS), true);
+            trust.verify(run.comparison.map(comparison -> comparison.masks().names()).orElse(List.of()));
+            return run.report(trial);
         }
         Suspicion suspicion = confirmation.suspicion().get();
         return knownResult(trial, suspicion.finding()).orElseGet(() -> confirm(trial, suspicion));

@@ -114,7 +114,8 @@ public final class ListSurveyor {
         Set<String> fromMemory = new TreeSet<>(first.readsFromMemory(masks));
         fromMemory.addAll(writes.hiddenInMemory());
         ListSurvey.Reads reads = new ListSurvey.Reads(writingReads, fromMemory, writes.probes(), writes.queries());
-        ListSurvey.Resetting resetting = new ListSurvey.Resetting(trustedReset(masks, fromMemory), loginAge);
+        DataReset reset = trustedReset(masks, fromMemory, writes.probesSharedState());
+        ListSurvey.Resetting resetting = new ListSurvey.Resetting(reset, loginAge);
         ListSurvey survey = new ListSurvey(paced, masks, resetting, reads, writes.survey());
         context.reporter().record(Ledger.ofLeniencies(leniencies(survey.givenMasks())));
         survey.writes().elsewhere().values().forEach(success -> record(success.exchange()));
@@ -224,7 +225,7 @@ public final class ListSurveyor {
         return slower.successes() >= plain.successes() ? slower : plain;
     }
 
-    private DataReset trustedReset(Masks masks, Set<String> fromMemory) {
+    private DataReset trustedReset(Masks masks, Set<String> fromMemory, boolean probesSharedState) {
         ObservedPass first = finished(PassKind.FIRST);
         BiPredicate<PassKind, Set<String>> repeats =
                 (kind, ignored) -> passes.containsKey(kind) && first.isRepeatedBy(finished(kind), masks, ignored);
@@ -232,7 +233,8 @@ public final class ListSurveyor {
         if (restores && fromMemory.isEmpty()) {
             return DataReset.ROWS;
         }
-        if (repeats.test(PassKind.WITH_NEW_VALUES, Set.of())) {
+        // The passes send no probes, so they repeat each other if the list ends with a cleanup.
+        if (!probesSharedState && repeats.test(PassKind.WITH_NEW_VALUES, Set.of())) {
             return DataReset.NEW_VALUES;
         }
         return restores ? DataReset.ROWS : DataReset.START;

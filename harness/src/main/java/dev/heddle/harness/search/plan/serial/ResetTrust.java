@@ -4,6 +4,7 @@ import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -17,6 +18,9 @@ final class ResetTrust {
 
     /** The masks that a fresh start has learned too, or that are about to be tried there. */
     final Set<String> verifiedMasks;
+
+    /** The masks that must be needed after a fresh start too, or else earlier trials have left state behind. */
+    private final Set<String> doubtedMasks = new HashSet<>();
 
     private DataReset reset;
     private int refuted;
@@ -35,6 +39,28 @@ final class ResetTrust {
             return false;
         }
         return reset == DataReset.NEW_VALUES || (reset == DataReset.ROWS && script.stateless());
+    }
+
+    /** Records the masks of a comparison that is about to be repeated from a fresh start. */
+    void doubt(List<String> masks) {
+        // Restored rows leave only counters behind. New values leave all data that the requests share.
+        if (reset == DataReset.NEW_VALUES) {
+            masks.stream().filter(mask -> !verifiedMasks.contains(mask)).forEach(doubtedMasks::add);
+        }
+        verifiedMasks.addAll(masks);
+    }
+
+    /** Returns true if no further trial may share a start until {@link #verify} has been called. */
+    boolean isInDoubt() {
+        return !doubtedMasks.isEmpty();
+    }
+
+    /** Receives the masks that the repetition from a fresh start has needed. */
+    void verify(List<String> masks) {
+        if (!masks.containsAll(doubtedMasks)) {
+            useFreshStarts();
+        }
+        doubtedMasks.clear();
     }
 
     /** Records that a fresh start has not shown a suspected failure. */

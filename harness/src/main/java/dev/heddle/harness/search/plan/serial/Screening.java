@@ -76,7 +76,7 @@ final class Screening implements Inquiry {
 
     /** Returns true if the trial may have left the running system in a state that spoils later ones. */
     boolean hasSpoiledSystem() {
-        return showsOutage() || (suspicion.isPresent() && trust.reset() == DataReset.NEW_VALUES);
+        return showsOutage() || trust.isInDoubt() || (suspicion.isPresent() && trust.reset() == DataReset.NEW_VALUES);
     }
 
     /** Returns true if the service has not come back after the trial's fault. */
@@ -99,15 +99,15 @@ final class Screening implements Inquiry {
 
     private Attempt<ListTrial> judge(Comparison comparison, Transcript transcript) {
         Checker checker = batch.context().checker();
-        batch.context().recordLeniencies(comparison);
         Optional<Finding> difference = comparison.finding().filter(checker::isEnabled);
         if (difference.isPresent()) {
             return suspect(difference.get(), comparison.differingReads(), true);
         }
         if (comparison.obstacle().isPresent() || (trust.canShare(trial.script()) && hasSuspectMask(comparison))) {
-            trust.verifiedMasks.addAll(comparison.masks().names());
+            trust.doubt(comparison.masks().names());
             return withConfirmation(trial.attempt(TrialStatus.UNDECIDED));
         }
+        batch.context().recordLeniencies(comparison);
         Optional<Finding> error = serverErrorIn(transcript, comparison).filter(checker::isEnabled);
         if (error.isPresent()) {
             return suspect(error.get(), List.of(), false);

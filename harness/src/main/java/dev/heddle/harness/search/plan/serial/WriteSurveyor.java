@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,6 +41,9 @@ final class WriteSurveyor {
     private final SortedMap<Integer, Set<FactSource>> effects = new TreeMap<>();
     private final SortedMap<Integer, Role> roles = new TreeMap<>();
 
+    /** The indexes of the requests that change the reply to a query. */
+    private final Set<Integer> shownByQueries = new TreeSet<>();
+
     /** The purpose of a POST whose effect is hidden in memory, in the order in which probes are sent. */
     private enum Role {
         /** Its reply depends on the state, and it leaves the replies to the others as they are. */
@@ -59,8 +63,7 @@ final class WriteSurveyor {
         this.observed = observed;
         this.masks = masks;
         observed.settled.keySet().forEach(index -> effects.put(index, observed.effectsOf(index, masks)));
-        probesOverHttp().sorted(Comparator.reverseOrder()).limit(MAX_PROBES)
-                .forEachOrdered(index -> roles.put(index, roleOf(index)));
+        probesOverHttp().sorted(Comparator.reverseOrder()).limit(MAX_PROBES).forEachOrdered(this::examine);
     }
 
     ListSurvey.Writes survey() {
@@ -128,31 +131,51 @@ final class WriteSurveyor {
                 .map(index -> exchange(index).send()).toList();
     }
 
+    /** Returns true if a probe shows state that new values do not renew, and that trials would share. */
+    boolean probesSharedState() {
+        return roles.keySet().stream()
+                .anyMatch(index -> roles.get(index) != Role.COMMAND && !request(index).links().hasUniqueValues());
+    }
+
     /** Sends a request after each other one, and tells from the replies what it does. */
-    private Role roleOf(int probe) {
-        List<Integer> indexes = new ArrayList<>();
+    private void examine(int probe) {
+        List<Moved> run = playWithProbe(probe);
+        List<Moved> own = run.stream().filter(sent -> sent.index == probe && sent.exchange.succeeded()).toList();
+        List<Integer> shown = IntStream.range(1, own.size())
+                .filter(i -> repliesDiffer(own.get(i).exchange, own.get(i - 1).exchange))
+                .mapToObj(i -> own.get(i).state - 1).toList();
+        boolean disturbsOthers = run.stream().filter(sent -> sent.index != probe)
+                .anyMatch(sent -> !sent.exchange.endsLike(exchange(sent.index))
+                        || repliesDiffer(sent.exchange, exchange(sent.index)));
+        if (shown.isEmpty()) {
+            roles.put(probe, Role.COMMAND);
+        } else if (disturbsOthers || shown.contains(probe)) {
+            roles.put(probe, Role.COMMAND_WITH_RESULT);
+        } else {
+            roles.put(probe, Role.QUERY);
+            shownByQueries.addAll(shown);
+        }
+    }
+
+    /** Returns the list's exchanges in a run with a probe at the start, and after each request that may write. */
+    private List<Moved> playWithProbe(int probe) {
+        List<Integer> indexes = new ArrayList<>(List.of(probe));
+        List<Integer> states = new ArrayList<>(List.of(0));
         for (int index = 0; index < plain.exchanges().size(); index++) {
             indexes.add(index);
             if (index != probe && effects.containsKey(index)) {
                 indexes.add(probe);
             }
+            states.addAll(Collections.nCopies(indexes.size() - states.size(), index + 1));
         }
+        return playMoved(indexes, states);
+    }
+
+    private List<Moved> playMoved(List<Integer> indexes, List<Integer> states) {
         List<Exchange> results = play(indexes.stream().map(index -> exchange(index).send()).toList());
-        boolean showsState = false;
-        boolean disturbsOthers = false;
-        for (int position = 0; position < results.size(); position++) {
-            int index = indexes.get(position);
-            Exchange result = results.get(position);
-            if (index == probe) {
-                showsState |= result.succeeded() && repliesDiffer(result, exchange(index));
-            } else {
-                disturbsOthers |= !result.endsLike(exchange(index)) || repliesDiffer(result, exchange(index));
-            }
-        }
-        if (!showsState) {
-            return Role.COMMAND;
-        }
-        return disturbsOthers ? Role.COMMAND_WITH_RESULT : Role.QUERY;
+        return IntStream.range(0, results.size())
+                .mapToObj(position -> new Moved(indexes.get(position), states.get(position), results.get(position)))
+                .toList();
     }
 
     /** Compares the replies that a request has got at two different times. */
@@ -199,9 +222,7 @@ final class WriteSurveyor {
             }
             states.addAll(Collections.nCopies(indexes.size() - states.size(), state));
         }
-        List<Exchange> results = play(indexes.stream().map(index -> exchange(index).send()).toList());
-        return IntStream.range(0, results.size())
-                .mapToObj(position -> new Moved(indexes.get(position), states.get(position), results.get(position)))
+        return playMoved(indexes, states).stream()
                 .filter(moved -> idle.contains(moved.index) && moved.exchange.succeeded())
                 .filter(moved -> !exchange(moved.index).succeeded() || writesRows(moved.exchange)).findFirst();
     }
@@ -220,7 +241,7 @@ final class WriteSurveyor {
     private Ledger evidence() {
         Set<String> visibleKinds = effects.keySet().stream().filter(index -> !effectsOf(index).isEmpty())
                 .map(index -> exchange(index).kindWithReply(request(index).kind())).collect(Collectors.toSet());
-        List<Integer> candidates = withoutEffect()
+        List<Integer> candidates = withoutEffect().filter(index -> !shownByQueries.contains(index))
                 .filter(index -> exchange(index).succeeded() && exchange(index).details().edits().isEmpty()).toList();
         List<Integer> unseen = new ArrayList<>();
         List<Leniency> leniencies = new ArrayList<>();
