@@ -45,6 +45,31 @@ class MonitorTest {
         start("b", code);
     }
 
+    private static void notifyAll(Object event) {
+        note("own notifyAll: " + event);
+    }
+
+    /** A thread whose static methods have the names of the JDK's. */
+    private static final class Worker extends Thread {
+        static void join(Worker other) {
+            note("own join");
+        }
+
+        public static void sleep(long millis) {
+            noteTime("own sleep");
+        }
+    }
+
+    @Test
+    void aStaticMethodThatOnlySharesItsNameIsNotIntercepted() {
+        assertEquals("own notifyAll: called\nown notifyAll: referenced\nown join\nown sleep at 0s", transcript(() -> {
+            notifyAll("called");
+            List.of("referenced").forEach(MonitorTest::notifyAll);
+            Worker.join(new Worker());
+            Worker.sleep(1_000);
+        }));
+    }
+
     @Test
     void aWaitingHolderExcludesOthers() {
         String oneAfterTheOther = "in at 0s\nin at 2s";

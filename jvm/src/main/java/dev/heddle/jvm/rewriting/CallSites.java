@@ -72,7 +72,7 @@ final class CallSites implements Opcodes {
             method.instructions.insertBefore(
                     call, Code.withCopies(method, values, copies, Code.of(calls.apply(before.handler()))));
         }
-        Interception instead = find(Interception.Kind.CALL, call.owner, call.name, values);
+        Interception instead = findReplacement(call, values);
         // In the JDK, one overload of a method may call another. That call is kept, because a handler that makes the
         // original call would otherwise be called again.
         if (instead != null && !(classes == null && call.owner.equals(type.name) && method.name.equals(call.name))) {
@@ -86,6 +86,21 @@ final class CallSites implements Opcodes {
                 method.getTag() == H_INVOKESTATIC || method.getTag() == H_NEWINVOKESPECIAL);
         return find(Interception.Kind.CALL, method.getOwner(), method.getName(), values) != null
                 || find(Interception.Kind.BEFORE_CALL, method.getOwner(), method.getName(), values) != null;
+    }
+
+    /** Returns the interception that replaces a call, or null. */
+    private Interception findReplacement(MethodInsnNode call, List<Type> values) {
+        Interception found = find(Interception.Kind.CALL, call.owner, call.name, values);
+        if (found == null || call.getOpcode() != INVOKESTATIC) {
+            return found;
+        }
+        // A static notifyAll(listener) takes the same values as Object's method, but only shares its name.
+        if (found.owner().equals("java/lang/Object")) {
+            return null;
+        }
+        boolean isDeclaredUnderTest =
+                classes != null && classes.scope(classes.provider(call)).compareTo(Scope.LIBRARY) >= 0;
+        return isDeclaredUnderTest ? null : found;
     }
 
     /** Returns the interception of a native JDK method, or null. */
