@@ -72,6 +72,21 @@ class InitCommandTest {
     }
 
     @Test
+    void aPropertyOfThePomCannotFilterTheClassPath() throws IOException {
+        write("pom.xml", "<project><properties><excludeGroupIds>org.eclipse</excludeGroupIds></properties></project>");
+        Path library = write("eclipselink.jar", "");
+        // As in Maven, only a property on the command line overrides that of the POM.
+        write("mvnw", """
+                #!/bin/sh
+                case " $* " in *' -DexcludeGroupIds= '*) printf %s "$PWD/eclipselink.jar" ;; esac > target/class-path
+                """).toFile().setExecutable(true);
+
+        BuiltModule module = ProjectBuild.in(project).build(Path.of(""), line -> {});
+
+        assertTrue(module.classPath().contains(library.toRealPath()), module::toString);
+    }
+
+    @Test
     @Tag("long")
     void springsDescriptionReplacesItsException() throws IOException {
         application("""

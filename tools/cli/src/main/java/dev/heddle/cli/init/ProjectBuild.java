@@ -20,6 +20,9 @@ public record ProjectBuild(Path project, BuildTool tool) {
     private static final int SHOWN_LINES = 20;
     /** Asks for Quarkus's default format, which keeps the service's own classes apart from its libraries. */
     private static final String QUARKUS_FORMAT = "-Dquarkus.package.jar.type=fast-jar";
+    /** The properties that filter the reported classpath. A POM may set them for another plugin, such as Dash. */
+    private static final List<String> DEPENDENCY_FILTERS = List.of("includeGroupIds", "excludeGroupIds",
+            "includeArtifactIds", "excludeArtifactIds", "includeTypes", "excludeTypes", "includeScope", "excludeScope");
     /** Matches the JVM options of a POM's plugins that run the application, and any that unlock a part of the JDK. */
     private static final Pattern OPTIONS_IN_POM =
             Pattern.compile("(?<=<(?:argument|jvmArg|jvmArguments|commandlineArgs)>)[^<]*|--add-\\w+[= ][^\\s<]+|"
@@ -93,6 +96,7 @@ public record ProjectBuild(Path project, BuildTool tool) {
                     new ArrayList<>(List.of(program("mvnw", "mvn"), "-B", "-q", "-pl", directory, "-am"));
             command.addAll(isPackaged ? List.of("package", "-DskipTests", QUARKUS_FORMAT) : List.of("test-compile"));
             command.addAll(List.of("dependency:build-classpath", "-Dmdep.outputFile=target/class-path"));
+            DEPENDENCY_FILTERS.forEach(filter -> command.add("-D" + filter + "="));
             return command;
         } else if (tool == BuildTool.GRADLE) {
             Path script = Files.writeString(Files.createDirectories(output()).resolve("init.gradle"), GRADLE_SCRIPT);
