@@ -47,10 +47,19 @@ public final class H2Server {
         this.url = url;
         calls = (ServiceCalls) context;
         driver = (Driver) load("org.h2.Driver").getConstructor().newInstance();
+        requireSupported(driver.getMajorVersion(), driver.getMinorVersion());
         calls.register(this);
         jvm.shareDatabase();
         seedRandomNumbers();
         admin = open(url);
+    }
+
+    /** Rejects H2 1.x, which cannot end the session of a crashed node, and describes its tables differently. */
+    static void requireSupported(int major, int minor) {
+        if (major < 2) {
+            throw HookError.wrong("the scenario", "uses H2Database, which does not support H2 " + major + "." + minor
+                    + "; use com.h2database:h2:2.3.232, with ;MODE=LEGACY in the URL for old SQL");
+        }
     }
 
     private static Optional<H2Server> at(String url) {
