@@ -16,4 +16,9 @@ public interface KnownMembers {
     long reachable();
 
     List<ClusterMember> all();
+
+    /** Returns the oldest member, and then that of each role. They run the singletons and sharding's coordinators. */
+    default List<String> oldest() {
+        return List.of();
+    }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.system.defect;
 
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /** Something that a member of a cluster has done. */
@@ -19,8 +20,10 @@ public sealed interface ClusterEvent
      * A member has started a proxy for a singleton.
      *
      * @param hasGivenUpOn returns true if the proxy has lost the singleton with a path, and does not look for it
+     * @param takesForOldest returns true if the proxy expects its singleton on the member with a uid
      */
-    record ProxyStart(MemberHistory member, Predicate<String> hasGivenUpOn) implements ClusterEvent {}
+    record ProxyStart(MemberHistory member, Predicate<String> hasGivenUpOn, LongPredicate takesForOldest)
+            implements ClusterEvent {}
 
     /** A replica of distributed data has learned from a delta that a node was pruned, without the pruned value. */
     record PrunedByDelta() implements ClusterEvent {}

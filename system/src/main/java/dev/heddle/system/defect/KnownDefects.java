@@ -21,7 +21,8 @@ public final class KnownDefects {
             new StaleReportDownsMajority(),
             new ForgottenJoiner(),
             new MinorityDownsItself(),
-            new ProxyMissesRegainedLease());
+            new ProxyMissesRegainedLease(),
+            new ProxyFollowsLeavingNode());
 
     private static final List<Recognizer> AVOIDABLE = List.of(new SeedFormsSecondCluster());
 

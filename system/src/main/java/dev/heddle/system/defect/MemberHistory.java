@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** The life of one clustered actor system. A restarted node is another member, with another uid. */
 public final class MemberHistory {
@@ -99,6 +100,11 @@ public final class MemberHistory {
 
     void startsSingleton(String path, BooleanSupplier isRunning) {
         singletons.put(path, isRunning);
+    }
+
+    /** Returns the paths of the singletons that run here, in no particular order. */
+    Stream<String> runningSingletons() {
+        return singletons.keySet().stream().filter(this::runsSingleton);
     }
 
     boolean runsSingleton(String path) {

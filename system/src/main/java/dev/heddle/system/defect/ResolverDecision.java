@@ -34,6 +34,11 @@ public record ResolverDecision(long nanos, long decider, boolean indirect, Set<L
                 .anyMatch(this::isReportedByAllReachable);
     }
 
+    /** Returns true if the resolver has taken most members for indirectly connected, and downed them. */
+    boolean keepsOnlyMinority() {
+        return indirect && 2 * downed.size() > members.size();
+    }
+
     private boolean isReportedByAllReachable(long subject) {
         return reachable().stream().allMatch(observer -> reports.contains(new Report(observer, subject)));
     }

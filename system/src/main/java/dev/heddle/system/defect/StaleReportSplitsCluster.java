@@ -15,7 +15,9 @@ final class StaleReportSplitsCluster implements Recognizer {
 
     @Override
     public boolean hasOccurred(ClusterHistory history) {
-        return history.events(ResolverDecision.class).filter(ResolverDecision::restsOnStaleReport)
+        // A node that was cut off only just now has not yet reported the others itself.
+        return history.events(ResolverDecision.class)
+                .filter(decision -> decision.restsOnStaleReport() || decision.keepsOnlyMinority())
                 .flatMap(history::survivorsOf).findAny().isPresent();
     }
 }

@@ -59,6 +59,24 @@ class KnownDefectsTest {
     }
 
     @Test
+    void aNodeThatHasNotYetNoticedItsIsolationAlsoDecidesOnStaleReports() {
+        start(3, 20);
+        decide(3, true, Set.of(1L, 2L), new Report(1, 2), new Report(2, 1));
+        pass(20);
+        assertEquals("second-failure", defect());
+    }
+
+    @Test
+    void aProxyIsStaleOnlyIfItOverlooksTheSingletonOnTheNodeThatItTakesForTheOldest() {
+        start(3, 20);
+        startSingleton(3, new SingletonStart.OtherReason());
+        history.add(new ClusterEvent.ProxyStart(member(2).life, path -> true, uid -> uid == 1));
+        assertEquals(NONE, defect());
+        history.add(new ClusterEvent.ProxyStart(member(1).life, path -> true, uid -> uid == 3));
+        assertEquals("stale-proxy", defect());
+    }
+
+    @Test
     void staleReportsAreHarmlessIfTheOtherSideStops() {
         start(3, 20);
         downOnStaleReports();

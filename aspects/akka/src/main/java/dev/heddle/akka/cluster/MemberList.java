@@ -9,7 +9,11 @@ import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import dev.heddle.system.cluster.ClusterMember;
 import dev.heddle.system.cluster.KnownMembers;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -84,6 +88,25 @@ public final class MemberList implements KnownMembers {
         return isEmpty() ? List.of() : members()
                 .filter(member -> member.status() == MemberStatus.up() || member.status() == MemberStatus.leaving())
                 .map(member -> names.apply(member.address())).toList();
+    }
+
+    @Override
+    public List<String> oldest() {
+        if (isEmpty()) {
+            return List.of();
+        }
+        List<Member> byAge = members().filter(member -> member.status() == MemberStatus.up())
+                .sorted(Comparator.comparingInt(Member::upNumber)).toList();
+        Set<String> roles = new HashSet<>();
+        List<String> oldest = new ArrayList<>();
+        for (Member member : byAge) {
+            // Each member has the role of its data center, so the first one is always added.
+            boolean hasNewRole = roles.addAll(member.getRoles());
+            if (hasNewRole) {
+                oldest.add(names.apply(member.address()));
+            }
+        }
+        return oldest;
     }
 
     @Override

@@ -126,7 +126,8 @@ public final class MemberRecorder implements MemberHistory.Probe {
 
     /** Records a singleton's proxy that is being created. */
     public void proxyStarted(ActorCell proxy) {
-        history.add(new ClusterEvent.ProxyStart(member, path -> SingletonProxies.hasGivenUpOn(proxy, path)));
+        history.add(new ClusterEvent.ProxyStart(member, path -> SingletonProxies.hasGivenUpOn(proxy, path),
+                uid -> SingletonProxies.takesForOldest(proxy, uid)));
     }
 
     /** Returns the simple name of a message's class, which is in a module that may be missing. */

@@ -2,6 +2,7 @@ package dev.heddle.akka.cluster;
 
 import akka.actor.Actor;
 import akka.actor.ActorCell;
+import akka.cluster.Member;
 import dev.heddle.system.reflection.Internals;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,6 +23,16 @@ final class SingletonProxies {
         }
         boolean knowsOldest = ((scala.collection.Iterable<?>) Internals.read(proxy, "membersByAge")).nonEmpty();
         return knowsOldest && isEmpty(proxy, "singleton") && isEmpty(proxy, "identifyTimer");
+    }
+
+    /** Returns true if a proxy expects its singleton on the member with the given uid. */
+    static boolean takesForOldest(ActorCell cell, long uid) {
+        Actor proxy = cell.actor();
+        if (proxy == null) {
+            return false;
+        }
+        Option<?> oldest = ((scala.collection.Iterable<?>) Internals.read(proxy, "membersByAge")).headOption();
+        return oldest.nonEmpty() && ((Member) oldest.get()).uniqueAddress().longUid() == uid;
     }
 
     private static List<String> elements(String[] path) {
