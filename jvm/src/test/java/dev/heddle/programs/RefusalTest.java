@@ -97,6 +97,14 @@ class RefusalTest {
         assertDenied(what, UnsatisfiedLinkError.class, () -> System.load("/absent.so"));
     }
 
+    @Test
+    void aNativeStoreIsNamedAndCannotBeAllowed() {
+        assertDenied("loaded RocksDB", UnsatisfiedLinkError.class, () -> {
+            System.setProperty("heddle.allowNative", "rocks");
+            System.loadLibrary("rocksdbjni-linux64");
+        });
+    }
+
     /** Returns a small library of the JDK, because the build has no C compiler. */
     private static Path smallLibrary() {
         return Path.of(System.getProperty("java.home"), "lib", System.mapLibraryName("jaas"));

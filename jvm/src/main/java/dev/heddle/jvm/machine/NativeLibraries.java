@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -23,6 +25,9 @@ import java.util.stream.Stream;
 public final class NativeLibraries {
     /** Comma-separated file name fragments of libraries that do pure computation. */
     private static final String ALLOWED = "heddle.allowNative";
+
+    /** The stores that would write to the real disk from native code. Their files contain their names. */
+    private static final List<String> STORES = List.of("RocksDB", "LevelDB", "LMDB");
 
     /** The libraries that each class loader has loaded. Later processes use the same copy. */
     private static final Map<ClassLoader, Set<String>> LOADED = new WeakHashMap<>();
@@ -73,6 +78,13 @@ public final class NativeLibraries {
             return;
         }
         String file = library.substring(library.lastIndexOf('/') + 1);
+        for (String store : STORES) {
+            if (file.toLowerCase(Locale.ROOT).contains(store.toLowerCase(Locale.ROOT))) {
+                throw new UnsatisfiedLinkError(Denials.deny("loaded " + store,
+                        "its native code uses real files and threads, which cannot be simulated; in the scenario,"
+                                + " give the library a store in pure Java (see docs/protocol.md#native-stores)"));
+            }
+        }
         if (Stream.of(System.getProperty(ALLOWED, "").split(",")).map(String::strip)
                 .noneMatch(name -> !name.isEmpty() && file.contains(name))) {
             throw new UnsatisfiedLinkError(Denials.deny("loaded native code",
