@@ -45,6 +45,31 @@ public interface Cluster {
         return true;
     }
 
+    /** Returns the number of times that a node has started. */
+    default int incarnation(int node) {
+        return 1;
+    }
+
+    /** Returns false for a server, a client's machine, and a node that has yet to be added. */
+    default boolean isOfApplication(int node) {
+        return true;
+    }
+
+    /** Returns true if a node is running, and no fault other than a cut link still affects it. */
+    default boolean isHealthy(int node) {
+        return true;
+    }
+
+    /** Returns what the adapter of a Raft has reported so far, in order. The list only grows during an execution. */
+    default List<RaftReport> raftReports() {
+        return List.of();
+    }
+
+    /** Returns the latest few hundred errors that the application's nodes have logged, in order. */
+    default List<LoggedError> loggedErrors() {
+        return List.of();
+    }
+
     /** Returns true if messages from one node reach the other. */
     boolean connected(int from, int to);
 

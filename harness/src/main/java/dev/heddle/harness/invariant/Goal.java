@@ -25,6 +25,11 @@ public interface Goal {
         return List.of();
     }
 
+    /** See {@link Monitor#polls}. */
+    default boolean polls() {
+        return false;
+    }
+
     /** See {@link Monitor#mustLast}. */
     default boolean mustLast() {
         return false;

@@ -47,6 +47,11 @@ public interface Monitor {
         return List.of();
     }
 
+    /** Returns true if {@link #queries} is to be called throughout the recovery phase, and not only late in it. */
+    default boolean polls() {
+        return false;
+    }
+
     /**
      * Returns the values that the property reads now, as strings. Explanations show how they change.
      * Values that the last step cannot have changed may be left out.

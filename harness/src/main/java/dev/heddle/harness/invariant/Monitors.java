@@ -186,6 +186,11 @@ public final class Monitors {
         }
 
         @Override
+        public boolean polls() {
+            return monitors[monitor].polls();
+        }
+
+        @Override
         public void giveUp(String clause) {
             undecided[monitor] = true;
             cluster.remark(new Remark(Remark.Topic.OBSTACLE, invariants.get(monitor).id(), clause));

@@ -29,7 +29,7 @@ final class GoalDeadlines {
         this.beginNanos = beginNanos;
         this.overNanos = overNanos;
         for (Goal goal : goals) {
-            rounds.add(new QueryRounds(goal::queries, beginNanos, dueNanos(goal)));
+            rounds.add(new QueryRounds(goal::queries, beginNanos, dueNanos(goal), goal.polls()));
             if (dueNanos(goal) < overNanos) {
                 open.add(goal);
             }

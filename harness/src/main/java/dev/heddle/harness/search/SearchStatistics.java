@@ -31,14 +31,15 @@ import java.util.stream.Collectors;
 public record SearchStatistics(
         long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
         SortedMap<Remark, Long> remarks, SortedMap<String, Long> signatures, Ledger ledger,
-        SearchCoverage coverage) {
+        SearchCoverage coverage, Pressure pressure) {
     /** Empty statistics. */
     public static final SearchStatistics NONE = uncounted(Ledger.EMPTY, Map.of(), SearchCoverage.NONE);
 
     /** Returns the statistics for an execution that is not one of the numbered, random executions. */
     static SearchStatistics uncounted(Ledger entries, Map<String, Long> signatures, SearchCoverage coverage) {
         return new SearchStatistics(
-                0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>(signatures), entries, coverage);
+                0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>(signatures), entries, coverage,
+                Pressure.NONE);
     }
 
     /**
@@ -54,7 +55,7 @@ public record SearchStatistics(
         long withFaults = Remark.Topic.FAULT.textsIn(remarks.keySet()).isEmpty() ? 0 : 1;
         Map<String, Long> signatures = signature.isEmpty() ? Map.of() : Map.of(signature, 1L);
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)), withFaults,
-                remarks, new TreeMap<>(signatures), Ledger.EMPTY, coverage);
+                remarks, new TreeMap<>(signatures), Ledger.EMPTY, coverage, Pressure.of(coordinator.world()));
     }
 
     /** Returns the statistics for an execution that blocked on an unsimulated lock. */
@@ -65,14 +66,14 @@ public record SearchStatistics(
                 "executions in which a thread blocked on a JDK lock that Heddle does not simulate");
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(ExecutionEnd.ABANDONED, 1L)), 0,
                 new TreeMap<>(), new TreeMap<>(), Ledger.EMPTY,
-                new SearchCoverage(Set.of(caveat), RequestResults.NONE));
+                new SearchCoverage(Set.of(caveat), RequestResults.NONE), Pressure.NONE);
     }
 
     /** Returns the statistics for an execution that has ended at a known defect. It counts for nothing else. */
     static SearchStatistics ofDiscarded(KnownDefect defect, Map<String, Long> signatures) {
         Remark discarded = new Remark(Remark.Topic.KNOWN_DEFECT, defect.id());
         return new SearchStatistics(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(Map.of(discarded, 1L)),
-                new TreeMap<>(signatures), Ledger.EMPTY, SearchCoverage.NONE);
+                new TreeMap<>(signatures), Ledger.EMPTY, SearchCoverage.NONE, Pressure.NONE);
     }
 
     SearchStatistics plus(SearchStatistics other) {
@@ -82,7 +83,7 @@ public record SearchStatistics(
         return new SearchStatistics(totalMillis + other.totalMillis, shortestMillisWith(other),
                 Math.max(longestMillis, other.longestMillis), sum(ends, other.ends), withFaults + other.withFaults,
                 withOneReason(sum(remarks, other.remarks)), sum(signatures, other.signatures),
-                ledger.plus(other.ledger), coverage.plus(other.coverage));
+                ledger.plus(other.ledger), coverage.plus(other.coverage), pressure.plus(other.pressure));
     }
 
     /** Returns the shorter minimum. Statistics without executions have none, although their field is 0. */

@@ -33,6 +33,7 @@ final class ClientHistory {
     private final History history;
     private final FaultMarks marks;
     private final List<Origin> origins = new ArrayList<>();
+    private final BitSet sessions = new BitSet();
     private final BitSet arrived = new BitSet();
     private final BitSet answered = new BitSet();
     private final BitSet turnedAway = new BitSet();
@@ -83,7 +84,9 @@ final class ClientHistory {
             beginsAt(node, text);
         }
         assert origins.size() == operations : "an operation has no origin";
-        events.add(new ClientEvent.Invoked(operation, client.name(), node.index(), text, roleAt(node)));
+        ClientEvent.Role role = system.startsSessions(node) ? ClientEvent.Role.SESSION : ClientEvent.Role.COMMAND;
+        sessions.set(operation, role == ClientEvent.Role.SESSION);
+        events.add(new ClientEvent.Invoked(operation, client.name(), node.index(), text, role));
         Message message = message(client, node, text, operation, system);
         message.setOperation(operation);
         message.onArrival(() -> arrived.set(operation));
@@ -129,10 +132,6 @@ final class ClientHistory {
                 .reduce((earlier, later) -> later);
     }
 
-    private static ClientEvent.Role roleAt(Node receiver) {
-        return receiver.isClient() ? ClientEvent.Role.SESSION : ClientEvent.Role.COMMAND;
-    }
-
     /** Records a call made by a session and returns its operation number. */
     int called(String session, Node machine, String text) {
         events.add(new ClientEvent.Invoked(operations, session, machine.index(), text, ClientEvent.Role.CALL));
@@ -174,8 +173,10 @@ final class ClientHistory {
         if (message.operation() != Response.NO_OPERATION) {
             copy.onArrival(() -> arrived.set(message.operation()));
             Node node = message.to().requireNode();
+            ClientEvent.Role role =
+                    sessions.get(message.operation()) ? ClientEvent.Role.SESSION : ClientEvent.Role.COMMAND;
             events.add(new ClientEvent.Invoked(
-                    message.operation(), message.from().name(), node.index(), message.text(), roleAt(node)));
+                    message.operation(), message.from().name(), node.index(), message.text(), role));
         }
         return copy;
     }

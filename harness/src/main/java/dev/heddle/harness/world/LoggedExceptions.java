@@ -1,29 +1,34 @@
 package dev.heddle.harness.world;
 
+import dev.heddle.harness.invariant.LoggedError;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.call.CallPurpose;
 import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.delivery.Node;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The exceptions that the application's processes have logged or printed in one execution. */
+/** The exceptions and errors that the application's processes have logged or printed in one execution. */
 public final class LoggedExceptions {
     /** Matches the name of an exception's class, and its message up to the end of the line. */
     private static final Pattern EXCEPTION =
             Pattern.compile("\\b(?:[a-z]\\w*\\.)+([A-Z][\\w$]*(?:Exception|Error))(?![\\w$.(])(: [^\\r\\n]*)?");
 
     private static final int MAX_KEPT = 100_000;
+    private static final int MAX_ERRORS = 500;
     private static final int MAX_KIND_LENGTH = 70;
     private static final int MAX_QUOTE_LENGTH = 200;
 
     private final World world;
     private final List<Logged> all = new ArrayList<>();
+    private final Deque<LoggedError> latestErrors = new ArrayDeque<>();
 
     /**
      * One exception in a log.
@@ -63,6 +68,18 @@ public final class LoggedExceptions {
         all.add(new Logged(node.name(), Excerpt.of(outer.group(1) + message, MAX_KIND_LENGTH), quote, moment));
     }
 
+    /** Adds a line with the level of an error, which need not name an exception. */
+    public void addError(Node node, String text) {
+        if (latestErrors.size() == MAX_ERRORS) {
+            latestErrors.removeFirst();
+        }
+        latestErrors.addLast(new LoggedError(node.name(), world.nowNanos(), text));
+    }
+
+    List<LoggedError> latestErrors() {
+        return List.copyOf(latestErrors);
+    }
+
     private static String quote(MatchResult exception) {
         return Excerpt.of(StableText.of(exception.group()), MAX_QUOTE_LENGTH);
     }
@@ -74,5 +91,6 @@ public final class LoggedExceptions {
 
     void clear() {
         all.clear();
+        latestErrors.clear();
     }
 }

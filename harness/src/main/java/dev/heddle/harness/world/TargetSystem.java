@@ -61,6 +61,11 @@ public interface TargetSystem extends AutoCloseable {
         return true;
     }
 
+    /** Returns true if a command for this node runs a client's code, whose calls are operations of their own. */
+    default boolean startsSessions(Node node) {
+        return node.isClient();
+    }
+
     /**
      * Returns the message for a client's command.
      *
@@ -113,6 +118,11 @@ public interface TargetSystem extends AutoCloseable {
     /** Returns true if the top-level actor of a node that is up has stopped. */
     default boolean terminated(Node node) {
         return false;
+    }
+
+    /** Returns the names of the nodes that the platform has put in charge, the most important one first. */
+    default List<String> leaders() {
+        return List.of();
     }
 
     /** Returns the system's stability since the last call. */

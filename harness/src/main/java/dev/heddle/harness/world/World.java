@@ -3,6 +3,7 @@ package dev.heddle.harness.world;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.RaftReport;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.StartDate;
@@ -23,6 +24,7 @@ import dev.heddle.harness.world.delivery.Endpoints;
 import dev.heddle.harness.world.delivery.FailureTracker;
 import dev.heddle.harness.world.delivery.FaultMarks;
 import dev.heddle.harness.world.delivery.History;
+import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Network;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.NodeSet;
@@ -42,10 +44,12 @@ import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.phase.PhaseView;
 import dev.heddle.harness.world.phase.Phases;
 import dev.heddle.harness.world.thread.ExecutionThreads;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +75,9 @@ public final class World {
     final Excuses excuses;
     final FailureTracker failures;
     private final UnstablePeriods unstablePeriods;
+    final List<RaftReport> raftReports = new ArrayList<>();
+    private final LeaderTracker leadership;
+    private final Supplier<List<Node>> platformLeaders = this::leadersOfPlatform;
     final StepContext context;
     private final ApplicationLog log = new ApplicationLog();
     private final Network network;
@@ -100,6 +107,7 @@ public final class World {
         clients = new ClientHistory(history, marks);
         failures = new FailureTracker(nodes, context, marks);
         unstablePeriods = new UnstablePeriods(nodes.all(), marks, failures);
+        leadership = new LeaderTracker(size());
         excuses = new Excuses(marks, contacts, clients,
                 new Excuses.Conditions(options.timing().simulated(), this::isUnderLoad, unstablePeriods));
         network = new Network(options.network(), nodes.all().size(), context::nowNanos, marks);
@@ -152,6 +160,8 @@ public final class World {
         failures.clear();
         marks.clear();
         unstablePeriods.clear();
+        leadership.clear();
+        raftReports.clear();
         contacts.clear();
         preemptions.clear();
         census.clear();
@@ -194,6 +204,7 @@ public final class World {
         assert !(action instanceof Pending pending) || model().allows(pending) : "the chosen step is not due";
         if (simulated()) {
             unstablePeriods.sample(system, nowNanos());
+            leadership.sample(platformLeaders, nowNanos());
         }
         boolean belongsInSchedule = simulated() ? action instanceof Intervention : phases.isBeforeRecovery();
         history.performed(action, belongsInSchedule);
@@ -224,6 +235,9 @@ public final class World {
     /** Performs an action as part of the current step. */
     public void perform(Action action) {
         if (action instanceof Pending pending) {
+            if (pending instanceof Message message && simulated() && !message.isQueued()) {
+                leadership.notice(message, time().nextNanos());
+            }
             preemptions.delivers(pending);
             deliveries.deliver(pending);
         } else if (action instanceof Arrival arrival) {
@@ -241,6 +255,22 @@ public final class World {
             marks.refresh();
             ((Effect) action).applyTo(this);
         }
+    }
+
+    private List<Node> leadersOfPlatform() {
+        return system.leaders().stream().map(this::node).filter(Objects::nonNull).toList();
+    }
+
+    /** Records a fact about a running member of a Raft. */
+    public void report(Node member, RaftReport.Kind kind, long number, Object value) {
+        raftReports.add(new RaftReport(member.index(), member.incarnation(), kind, number, value));
+        if (kind == RaftReport.Kind.LEADS) {
+            leadership.report(member, number);
+        }
+    }
+
+    public LeaderTracker leadership() {
+        return leadership;
     }
 
     /** Returns the read-only view of the system that invariants check. */

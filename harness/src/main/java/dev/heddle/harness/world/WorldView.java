@@ -6,12 +6,16 @@ import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Leftover;
+import dev.heddle.harness.invariant.LoggedError;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.MonitoredSystem;
 import dev.heddle.harness.invariant.NodeView;
+import dev.heddle.harness.invariant.RaftReport;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +74,37 @@ public final class WorldView implements MonitoredSystem.MonitorView {
     @Override
     public boolean isReady(int node) {
         return world.isReady(world.nodes().get(node));
+    }
+
+    @Override
+    public int incarnation(int node) {
+        return world.nodes().get(node).incarnation();
+    }
+
+    @Override
+    public boolean isOfApplication(int node) {
+        Node read = world.nodes().get(node);
+        return !read.isServer() && !read.reserved();
+    }
+
+    @Override
+    public boolean isHealthy(int node) {
+        Node read = world.nodes().get(node);
+        boolean isSilent = world.marks.latest(read, Harm.SILENCE).nanos() == world.nowNanos();
+        if (!world.isReady(read) || read.isPaused(world.nowNanos()) || read.disk().isFaulty() || isSilent) {
+            return false;
+        }
+        return world.marks.aftereffects().stream().noneMatch(BooleanSupplier::getAsBoolean);
+    }
+
+    @Override
+    public List<RaftReport> raftReports() {
+        return world.raftReports;
+    }
+
+    @Override
+    public List<LoggedError> loggedErrors() {
+        return world.loggedExceptions().latestErrors();
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.schedule.event.CallId;
+import dev.heddle.harness.search.Pressure;
 import dev.heddle.harness.search.SearchCoverage;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
@@ -50,7 +51,8 @@ class JsonMapperTest {
                 new SearchCoverage(Set.of(new Remark(Remark.Topic.FAULT, "pause")), new RequestResults(new TreeMap<>(),
                         new TreeMap<>(
                                 Map.of("GET /",
-                                        new RequestResults.Best(RequestResults.RequestOutcome.REJECTED, "401"))))));
+                                        new RequestResults.Best(RequestResults.RequestOutcome.REJECTED, "401"))))),
+                Pressure.NONE);
         for (Tally tally : new Tally[] {Tally.NONE, new Tally(2, Long.MAX_VALUE, 4, 3, extent, 5)}) {
             assertEquals(tally, MAPPER.read(MAPPER.write(tally), Tally.class));
         }

@@ -8,6 +8,10 @@ import dev.heddle.harness.run.ExecutionEnd;
  * example, does not count against a property about recovery.
  */
 record PropertyDecided(ScenarioFacts.Check property) implements Obligation {
+    private static final double MAX_UNDECIDED_SHARE = 0.2;
+    /** The fewest undecided executions whose share means anything. */
+    private static final int MIN_UNDECIDED = 3;
+
     @Override
     public ObligationType type() {
         return ObligationType.DECIDED;
@@ -17,8 +21,7 @@ record PropertyDecided(ScenarioFacts.Check property) implements Obligation {
     public Assessment assess(Observed observed) {
         PropertyChecks checks = new PropertyChecks(property, observed);
         long unrecovered = unrecovered(checks, observed);
-        boolean mostlyUndecided = checks.undecided() > 0 && checks.undecided() >= checks.decided();
-        if (mostlyUndecided || observed.isAtLeastHalf(unrecovered)) {
+        if (isOftenUndecided(checks) || observed.isAtLeastHalf(unrecovered)) {
             return Assessment.refuted(this, subject() + " is undecided in "
                     + observed.share(Math.max(checks.undecided(), unrecovered)) + ", because " + obstacle(observed));
         }
@@ -32,6 +35,14 @@ record PropertyDecided(ScenarioFacts.Check property) implements Obligation {
                     + "; guard it with isUp, or keep those nodes running");
         }
         return Assessment.met(this);
+    }
+
+    /** The executions that stay undecided are the hardest ones, in which a bug is the most likely. */
+    private static boolean isOftenUndecided(PropertyChecks checks) {
+        if (checks.undecided() < MIN_UNDECIDED) {
+            return checks.undecided() > 0 && checks.undecided() >= checks.decided();
+        }
+        return checks.undecided() > MAX_UNDECIDED_SHARE * (checks.undecided() + checks.decided());
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.heddle.runner.result;
 
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
+import dev.heddle.harness.search.Pressure;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.ledger.Matrix;
 import dev.heddle.harness.support.text.Excerpt;
@@ -151,6 +152,7 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         refusalsBesideFailure().ifPresent(lines::add);
         if (exit() != ExitCode.VIOLATION || setup.budget().keepGoing()) {
             lines.add(tally().statistics().line());
+            lines.addAll(pressure());
         }
         if (failures.isEmpty() || setup.budget().keepGoing()) {
             discarded().ifPresent(lines::add);
@@ -177,6 +179,16 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         }
         tally().statistics().undecided().forEach((id, count) -> lines.add(id + ": undecided in "
                 + Quantity.of(count, "execution") + " (a limit was reached, or a handler did not return)"));
+        return lines;
+    }
+
+    /** Returns the lines that say how hard a system of several nodes was pushed. */
+    private List<String> pressure() {
+        Pressure pressure = tally().statistics().pressure();
+        List<String> lines = new ArrayList<>(pressure.line().stream().toList());
+        // Commands that expect no reply show nothing about serving.
+        pressure.weaknesses(2 * tally().replies() > tally().commands())
+                .forEach(clause -> lines.add("weak search: " + clause));
         return lines;
     }
 

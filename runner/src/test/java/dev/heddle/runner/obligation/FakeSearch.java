@@ -10,6 +10,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Declarations;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.schedule.event.CallId;
+import dev.heddle.harness.search.Pressure;
 import dev.heddle.harness.search.SearchCoverage;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
@@ -159,7 +160,7 @@ final class FakeSearch {
     Observed observed() {
         SearchCoverage coverage = new SearchCoverage(remarks, new RequestResults(requests, new TreeMap<>()));
         SearchStatistics statistics =
-                new SearchStatistics(0, 0, 0, ends, 0, counts, new TreeMap<>(), ledger, coverage);
+                new SearchStatistics(0, 0, 0, ends, 0, counts, new TreeMap<>(), ledger, coverage, Pressure.NONE);
         return new Observed(new Tally(executions, deliveries, commands, replies, statistics, nanos));
     }
 

@@ -48,6 +48,16 @@ class PropertyDecidedTest {
     }
 
     @Test
+    void aPropertyThatIsOftenUndecidedDoesNotPass() {
+        decide(12);
+        leaveUndecided(3);
+        search.assertMet(occasional);
+
+        leaveUndecided(4);
+        assertReasonBegins(occasional, State.REFUTED, "p is undecided in 4 of");
+    }
+
+    @Test
     void aPropertyMustBeDecidedMoreOftenThanNot() {
         decide(3);
         leaveUndecided(2);

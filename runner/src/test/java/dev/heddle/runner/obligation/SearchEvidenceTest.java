@@ -10,6 +10,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Declarations;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.schedule.event.CallId;
+import dev.heddle.harness.search.Pressure;
 import dev.heddle.harness.search.SearchCoverage;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
@@ -68,7 +69,7 @@ class SearchEvidenceTest {
                 TRANSFER, new RequestResults.Best(transfer, "401"))), new TreeMap<>());
         SearchStatistics statistics = new SearchStatistics(0, 0, 0,
                 new TreeMap<>(Map.of(ExecutionEnd.RECOVERY_PHASE, executions)), 1, remarks, new TreeMap<>(), ledger(),
-                new SearchCoverage(remarks.keySet(), requests));
+                new SearchCoverage(remarks.keySet(), requests), Pressure.NONE);
         return new SearchEvidence(scenario, new Tally(executions, 1_000, 50, 50, statistics, 0),
                 new SearchEvidence.Completeness(shard, 2, Optional.empty()));
     }

@@ -1,6 +1,7 @@
 package dev.heddle.harness.inject.command;
 
 import dev.heddle.harness.support.random.Rng;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,16 @@ public interface Workload {
     /** Returns true if clients prefer to return to a node that sent this reply, such as a leader. */
     default boolean serves(String reply) {
         return false;
+    }
+
+    /** Returns true if any number of commands can be checked, so that clients may send them all the time. */
+    default boolean isEndless() {
+        return false;
+    }
+
+    /** Returns the actions that an operator mixes with the faults. */
+    default List<OperatorAction> actions() {
+        return List.of();
     }
 
     /** Returns the requests whose serial runs are the specification of the system. */

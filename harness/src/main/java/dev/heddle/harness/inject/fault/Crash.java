@@ -48,7 +48,7 @@ public record Crash(String node, boolean losesPower) implements NodeAction {
         }
     };
 
-    private static final Move LOSE_POWER = new Move.WhileBusy("power-loss", 0.0005, 0.025) {
+    public static final Move LOSE_POWER = new Move.WhileBusy("power-loss", 0.0005, 0.025) {
         @Override
         public int count(World world) {
             int count = 0;

@@ -36,7 +36,7 @@ public final class PartitionFault {
             return LinkAction.onLink(world.nodes(), (from, to) -> !world.network().isCut(from, to), i, Cut::new);
         }
     };
-    private static final Move SPLIT = new Move.WhileBusy("split", 0.001, 0.05) {
+    public static final Move SPLIT = new Move.WhileBusy("split", 0.001, 0.05) {
         @Override
         public int count(World world) {
             return world.size() < 2 ? 0 : (1 << Math.min(world.size() - 1, MAX_CHOSEN)) - 1;

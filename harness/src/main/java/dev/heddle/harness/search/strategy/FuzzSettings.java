@@ -68,6 +68,11 @@ public record FuzzSettings(Workload workload, int clients, int commands, Set<Fau
         return commands >= 0;
     }
 
+    /** Returns the most commands in a round that the user allows. A default number of sessions does not count. */
+    int commandLimit() {
+        return limitsCommands() ? Math.max(commands, sweep.commands()) : Integer.MAX_VALUE;
+    }
+
     /** Returns true if the search may add commands where it wants them, because the user has set no limit. */
     boolean allowsExtraCommands() {
         return !limitsCommands() && allows(CommandMove.NAME);
@@ -96,7 +101,10 @@ public record FuzzSettings(Workload workload, int clients, int commands, Set<Fau
 
     /** Returns the most commands that a round issues at random times. */
     public int maxCommands() {
-        return limitsCommands() ? commands : Profile.MAX_COMMANDS;
+        if (limitsCommands()) {
+            return commands;
+        }
+        return workload.isEndless() ? SteadyClients.MAX_ENDLESS_COMMANDS : Profile.MAX_COMMANDS;
     }
 
     public FuzzSettings withFaults(Predicate<FaultKind> kept) {

@@ -24,12 +24,10 @@ import java.util.Locale;
  * @param timerRate the probability that commands and faults wait for an application timer
  * @param callRate the probability of a fault during a call to a service
  * @param packetRate the probability of an impairment at a packet
- * @param cascade the number of serious faults that closely follow each other; 0 to time them independently
- * @param moving true if the cascade is one fault that moves on to other nodes
- * @param steadyCommands true if commands arrive throughout the round, however many faults there are
+ * @param nemesisFaults the most serious faults of the {@link Nemesis}; 0 to time them independently
  */
 public record Profile(long number, int size, Turn turn, double stallRate, double preemptionRate, double timerRate,
-        double callRate, double packetRate, int cascade, boolean moving, boolean steadyCommands) {
+        double callRate, double packetRate, int nemesisFaults) {
 
     /** The probabilities of all biased coin flips. */
     static final double RARELY = 0.3;
@@ -76,12 +74,10 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
     /** The longest gap between independent perturbations, as a multiple of the reaction time. */
     static final LogUniform GAP_REACTIONS = new LogUniform(0.25, 4);
 
-    /** The longest gap within a cascade, and the quiet time after it, as multiples of the reaction time. */
-    static final double CASCADE_GAP_REACTIONS = 2.0 / 3;
+    /** The quiet time after the last change of a nemesis, as a multiple of the reaction time. */
     static final int AFTERMATH_REACTIONS = 2;
-
-    /** The time in which a target is assumed to notice a fault, as a multiple of the reaction time. */
-    static final double DETECTION_REACTIONS = 1.0 / 6;
+    /** The number of faults of a nemesis, if time allows. */
+    private static final LogUniform NEMESIS_FAULTS = new LogUniform(2, 40);
 
     /** The distance between rounds that have only one kind of fault. */
     static final int FOCUS_PERIOD = 3;
@@ -120,11 +116,11 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
 
     /** The profile of full size without any heuristic. */
     static final Profile PLAIN =
-            new Profile(FIRST_ANTICIPATION, MAX_SIZE, new Turn(Algorithm.POS, 0, 1, 1), 0, 0, 0, 0, 0, 0, false, false);
+            new Profile(FIRST_ANTICIPATION, MAX_SIZE, new Turn(Algorithm.POS, 0, 1, 1), 0, 0, 0, 0, 0, 0);
 
     /** The profile that only preempts threads. */
     public static final Profile PREEMPTING =
-            new Profile(0, MAX_SIZE, PLAIN.turn, 0, RARELY, 0, 0, 0, 0, false, false);
+            new Profile(0, MAX_SIZE, PLAIN.turn, 0, RARELY, 0, 0, 0, 0);
 
     /** Draws the profile for the execution with the given 0-based number. */
     public static Profile draw(long number, Rng rng) {
@@ -134,18 +130,14 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
         double timerRate = rate(RARELY, rng);
         double callRate = rate(OFTEN, rng);
         double packetRate = RATE.next(rng);
-        int cascade = rng.chance(OFTEN) ? Math.max(2, rng.nextBetween(1, MAX_DEPTH)) : 0;
-        boolean moving = !rng.chance(OFTEN);
-        // With steady commands, the idle timeouts that a round with a timer rate waits for would not expire.
-        boolean steadyCommands = timerRate == 0 && rng.chance(1 - OFTEN);
+        int nemesisFaults = rng.chance(MOSTLY) ? (int) NEMESIS_FAULTS.next(rng) : 0;
         return new Profile(number, size, turn(number), stallRate, preemptionRate, timerRate, callRate, packetRate,
-                cascade, moving, steadyCommands);
+                nemesisFaults);
     }
 
-    /** Returns this profile with a cascade of one fault, beside which only minor faults happen. */
+    /** Returns this profile with a nemesis of one fault, beside which only minor faults happen. */
     Profile withOneSeriousFault() {
-        return new Profile(number, size, turn, stallRate, preemptionRate, timerRate, callRate, packetRate, 1, false,
-                steadyCommands);
+        return new Profile(number, size, turn, stallRate, preemptionRate, timerRate, callRate, packetRate, 1);
     }
 
     /** Returns the turn at the given 0-based position in the portfolio's cycle. */
@@ -211,9 +203,8 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
     /** Returns the numbers that apply to a scenario in simulated time, in one line. */
     public String forScenario() {
         return String.format(Locale.ROOT,
-                "size %d, preemptions %.2f, timers %.2f, calls %.2f, packets %.2f, cascade %s%s",
-                size, preemptionRate, timerRate, callRate, packetRate,
-                cascade > 0 && moving ? "moving" : String.valueOf(cascade), steadyCommands ? ", steady commands" : "");
+                "size %d, preemptions %.2f, timers %.2f, calls %.2f, packets %.2f, nemesis %d",
+                size, preemptionRate, timerRate, callRate, packetRate, nemesisFaults);
     }
 
     /** Returns the numbers that apply to a scenario in asynchronous time, in one line. */

@@ -68,7 +68,7 @@ public final class Round implements Strategy {
     private final Rng rng;
     /** The generator of the sources that only some settings have, so that they do not shift the other draws. */
     private final Rng optionalRng;
-    private final boolean wantsCascade;
+    private final boolean hasNemesis;
     private final FaultSelector selector;
     private final RandomStrategy moves;
     private final List<PerturbationSource> sources = new ArrayList<>();
@@ -99,10 +99,11 @@ public final class Round implements Strategy {
         this.profile = profile;
         this.rng = rng.fork();
         Limits limits = bounds.limits();
-        wantsCascade = profile.cascade() > 0 && !bounds.reaction().isZero() && limits.timed()
-                && Cascade.isPossible(settings);
+        // Without a reaction time, a system of actors needs faults between its steps, and not seconds apart.
+        boolean isPaced = !bounds.reaction().isZero() || settings.workload().isEndless();
+        hasNemesis = profile.nemesisFaults() > 0 && isPaced && limits.timed() && Nemesis.isPossible(settings);
         selector = new FaultSelector(settings, profile);
-        moves = new RandomStrategy(wantsCascade ? Cascade.withMinorFaults(settings) : settings,
+        moves = new RandomStrategy(hasNemesis ? Nemesis.withMinorFaults(settings) : settings,
                 Math.min(Profile.MAX_COMMANDS, profile.size()), selector::select, rng);
         Rng end = this.rng.fork();
         boolean recovers = bounds.recoveryMillis() > 0 && end.chance(bounds.recoveryShare());
@@ -237,25 +238,40 @@ public final class Round implements Strategy {
             // As a source, it begins only after the quiet period.
             sources.add((any, planned) -> interleaving.overlapWith(moves.commands(), planned));
         }
-        boolean cascades = wantsCascade && Cascade.isPossible(settings.withFaults(kind -> kind.appliesTo(world)));
-        if (cascades) {
-            Cascade cascade = new Cascade(world, settings, bounds, rng.fork());
-            recoverAt(Math.min(limitNanos, cascade.plan(profile, selector, agenda)));
+        RoundContext round = new RoundContext(world, settings, bounds, moves.commands(), new ClientProgress(world));
+        SteadyClients clients = new SteadyClients(round, optionalRng.fork());
+        if (hasSteadyClients()) {
+            sources.add(clients);
+        }
+        boolean nemesisActs = hasNemesis && Nemesis.isPossible(settings.withFaults(kind -> kind.appliesTo(world)));
+        if (nemesisActs) {
+            recoverAt(limitNanos);
+            Nemesis.Links links = new Nemesis.Links(() -> selector.select(world).kinds(), clients,
+                    nanos -> recoverAt(Math.min(limitNanos, nanos)));
+            Nemesis nemesis = new Nemesis(round, profile.nemesisFaults(), links, rng.fork());
+            nemesis.begin(agenda, limits.nanos());
+            sources.add(nemesis);
         }
         // Without a reaction time, the gaps between faults are measured in steps, and so they hit calls anyway.
         if (!bounds.reaction().isZero()) {
-            aimAtTraffic(world, cascades);
-            if (profile.steadyCommands() && limits.timed() && !settings.weights().containsKey(CommandMove.NAME)) {
-                sources.add(new SteadyCommands(moves.commands(), optionalRng.fork()));
-            }
+            aimAtTraffic(world, nemesisActs);
         }
         if (Rollout.isPossible(world.nodes(), settings) && rng.chance(Profile.MOSTLY)) {
             sources.add(new Rollout(settings, selector, moves.commands(), rng.fork()));
             recoverAt(limitNanos);
-        } else if (!cascades && limits.timed() && settings.workload() != Workload.NONE && rng.chance(Profile.RARELY)) {
+        } else if (!nemesisActs && limits.timed() && settings.workload() != Workload.NONE
+                && rng.chance(Profile.RARELY)) {
             // Many systems serve only some time after their start, and do not signal when.
             quietUntilNanos = now + (long) (rng.nextDouble() * (agenda.endNanos() - now));
         }
+    }
+
+    private boolean hasSteadyClients() {
+        if (!bounds.limits().timed() || !settings.sendsCommands() || settings.weights().containsKey(CommandMove.NAME)) {
+            return false;
+        }
+        // With steady commands, the idle timeouts that a round with a timer rate waits for would not expire.
+        return settings.workload().isEndless() || (!bounds.reaction().isZero() && profile.timerRate() == 0);
     }
 
     /** Moves the start of the recovery phase, if there is one. */
@@ -266,12 +282,12 @@ public final class Round implements Strategy {
         }
     }
 
-    private void aimAtTraffic(World world, boolean cascades) {
+    private void aimAtTraffic(World world, boolean nemesisActs) {
         if (profile.callRate() > 0) {
             sources.add(new AtCalls(settings, selector, profile.callRate(), rng.fork()));
         }
         // Some properties are checked only in rounds without faults, so those rounds must not become too rare.
-        boolean impairs = (cascades || profile.callRate() > 0) && rng.chance(Profile.MOSTLY);
+        boolean impairs = (nemesisActs || profile.callRate() > 0) && rng.chance(Profile.MOSTLY);
         sources.add(new AtPackets(() -> impairmentsOf(selector.select(world), impairs), profile.packetRate(),
                 optionalRng.fork()));
         if (!rng.chance(Profile.OFTEN)) {

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.strategy;
 
+import dev.heddle.harness.inject.command.OperatorAction;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.Sever;
 import dev.heddle.harness.inject.phase.BeginRecovery;
@@ -12,6 +13,7 @@ import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.SimulatedTime;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -127,6 +129,16 @@ final class WithRounds implements Strategy {
         @Override
         public boolean serves(String reply) {
             return workload.serves(reply);
+        }
+
+        @Override
+        public boolean isEndless() {
+            return workload.isEndless();
+        }
+
+        @Override
+        public List<OperatorAction> actions() {
+            return workload.actions();
         }
     }
 }

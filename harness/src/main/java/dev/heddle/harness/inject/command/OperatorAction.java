@@ -1,0 +1,19 @@
+package dev.heddle.harness.inject.command;
+
+import java.util.Optional;
+
+/**
+ * Something that an operator asks a node to do, such as a transfer of leadership. Its command is its name, followed by
+ * the name of a member.
+ *
+ * @param undo the name of the action that reverses it, if it weakens the system as removing a member does
+ */
+public record OperatorAction(String name, Optional<String> undo) {
+    /** The client that sends these commands. */
+    public static final String CLIENT = "operator";
+
+    /** Returns true if this action, or the one that reverses it, has the given name. */
+    public boolean isCalled(String word) {
+        return name.equals(word) || undo.equals(Optional.of(word));
+    }
+}

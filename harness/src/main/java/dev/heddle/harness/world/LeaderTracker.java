@@ -1,0 +1,134 @@
+package dev.heddle.harness.world;
+
+import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.delivery.Packet;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes that seem to lead a system in simulated time. Faults are aimed at them, and no verdict depends on them.
+ *
+ * <p>If neither the application nor its platform names a leader, it is the node that has lately opened the most
+ * conversations with its peers. Counting messages would not do, because each request has a reply.
+ */
+public final class LeaderTracker {
+    /** The silence between two nodes after which a message is not taken for a reply. */
+    private static final long SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    /** The time in which a score decays to about a third. */
+    private static final double MEMORY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The score that a leader needs, and the factor by which it must exceed those of all other nodes. */
+    private static final double LEAD = 1.5;
+    private static final long SAMPLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The sources of knowledge, of which the best one so far is used. */
+    private enum Source {
+        TRAFFIC, PLATFORM, APPLICATION
+    }
+
+    /** The time of the last message between each two nodes, with the lower index first. */
+    private final long[][] lastMessageNanos;
+    private final double[] scores;
+    private long scoredNanos;
+    private long sampledNanos;
+    private Source source = Source.TRAFFIC;
+    private List<Node> leaders = List.of();
+    private long highestTerm;
+    private int changes;
+
+    LeaderTracker(int nodes) {
+        lastMessageNanos = new long[nodes][nodes];
+        scores = new double[nodes];
+    }
+
+    void clear() {
+        Arrays.stream(lastMessageNanos).forEach(row -> Arrays.fill(row, 0));
+        Arrays.fill(scores, 0);
+        scoredNanos = 0;
+        sampledNanos = 0;
+        source = Source.TRAFFIC;
+        leaders = List.of();
+        changes = 0;
+    }
+
+    /** Returns the latest leader, followed by any nodes that coordinate only a part of the system. May be empty. */
+    public List<Node> leaders() {
+        return leaders;
+    }
+
+    /** Returns the number of times that a leader has taken over from another node. */
+    public int changes() {
+        return changes;
+    }
+
+    /** Records that the application has said who leads a term. A deposed leader may not know of the later terms. */
+    void report(Node leader, long term) {
+        if (source != Source.APPLICATION || term > highestTerm) {
+            highestTerm = term;
+            update(Source.APPLICATION, List.of(leader));
+        }
+    }
+
+    /** Asks the platform for its leaders, at most once per simulated second. */
+    void sample(Supplier<List<Node>> ofPlatform, long nowNanos) {
+        if (source == Source.APPLICATION || nowNanos - sampledNanos < SAMPLE_NANOS) {
+            return;
+        }
+        sampledNanos = nowNanos;
+        List<Node> named = ofPlatform.get();
+        if (!named.isEmpty()) {
+            update(Source.PLATFORM, named);
+        }
+    }
+
+    /** Records that a message has arrived. */
+    void notice(Message message, long nowNanos) {
+        Node from = message.from().node();
+        Node to = message.to().requireNode();
+        boolean hasData = !(message instanceof Packet packet) || packet.length() > 0;
+        if (source != Source.TRAFFIC || !hasData || from == null || from == to || from.isServer() || to.isServer()) {
+            return;
+        }
+        long[] row = lastMessageNanos[Math.min(from.index(), to.index())];
+        int column = Math.max(from.index(), to.index());
+        boolean opensConversation = nowNanos - row[column] > SILENCE_NANOS;
+        row[column] = nowNanos;
+        if (opensConversation) {
+            score(from, nowNanos);
+        }
+    }
+
+    private void score(Node opener, long nowNanos) {
+        double kept = StrictMath.exp((scoredNanos - nowNanos) / MEMORY_NANOS);
+        scoredNanos = nowNanos;
+        double bestOther = 1;
+        for (int i = 0; i < scores.length; i++) {
+            scores[i] *= kept;
+            if (i != opener.index()) {
+                bestOther = Math.max(bestOther, scores[i]);
+            }
+        }
+        scores[opener.index()]++;
+        if (opener != first() && scores[opener.index()] >= LEAD * bestOther) {
+            update(Source.TRAFFIC, List.of(opener));
+        }
+    }
+
+    private @Nullable Node first() {
+        return leaders.isEmpty() ? null : leaders.get(0);
+    }
+
+    private void update(Source newSource, List<Node> newLeaders) {
+        if (newSource != source) {
+            // Those were only guesses.
+            changes = 0;
+        } else if (!leaders.isEmpty() && newLeaders.get(0) != first()) {
+            changes++;
+        }
+        source = newSource;
+        leaders = newLeaders;
+    }
+}
