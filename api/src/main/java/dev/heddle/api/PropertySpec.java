@@ -65,6 +65,9 @@ public final class PropertySpec {
 
     public record CommandsSurvive(ReadBack.Acknowledgements acknowledgements) implements Property {}
 
+    /** @param reporter the service through which the adapter reports */
+    public record OfRaft(Service<?> reporter, Duration catchUp) implements Property {}
+
     public record LeakLimit(int allowed) implements Property {}
 
     /** A sequential model with its options, which are null unless the scenario has set them. */

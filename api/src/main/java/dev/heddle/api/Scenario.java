@@ -155,6 +155,14 @@ public sealed interface Scenario permits ScenarioBuilder {
     Scenario commandsInOrder(NodeSpec<?> node, Commands.Listed... commands);
 
     /**
+     * Lets clients perform a ready-made workload, and adds its checks. The clients send all the time, and by default an
+     * execution lasts 90 simulated seconds. The search aborts if the scenario also defines other commands.
+     *
+     * @throws IllegalArgumentException if the scenario has a workload already
+     */
+    Scenario workload(ClientWorkload workload);
+
+    /**
      * Leaves fields out when outcomes are compared with serial runs, such as a count of views that may be inexact.
      *
      * @param names each is the name of a column, a member, a list or a table, such as {@code views}, or a path as a

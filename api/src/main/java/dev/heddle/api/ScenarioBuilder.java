@@ -96,6 +96,16 @@ public abstract sealed class ScenarioBuilder<S extends Scenario> implements Scen
     }
 
     @Override
+    public S workload(ClientWorkload workload) {
+        if (spec.workload != null) {
+            throw new IllegalArgumentException("the scenario already has a workload; write a scenario for each");
+        }
+        spec.workload = workload.settings;
+        spec.services.add(workload.settings);
+        return self();
+    }
+
+    @Override
     public S commandClasses(Class<?>... classes) {
         spec.commandClasses.addAll(List.of(classes));
         return self();

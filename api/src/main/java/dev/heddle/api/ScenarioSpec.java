@@ -60,6 +60,7 @@ public final class ScenarioSpec {
     public @Nullable Program old;
     public @Nullable RequestFile requestFile;
     public @Nullable LoadSpec load;
+    public ClientWorkload.@Nullable Settings workload;
     public @Nullable Integer maxCommands;
     public @Nullable Integer rounds;
     public @Nullable Duration runsFor;
@@ -106,9 +107,21 @@ public final class ScenarioSpec {
         try {
             ScenarioSpec spec = of(method.get());
             spec.services.addAll(Fake.CREATED.get());
+            spec.addClientsOfWorkload();
             return spec;
         } finally {
             Fake.CREATED.remove();
+        }
+    }
+
+    /** Adds the workload's machines, which may be chosen after the workload was passed to the scenario. */
+    private void addClientsOfWorkload() {
+        int machines = workload == null || workload.clients == null ? 0 : workload.clients.machines();
+        for (int i = 1; i <= machines && specs.get(0) instanceof ProcessSpec; i++) {
+            addServer(new ProcessSpec("client" + i).with(settings -> {
+                settings.server = true;
+                settings.client = session -> {};
+            }));
         }
     }
 

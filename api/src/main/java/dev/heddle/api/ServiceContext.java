@@ -1,5 +1,6 @@
 package dev.heddle.api;
 
+import dev.heddle.harness.invariant.RaftReport;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,12 @@ public interface ServiceContext {
      * @param text the name of the step in schedules; it must be the same in every run
      */
     CompletionStage<Void> transmit(String text);
+
+    /** Returns the name of the node whose code is running. Aborts the search if there is none. */
+    String callingNode();
+
+    /** Records a fact about the current node as a member of a Raft; see {@link RaftReporter}. */
+    void report(RaftReport.Kind kind, long number, Object value);
 
     /** Registers code to run when the current node crashes, for example to end its session. */
     void onCrash(Runnable cleanup);

@@ -106,7 +106,7 @@ final class ScenarioTarget implements Target {
         int processCount = definition.hasProcesses() ? nodes().size() : 0;
         for (int i = 0; i < processCount; i++) {
             String name = nodes().get(i);
-            if (definition.process(i).client != null) {
+            if (definition.process(i).client != null && definition.hasClients()) {
                 clients.add(name);
                 continue;
             }

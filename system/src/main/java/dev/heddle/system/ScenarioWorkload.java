@@ -1,6 +1,7 @@
 package dev.heddle.system;
 
 import dev.heddle.api.Commands;
+import dev.heddle.harness.inject.command.OperatorAction;
 import dev.heddle.harness.inject.command.RequestCatalog;
 import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.command.StatedLoad;
@@ -9,6 +10,8 @@ import dev.heddle.harness.support.random.Rng;
 import dev.heddle.system.command.ClientCommands;
 import dev.heddle.system.command.SeededSource;
 import dev.heddle.system.reflection.Hooks;
+import dev.heddle.system.workload.WorkloadCommands;
+import java.util.List;
 import java.util.Optional;
 
 /** A scenario's commands as an engine workload. */
@@ -22,6 +25,16 @@ record ScenarioWorkload(Commands commands, ClientCommands clients, RequestCatalo
     @Override
     public RequestList requestList() {
         return clients.list();
+    }
+
+    @Override
+    public boolean isEndless() {
+        return commands instanceof WorkloadCommands;
+    }
+
+    @Override
+    public List<OperatorAction> actions() {
+        return commands instanceof WorkloadCommands workload ? workload.settings.actions : List.of();
     }
 
     @Override

@@ -126,6 +126,10 @@ public final class SimulatedJvm {
         return loader;
     }
 
+    public World world() {
+        return world;
+    }
+
     public Port port() {
         return port;
     }

@@ -9,9 +9,11 @@ import dev.heddle.system.defect.ClusterHistory;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.journal.Database;
 import dev.heddle.system.journal.StoredObject;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -92,6 +94,13 @@ public final class ClusterEnvironment {
             }
         }
         return stability.next(views, starting, cluster.nowNanos());
+    }
+
+    /** Returns the oldest members, as the node that reaches the most others knows them. */
+    public List<String> leaders(Cluster cluster) {
+        return members.stream().map(member -> ClusterView.of(cluster, member.index())).filter(Objects::nonNull)
+                .max(Comparator.comparingLong(ClusterView::reachableMembers)).map(ClusterView::oldestMembers)
+                .orElse(List.of());
     }
 
     public Definition scenario() {

@@ -114,6 +114,10 @@ public final class ClusterView implements ProcessView {
         return members.exists();
     }
 
+    List<String> oldestMembers() {
+        return members.oldest();
+    }
+
     /** Returns true if the members are exactly the named nodes, and all of them are up and reachable. */
     boolean seesExactly(List<String> nodes) {
         return members.reachable() == nodes.size() && members.all().size() == nodes.size()

@@ -19,6 +19,7 @@ import dev.heddle.system.codec.Addresses;
 import dev.heddle.system.codec.CommandText;
 import dev.heddle.system.codec.Translation;
 import dev.heddle.system.reflection.Hooks;
+import dev.heddle.system.workload.WorkloadCommands;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -218,6 +219,9 @@ public final class ClientCommands {
 
     /** Converts a reply in the scenario's own classes to the reply that the client receives. */
     public Reply reply(Object reply, boolean error) {
+        if (commands instanceof WorkloadCommands workload) {
+            return workload.reply(reply, text(reply), error);
+        }
         int status = reply instanceof HttpReply http ? http.status() : Reply.NO_STATUS;
         return new Reply(text(reply), KeptReply.of(reply, copies), error, status);
     }

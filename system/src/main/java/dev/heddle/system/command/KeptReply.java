@@ -1,6 +1,7 @@
 package dev.heddle.system.command;
 
 import dev.heddle.api.HttpReply;
+import dev.heddle.api.Result;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.support.text.ObjectText;
 import dev.heddle.harness.world.error.HookError;
@@ -39,6 +40,9 @@ public abstract sealed class KeptReply {
     public static Object in(Reply reply) {
         if (reply.value() instanceof SessionEnd end) {
             return end.thrown() != null ? end.thrown() : in(end.result());
+        }
+        if (reply.value() instanceof Result result) {
+            return result;
         }
         KeptReply kept = (KeptReply) reply.value();
         // An error reply that contains an exception cannot be copied. A property treats the original as a reply of an

@@ -4,6 +4,7 @@ import static dev.heddle.api.ScenarioSpec.settingsOf;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.heddle.api.Client;
+import dev.heddle.api.ClientWorkload;
 import dev.heddle.api.Commands;
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.ProcessSpec;
@@ -27,6 +28,7 @@ import dev.heddle.jvm.service.ServiceProcess;
 import dev.heddle.system.codec.Translation;
 import dev.heddle.system.command.ClientCommands;
 import dev.heddle.system.list.ListedFile;
+import dev.heddle.system.workload.WorkloadCommands;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -70,6 +72,7 @@ public final class Definition {
     public final ServerFaults serverFaults;
     public final Optional<ListedFile> requestFile;
     public final Optional<StatedLoad> load;
+    public final Optional<WorkloadCommands> workload;
     /** The property that reads acknowledged commands back, or null. */
     public Invariant readBacks;
     private final ClientCommands commands = new ClientCommands();
@@ -99,6 +102,29 @@ public final class Definition {
         addList();
         spec.customCommands.forEach(commands::setCustom);
         commands.allow(spec.commandClasses);
+        workload = Optional.ofNullable(spec.workload).map(this::commandsOf);
+        workload.ifPresent(commands::setCustom);
+    }
+
+    private WorkloadCommands commandsOf(ClientWorkload.Settings settings) {
+        boolean hasOtherCommands = !spec.commands.isEmpty() || !spec.customCommands.isEmpty() || hasList();
+        if (hasOtherCommands || spec.load != null) {
+            throw new IllegalArgumentException("workload(…) must be the only source of commands; remove the scenario's"
+                    + " other commands, clients, requests and load");
+        }
+        if (settings.messages != null && settings.clients != null) {
+            throw new IllegalArgumentException("asMessages(…) and throughClients(…) cannot be combined; remove one");
+        }
+        if (settings.messages == null && !hasProcesses()) {
+            throw new IllegalArgumentException("the workload of a scenario of actors needs asMessages(…)");
+        }
+        List<String> members =
+                specs.stream().filter(node -> !ScenarioSpec.isServer(node)).map(NodeSpec::name).toList();
+        List<NodeSpec<?>> machines =
+                specs.stream().filter(node -> hasProcesses() && settingsOf(node).client != null).toList();
+        machines.forEach(machine -> settingsOf(machine).main = arguments -> ServiceProcess.serveForever());
+        List<String> receivers = machines.isEmpty() ? members : machines.stream().map(NodeSpec::name).toList();
+        return new WorkloadCommands(settings, new WorkloadCommands.Nodes(names, members, receivers), spec.asynchronous);
     }
 
     private void addList() {
@@ -149,7 +175,8 @@ public final class Definition {
 
     /** Returns true if the scenario has a client written as code. */
     public boolean hasClients() {
-        return hasProcesses() && specs.stream().anyMatch(node -> settingsOf(node).client != null);
+        return hasProcesses() && spec.workload == null
+                && specs.stream().anyMatch(node -> settingsOf(node).client != null);
     }
 
     /** Returns the settings of the process at the given index. */
@@ -261,7 +288,7 @@ public final class Definition {
             return Limits.ofTime(spec.runsFor);
         }
         if (!hasProcesses()) {
-            return Limits.DEFAULT;
+            return workload.isPresent() && !spec.asynchronous ? Limits.ofTime(PROCESS_TIME) : Limits.DEFAULT;
         }
         return Limits.ofTime(PROCESS_TIME.plus(UPGRADE_TIME.multipliedBy(upgradedNodeCount()))).asExtensible();
     }

@@ -1,6 +1,7 @@
 package dev.heddle.system.process;
 
 import dev.heddle.api.HttpReply;
+import dev.heddle.api.Operation;
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Endpoint;
@@ -15,6 +16,7 @@ import dev.heddle.system.client.Sessions;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.list.FileCall;
 import dev.heddle.system.process.ArrivedCommand.DeliveryTime;
+import dev.heddle.system.workload.OperationThreads;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -43,6 +45,8 @@ final class CommandRouter {
     private final Sessions sessions;
     private final FileRequestSender fileRequests;
     private final Port port;
+    /** The performer of the workload's operations, unless they are messages to actors. */
+    private final Optional<OperationThreads> operations;
     private final List<ArrivedCommand> waiting = new ArrayList<>();
     private boolean open;
 
@@ -54,6 +58,8 @@ final class CommandRouter {
         process = host.process();
         companion = scenario.process(process.node().index()).companion;
         port = process.jvm().port();
+        operations = scenario.workload.filter(workload -> workload.settings.messages == null)
+                .map(workload -> new OperationThreads(workload.settings, process.node().name(), port));
     }
 
     /** Starts accepting commands, beginning with those that are waiting. */
@@ -76,6 +82,12 @@ final class CommandRouter {
     private void send(ArrivedCommand command, DeliveryTime time) {
         if (companion != null) {
             execute(command);
+            return;
+        }
+        if (operations.isPresent()) {
+            host.health.tookCommand();
+            operations.get().start((Operation) command.contents().apply(scenario.clientCommands().nobody()),
+                    command.arrived());
             return;
         }
         if (process.node().isClient()) {

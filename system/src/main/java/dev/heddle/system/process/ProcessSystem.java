@@ -149,6 +149,9 @@ public final class ProcessSystem extends ScenarioSystem {
         if (owner != null && owner.node() != null && hosts[owner.node().index()] != null
                 && !SimulatedProcess.current().isContainer()) {
             hosts[owner.node().index()].health.logged(error);
+            if (!owner.isOnServer()) {
+                Unsimulated.run(() -> world.loggedExceptions().addError(owner.node(), error));
+            }
         }
     }
 
@@ -223,6 +226,11 @@ public final class ProcessSystem extends ScenarioSystem {
     @Override
     public Stability stability() {
         return cluster.stability(world.cluster());
+    }
+
+    @Override
+    public List<String> leaders() {
+        return cluster.leaders(world.cluster());
     }
 
     @Override

@@ -10,8 +10,10 @@ import dev.heddle.harness.invariant.Reply;
 import dev.heddle.invariants.GeneralInvariants;
 import dev.heddle.invariants.linearizability.Linearizability;
 import dev.heddle.invariants.linearizability.Replies;
+import dev.heddle.invariants.raft.ReportedInvariants;
 import dev.heddle.system.command.KeptReply;
 import dev.heddle.system.definition.Definition;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -27,14 +29,23 @@ public final class PropertyCompiler {
     public static Definition define(ScenarioSpec spec) {
         Definition scenario = new Definition(spec);
         PropertyCompiler compiler = new PropertyCompiler(scenario);
+        scenario.workload.ifPresent(workload -> scenario.invariants.addAll(workload.invariants()));
         for (Property property : spec.properties) {
             // This property only sets the terms of a check that comes with the load.
             if (!(property instanceof PropertySpec.RecoversUnderLoad)) {
-                scenario.invariants.add(compiler.invariant(property));
+                scenario.invariants.addAll(compiler.invariants(property));
             }
         }
-        spec.optional.forEach(property -> scenario.optional.add(compiler.invariant(property)));
+        spec.optional.forEach(property -> scenario.optional.addAll(compiler.invariants(property)));
         return scenario;
+    }
+
+    private List<Invariant> invariants(Property property) {
+        if (property instanceof PropertySpec.OfRaft raft) {
+            scenario.spec.services.add(raft.reporter());
+            return ReportedInvariants.all(raft.catchUp());
+        }
+        return List.of(invariant(property));
     }
 
     private Invariant invariant(Property property) {
@@ -52,6 +63,10 @@ public final class PropertyCompiler {
             scenario.clientCommands().probe(again.probe());
             return GeneralInvariants.noProgress(reply -> true);
         } else if (property instanceof PropertySpec.Available available) {
+            if (scenario.workload.isPresent()) {
+                throw new IllegalArgumentException("staysAvailable would repeat all operations of the workload; use"
+                        + " the workload's everyNodeServes() instead");
+            }
             return new Availability(scenario, available.limit(), reply -> isServed(reply, available));
         } else if (property instanceof PropertySpec.CommandsSurvive survive) {
             // Availability has to wait for this invariant's queries.

@@ -28,6 +28,8 @@ import dev.heddle.system.property.ActorView;
 import dev.heddle.system.property.ProcessView;
 import dev.heddle.system.reflection.Hooks;
 import dev.heddle.system.service.ServiceCalls;
+import dev.heddle.system.workload.WorkloadCommands;
+import dev.heddle.system.workload.WorkloadHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,11 +53,15 @@ public abstract class ScenarioSystem implements TargetSystem {
     /** The client of the scenario's list in this execution, once it has been needed. */
     private Optional<ScenarioListSession> session = Optional.empty();
 
+    /** The operations of the scenario's workload in this execution. */
+    private Optional<WorkloadHistory> operations;
+
     protected ScenarioSystem(DefinedScenario scenario, World world) {
         this.world = world;
         definition = scenario.definition();
         defined = scenario.statics();
         commands = definition.commands();
+        operations = definition.workload.map(WorkloadCommands::newHistory);
         jvm = new SimulatedJvm(world, scenario.loader(), newStatics(world::seed));
         jvm.beginAt(definition.date);
         services = new ServiceCalls(jvm, definition.hasList());
@@ -133,6 +139,7 @@ public abstract class ScenarioSystem implements TargetSystem {
     @Override
     public final void reset() {
         session = Optional.empty();
+        operations = definition.workload.map(WorkloadCommands::newHistory);
         services.reset();
         resetNodes();
     }
@@ -211,7 +218,13 @@ public abstract class ScenarioSystem implements TargetSystem {
         if (commands == null) {
             throw new IllegalArgumentException("unexpected command \"" + text + "\": the scenario has no commands");
         }
-        return message(client, node, text, operation);
+        String completed = operations.map(history -> history.completeText(operation, world.cluster())).orElse(text);
+        return message(client, node, completed, operation);
+    }
+
+    @Override
+    public final boolean startsSessions(Node node) {
+        return node.isClient() && definition.workload.isEmpty();
     }
 
     /** Returns the message for a client's command; see {@link #command}. */

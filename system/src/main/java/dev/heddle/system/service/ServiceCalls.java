@@ -2,6 +2,7 @@ package dev.heddle.system.service;
 
 import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
+import dev.heddle.harness.invariant.RaftReport;
 import dev.heddle.harness.schedule.event.TaskKind;
 import dev.heddle.harness.support.text.ObjectDocument;
 import dev.heddle.harness.support.text.ObjectText;
@@ -11,6 +12,7 @@ import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.disk.ProcessEnded;
+import dev.heddle.harness.world.error.HookError;
 import dev.heddle.jvm.net.WaitQueue;
 import dev.heddle.jvm.process.SimulatedJvm;
 import dev.heddle.jvm.process.SimulatedProcess;
@@ -99,6 +101,29 @@ public final class ServiceCalls implements ServiceContext {
                     arrived::completeExceptionally).delayedBy(delayingPeer).submit(reporter);
         }
         return arrived;
+    }
+
+    @Override
+    public String callingNode() {
+        return caller().name();
+    }
+
+    @Override
+    public void report(RaftReport.Kind kind, long number, Object value) {
+        jvm.world().report(caller(), kind, number, value);
+    }
+
+    private static Node caller() {
+        Endpoint caller = SimulatedThread.currentOwner();
+        if (caller == null) {
+            throw HookError.wrong("the scenario", "calls serve or a RaftReporter outside of any node; call it from a"
+                    + " node's own code");
+        }
+        if (!caller.node().up()) {
+            // A crashed node's code is being unwound, and must have no effect.
+            throw new ProcessEnded();
+        }
+        return caller.node();
     }
 
     @Override

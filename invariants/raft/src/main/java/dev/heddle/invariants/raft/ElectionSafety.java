@@ -35,8 +35,12 @@ final class ElectionSafety extends RaftProperty {
         long term = view.term();
         lastLed[node] = term;
         Integer leader = leaders.putIfAbsent(term, node);
-        return leader == null || leader == node ? null : Violation.of(ID, names(cluster, leader, node),
-                cluster.name(leader) + " and " + cluster.name(node) + " were both elected in term " + term)
+        return leader == null || leader == node ? null : bothElected(cluster, leader, node, term);
+    }
+
+    static Violation bothElected(Cluster cluster, int first, int second, long term) {
+        return Violation.of(ID, names(cluster, first, second),
+                cluster.name(first) + " and " + cluster.name(second) + " were both elected in term " + term)
                 .showing(RaftView.TERM);
     }
 }

@@ -1,0 +1,82 @@
+package dev.heddle.invariants.raft;
+
+import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Monitor;
+import dev.heddle.harness.invariant.RaftReport;
+import dev.heddle.harness.invariant.Violation;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Raft's invariants for a library that shows no {@link RaftView}, but whose adapter sends {@link RaftReport}s. */
+public final class ReportedInvariants {
+    private ReportedInvariants() {}
+
+    /** @param catchUp the time in which a member that reaches a working leader must apply its entries */
+    public static List<Invariant> all(Duration catchUp) {
+        return List.of(
+                new Reported(ElectionSafety.ID, "reports of leaders", OneLeaderPerTerm::new, null),
+                new Reported(StateMachineSafety.ID, "reports of applied entries", OneEntryPerIndex::new, null),
+                new Reported(TermSurvivesRestart.ID, "reports of sent terms or votes, and a restart",
+                        TermSurvivesRestart::new, null),
+                new Reported(MembersCatchUp.ID, "reports of applied entries", () -> new MembersCatchUp(catchUp),
+                        catchUp));
+    }
+
+    /** An invariant that a pass does not need, because an adapter reports only what its library shows. */
+    private record Reported(String id, String needs, Supplier<Monitor> monitor, Duration within) implements Invariant {
+        @Override
+        public Monitor newMonitor() {
+            return monitor.get();
+        }
+
+        @Override
+        public boolean builtIn() {
+            return true;
+        }
+    }
+
+    private static final class OneLeaderPerTerm extends ReportMonitor {
+        private final Map<Long, Integer> leaders = new HashMap<>();
+
+        @Override
+        Violation check(RaftReport report, Cluster cluster) {
+            Integer first =
+                    report.kind() == RaftReport.Kind.LEADS ? leaders.putIfAbsent(report.number(), report.node()) : null;
+            if (first == null || first == report.node()) {
+                return null;
+            }
+            return ElectionSafety.bothElected(cluster, first, report.node(), report.number());
+        }
+
+        @Override
+        public boolean judged() {
+            return !leaders.isEmpty();
+        }
+    }
+
+    private static final class OneEntryPerIndex extends ReportMonitor {
+        private final Map<Long, RaftReport> applied = new HashMap<>();
+
+        @Override
+        Violation check(RaftReport report, Cluster cluster) {
+            RaftReport first =
+                    report.kind() == RaftReport.Kind.APPLIED ? applied.putIfAbsent(report.number(), report) : null;
+            if (first == null || first.value().equals(report.value())) {
+                return null;
+            }
+            return Violation.of(StateMachineSafety.ID, RaftProperty.names(cluster, report.node(), first.node()),
+                    cluster.name(report.node()) + " applies " + cluster.text(report.value()) + " at index "
+                            + report.number() + ", where " + cluster.name(first.node()) + " has applied "
+                            + cluster.text(first.value()));
+        }
+
+        @Override
+        public boolean judged() {
+            return !applied.isEmpty();
+        }
+    }
+}

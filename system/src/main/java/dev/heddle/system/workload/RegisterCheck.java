@@ -1,0 +1,144 @@
+package dev.heddle.system.workload;
+
+import dev.heddle.harness.world.error.HookError;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The linearizability of one register with unique values (Gibbons and Korach, SIAM J. Comput. 1997).
+ *
+ * <p>A write, the compare-and-sets that build on it and their reads form a chain, which nothing can interrupt. The
+ * history is linearizable if each chain agrees with real time, and no two chains must both precede the other. A write
+ * with an unknown outcome counts only if its value was seen.
+ */
+final class RegisterCheck implements KeyCheck {
+    private static final int INITIAL = 0;
+
+    private final WorkloadHistory history;
+    private final int key;
+    private final Map<Integer, List<Invocation>> readsByValue = new HashMap<>();
+    /** The values that the register is known to have held. */
+    private final SortedSet<Integer> held = new TreeSet<>();
+    /** For each such value, an operation that shows it. */
+    private final Map<Integer, Invocation> witnesses = new HashMap<>();
+    /** The compare-and-set that has replaced a value. */
+    private final Map<Integer, Invocation> successors = new HashMap<>();
+
+    /** The first and the last moment that a chain must include. */
+    private record Span(Invocation firstToSucceed, Invocation lastToBegin) {}
+
+    RegisterCheck(WorkloadHistory history, int key) {
+        this.history = history;
+        this.key = key;
+    }
+
+    @Override
+    public Optional<Anomaly> afterReply(Invocation replied) {
+        if (!replied.hasSucceeded()) {
+            int value = replied.operation.value();
+            return held.contains(value) ? history.checkOrigin(value, witnesses.get(value)) : Optional.empty();
+        }
+        if (replied.isRead() && replied.values().size() != 1) {
+            throw HookError.wrong("the workload", "has a read with " + replied.values().size()
+                    + " values; return Result.ok(value), with 0 for a register that was never written");
+        }
+        int value = replied.isRead() ? replied.values().get(0) : replied.operation.value();
+        if (replied.isRead()) {
+            readsByValue.computeIfAbsent(value, first -> new ArrayList<>()).add(replied);
+        }
+        return addHeld(value, replied).or(this::checkRealTime);
+    }
+
+    /** Records that the register has held a value, and so all values that it was built on. */
+    private Optional<Anomaly> addHeld(int newest, Invocation observer) {
+        Set<Integer> added = new HashSet<>();
+        Invocation witness = observer;
+        int value = newest;
+        while (value != INITIAL && !held.contains(value)) {
+            Optional<Anomaly> invented = history.checkOrigin(value, witness);
+            if (invented.isPresent()) {
+                return invented;
+            }
+            held.add(value);
+            added.add(value);
+            witnesses.put(value, witness);
+            witness = writerOf(value);
+            if (!isConditional(witness)) {
+                return Optional.empty();
+            }
+            value = witness.operation.expected();
+            Invocation rival = successors.put(value, witness);
+            if (rival != null) {
+                return Anomaly.of("%s and %s have both replaced the same value", rival, witness, observer);
+            }
+        }
+        return added.contains(value)
+                ? Anomaly.of("%s has replaced a value that depends on its own", witness, observer)
+                : Optional.empty();
+    }
+
+    private Optional<Anomaly> checkRealTime() {
+        if (held.stream().anyMatch(value -> writerOf(value).isDuplicated)) {
+            // A write that takes effect twice no longer identifies one version.
+            return Optional.empty();
+        }
+        VersionChain initial = chainFrom(INITIAL);
+        List<VersionChain> others =
+                held.stream().filter(value -> !isConditional(writerOf(value))).map(this::chainFrom).toList();
+        Optional<Anomaly> anomaly = initial.checkRealTime();
+        List<Span> spans = new ArrayList<>();
+        for (VersionChain chain : others) {
+            anomaly = anomaly.or(chain::checkRealTime);
+            spans.add(new Span(chain.firstToSucceed().orElseThrow(), chain.lastToBegin().orElseThrow()));
+        }
+        return anomaly.or(() -> initial.lastToBegin().flatMap(last -> checkAllFollow(last, spans)))
+                .or(() -> checkPairs(spans));
+    }
+
+    private static Optional<Anomaly> checkAllFollow(Invocation ofInitialChain, List<Span> spans) {
+        return spans.stream().filter(span -> span.firstToSucceed.precedes(ofInitialChain)).findFirst()
+                .flatMap(span -> VersionChain.outOfOrder(span.firstToSucceed, ofInitialChain));
+    }
+
+    private static Optional<Anomaly> checkPairs(List<Span> spans) {
+        for (Span one : spans) {
+            // Of two chains that conflict, at least one lasts from a reply to a later request.
+            if (!one.firstToSucceed.precedes(one.lastToBegin)) {
+                continue;
+            }
+            for (Span other : spans) {
+                if (other != one && one.firstToSucceed.precedes(other.lastToBegin)
+                        && other.firstToSucceed.precedes(one.lastToBegin)) {
+                    return Anomaly.of("%s sees a value that was overwritten: %s had returned before it began, and %s"
+                            + " before %s", one.lastToBegin, other.firstToSucceed, one.firstToSucceed,
+                            other.lastToBegin);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private VersionChain chainFrom(int first) {
+        VersionChain chain = new VersionChain();
+        chain.add(history.writerOf(first, key), readsByValue.getOrDefault(first, List.of()));
+        for (Invocation next = successors.get(first); next != null; next = successors.get(next.operation.value())) {
+            chain.add(Optional.of(next), readsByValue.getOrDefault(next.operation.value(), List.of()));
+        }
+        return chain;
+    }
+
+    private static boolean isConditional(Invocation write) {
+        return write.operation.type().equals(OperationText.COMPARE_AND_SET);
+    }
+
+    private Invocation writerOf(int value) {
+        return history.writerOf(value, key).orElseThrow();
+    }
+}

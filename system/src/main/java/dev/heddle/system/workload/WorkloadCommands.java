@@ -1,0 +1,125 @@
+package dev.heddle.system.workload;
+
+import dev.heddle.api.Client;
+import dev.heddle.api.ClientWorkload;
+import dev.heddle.api.Commands;
+import dev.heddle.api.Operation;
+import dev.heddle.api.RandomSource;
+import dev.heddle.api.Result;
+import dev.heddle.harness.invariant.Invariant;
+import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.support.text.StableText;
+import dev.heddle.invariants.linearizability.Linearizability;
+import dev.heddle.system.reflection.Hooks;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** The commands of a ready-made workload, and its invariants. */
+public final class WorkloadCommands implements Commands {
+    private static final double READ_SHARE = 0.35;
+    private static final double COMPARE_AND_SET_SHARE = 0.5;
+    /** The share of an operator's actions in asynchronous time, which has no nemesis to mix them in. */
+    private static final double ACTION_SHARE = 0.15;
+
+    public final ClientWorkload.Settings settings;
+    final OperationText texts;
+    private final Nodes nodes;
+    private final boolean drawsActions;
+
+    /**
+     * The names of a scenario's nodes.
+     *
+     * @param members those of the application
+     * @param receivers those that perform operations
+     */
+    public record Nodes(List<String> all, List<String> members, List<String> receivers) {}
+
+    public WorkloadCommands(ClientWorkload.Settings settings, Nodes nodes, boolean isAsynchronous) {
+        this.settings = settings;
+        this.nodes = nodes;
+        texts = new OperationText(settings);
+        drawsActions = isAsynchronous && !settings.actions.isEmpty();
+    }
+
+    public WorkloadHistory newHistory() {
+        return new WorkloadHistory(texts);
+    }
+
+    /** Returns the check of the data, and {@code serves-again}. */
+    public List<Invariant> invariants() {
+        List<Integer> receivers = nodes.receivers.stream().map(nodes.all::indexOf).toList();
+        List<List<Integer>> groups =
+                settings.everyNodeServes ? receivers.stream().map(List::of).toList() : List.of(receivers);
+        Invariant servesAgain = new WorkloadInvariant(
+                ServesAgain.ID, this, Optional.empty(), Optional.of(new ServesAgain(texts, groups)));
+        boolean isExactlyOnce = settings.model == ClientWorkload.Model.EXACTLY_ONCE_QUEUE;
+        BiFunction<WorkloadHistory, Integer, KeyCheck> deliveries =
+                (history, key) -> new DeliveryCheck(history, isExactlyOnce);
+        Invariant ofData = switch (settings.model) {
+            case LIST -> linearizability(ListCheck::new);
+            case REGISTER -> linearizability(RegisterCheck::new);
+            case SET -> new WorkloadInvariant(
+                    SetConverges.ID, this, Optional.of(deliveries), Optional.of(new SetConverges(receivers)));
+            case AT_LEAST_ONCE_QUEUE, EXACTLY_ONCE_QUEUE -> new WorkloadInvariant(
+                    QueueDrains.ID, this, Optional.of(deliveries), Optional.of(new QueueDrains(receivers)));
+        };
+        // A system that does not serve at all has not lost any data.
+        return List.of(servesAgain, ofData);
+    }
+
+    private Invariant linearizability(BiFunction<WorkloadHistory, Integer, KeyCheck> check) {
+        return new WorkloadInvariant(Linearizability.ID, this, Optional.of(check), Optional.empty());
+    }
+
+    @Override
+    public String next(RandomSource random) {
+        if (drawsActions && random.chance(ACTION_SHARE)) {
+            String action = settings.actions.get(random.between(0, settings.actions.size() - 1)).name();
+            return action + " " + nodes.members.get(random.between(0, nodes.members.size() - 1));
+        }
+        int key = random.between(1, settings.keys);
+        if (random.chance(READ_SHARE)) {
+            return texts.of(texts.readType(), key);
+        }
+        boolean isConditional = texts.stores(OperationText.COMPARE_AND_SET) && random.chance(COMPARE_AND_SET_SHARE);
+        String type = isConditional ? OperationText.COMPARE_AND_SET : texts.writeType();
+        return texts.of(new Operation(type, key, random.number(), OperationText.UNSET, ""));
+    }
+
+    /** Returns the message for an actor, or else the {@link Operation} itself. */
+    @Override
+    public Object message(String text, Client client) {
+        Operation operation = texts.parse(text);
+        return settings.messages == null ? operation : settings.messages.message().apply(operation, client);
+    }
+
+    @Override
+    public boolean addresses(String node) {
+        return nodes.receivers.contains(node);
+    }
+
+    @Override
+    public String receiver(String text) {
+        return settings.messages == null ? "" : settings.messages.path();
+    }
+
+    @Override
+    public boolean serves(String reply) {
+        return reply.startsWith("ok");
+    }
+
+    /** Interprets an actor's reply. The value of the returned reply is a {@link Result}. */
+    public Reply reply(Object message, String text, boolean isError) {
+        if (isError || settings.messages == null) {
+            return reply(Result.unknown(text));
+        }
+        return reply(
+                Hooks.required("the workload's result for " + text, () -> settings.messages.result().apply(message)));
+    }
+
+    static Reply reply(Result result) {
+        return new Reply(StableText.of(OperationText.of(result)), result, result.outcome() != Result.Outcome.OK,
+                Reply.NO_STATUS);
+    }
+}
