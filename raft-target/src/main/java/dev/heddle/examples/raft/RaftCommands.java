@@ -27,6 +27,7 @@ record RaftCommands(RaftOptions options, List<String> nodes) implements Commands
             case APPEND -> "append w" + (count + 1);
             case WORDS -> rng.chance(READ) ? Requests.READ : command(count, rng, "append w");
             case KV -> keyValue(count, rng);
+            case LIST, REGISTER -> throw new IllegalStateException("a ready-made workload has commands of its own");
         };
     }
 

@@ -51,7 +51,15 @@ record RaftOptions(
 
     /** The kind of requests that clients send. */
     enum Clients {
-        APPEND, WORDS, KV
+        APPEND, WORDS, KV, LIST, REGISTER;
+
+        boolean isReadyMade() {
+            return this == LIST || this == REGISTER;
+        }
+
+        boolean hasKeys() {
+            return this == KV || this == REGISTER;
+        }
     }
 
     static RaftOptions of(Setup setup) {
@@ -64,7 +72,7 @@ record RaftOptions(
                 setup.option("lease", "leaders serve reads under a lease (thesis 6.4.1)", features),
                 setup.option("compaction", "servers replace applied entries with snapshots (7)", features),
                 setup.option("clients", "append: only 'append w1'; words: with sessions, retries and reads; kv: a"
-                        + " key-value store", Clients.APPEND),
+                        + " key-value store; list, register: the ready-made workloads", Clients.APPEND),
                 setup.option("admin", "clients also change the membership and the leader", Constant.OFF)
                         == Constant.ON);
     }

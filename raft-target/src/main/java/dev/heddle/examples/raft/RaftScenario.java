@@ -3,6 +3,7 @@ package dev.heddle.examples.raft;
 import static dev.heddle.api.Scenario.nodes;
 import static dev.heddle.api.akka.Actors.node;
 
+import dev.heddle.api.ActorScenario;
 import dev.heddle.api.Fault;
 import dev.heddle.api.NodeSpec;
 import dev.heddle.api.Scenario;
@@ -69,20 +70,17 @@ public final class RaftScenario {
                             + "; use --nodes " + MAX_SERVERS);
         }
         RaftOptions options = RaftOptions.of(setup);
-        Supplier<StateMachine> machine = options.clients() == Clients.KV ? KeyValueStore::new : WordList::new;
+        Supplier<StateMachine> machine = options.clients().hasKeys() ? KeyValueStore::new : WordList::new;
         var servers = nodes(setup.nodes(), i -> node("n" + i, n -> new RaftActor(config(n, chosen, options, machine)))
                 .state(new ServerView()::of));
-        return Scenario.of(servers)
-                .commands(new RaftCommands(options, servers.stream().map(NodeSpec::name).toList()))
-                .check(Invariants.properties(RaftInvariants.all()))
-                .check(Invariants.properties(RaftInvariants.durability(ReplyParser::index),
-                        Linearizability.of(new DataSpec(machine, options.clients() == Clients.KV))
-                                .withReplies(answer -> ReplyParser.meaning(answer.text()))
-                                .withReads(DataSpec::isRead)
-                                .withRepetitions(),
-                        options.standsSeveredLinks()
-                                ? RaftInvariants.convergence(STAYS) : RaftInvariants.convergence(),
-                        GeneralInvariants.noProgress(answer -> ReplyParser.index(answer) > 0)))
+        List<String> names = servers.stream().map(NodeSpec::name).toList();
+        ActorScenario scenario = Scenario.of(servers).check(Invariants.properties(RaftInvariants.all()));
+        if (options.clients().isReadyMade()) {
+            scenario.workload(RaftWorkloads.of(options, names).recoversWithin(RECOVERY_TIME));
+        } else {
+            addOwnClients(scenario, options, names, machine);
+        }
+        return scenario
                 .checkOnRequest(Invariants.properties(RaftInvariants.commitIndex()))
                 .asynchronous()
                 .recoversWithin(RECOVERY_TIME)
@@ -90,6 +88,20 @@ public final class RaftScenario {
                 .tolerates(Fault.common(setup))
                 .tolerates(Fault.STORAGE, Fault.SKEW)
                 .tolerates(options.standsSeveredLinks() ? new Fault[] {Fault.SEVER} : new Fault[0]);
+    }
+
+    /** Adds clients whose replies show log indexes, and who can retry within a session. */
+    private static void addOwnClients(
+            Scenario scenario, RaftOptions options, List<String> servers, Supplier<StateMachine> machine) {
+        scenario.commands(new RaftCommands(options, servers))
+                .check(Invariants.properties(RaftInvariants.durability(ReplyParser::index),
+                        Linearizability.of(new DataSpec(machine, options.clients() == Clients.KV))
+                                .withReplies(answer -> ReplyParser.meaning(answer.text()))
+                                .withReads(DataSpec::isRead)
+                                .withRepetitions(),
+                        options.standsSeveredLinks()
+                                ? RaftInvariants.convergence(STAYS) : RaftInvariants.convergence(),
+                        GeneralInvariants.noProgress(answer -> ReplyParser.index(answer) > 0)));
     }
 
     private static RaftConfig config(
