@@ -527,6 +527,7 @@
         <module>checks/cluster-defects</module>
         <module>checks/correct-clusters</module>
         <module>checks/mutants</module>
+        <module>checks/consensus</module>
       </modules>
     </profile>
     <!-- Some tests read /proc, or compare the simulation with the real system, and the simulation follows Linux. -->

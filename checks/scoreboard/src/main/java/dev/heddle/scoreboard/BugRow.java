@@ -33,6 +33,11 @@ record BugRow(Group group, String name, List<String> violations, Command command
             return arguments.get(0).equals("test");
         }
 
+        /** Returns true if the program has other bugs too, past which the search goes on. */
+        boolean keepsGoing() {
+            return arguments.contains("--keep-going");
+        }
+
         /** Returns the classpath, or else the bundled target, which determines the libraries that are loaded. */
         String libraries() {
             return arguments.stream().filter(word -> word.startsWith("--classpath=")).findFirst()

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param quick the names of the rows whose counts for the first seed must repeat exactly
  * @param knownMisses the names of the bugs that most seeds are known to miss
- * @param requiredSeeds the seed that must still find a known miss, by the name of its row
+ * @param requiredSeeds the seed that must find a known miss or a slow row's bug, by the name of the row
  */
 record BugTable(List<BugRow> rows, List<String> quick, List<String> knownMisses, Map<String, Integer> requiredSeeds) {
     static final String QUICK = "quick";
@@ -43,6 +43,8 @@ record BugTable(List<BugRow> rows, List<String> quick, List<String> knownMisses,
                 knownMisses.add(words.get(1));
             } else if (words.size() == 3 && words.get(0).equals("known-miss")) {
                 knownMisses.add(words.get(1));
+                requiredSeeds.put(words.get(1), Integer.parseInt(words.get(2)));
+            } else if (words.size() == 3 && words.get(0).equals("one-seed")) {
                 requiredSeeds.put(words.get(1), Integer.parseInt(words.get(2)));
             } else {
                 rows.add(row(words, directory));

@@ -36,6 +36,9 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
     Score run(BugRow row, int seed, boolean interrupts) throws IOException, InterruptedException {
         Process process = start(row.command(), seed);
         double cpuSeconds = cpuSecondsToFailure(row, process);
+        if (row.command().keepsGoing()) {
+            process.destroy();
+        }
         while (!process.waitFor(4 * POLL_MILLIS, TimeUnit.MILLISECONDS)) {
             // Heddle responds to an interrupt immediately while it waits for the JVM that verifies the failure.
             if (interrupts && process.children().findAny().isPresent()) {
@@ -76,12 +79,13 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
                 .start();
     }
 
-    /** Returns the signature of the first saved schedule. Known defects count only in their own rows. */
+    /** Returns the signature of the first saved schedule. Known defects and other bugs count only in their rows. */
     private Optional<String> signature(BugRow row) throws IOException {
         try (Stream<Path> files = Files.walk(out)) {
             for (Path file : files.filter(one -> one.toString().endsWith(".schedule")).sorted().toList()) {
                 String signature = signatureIn(Files.readAllLines(file));
-                if (!signature.startsWith(KNOWN_DEFECT) || row.isShownBy(signature)) {
+                boolean isPassedOver = signature.startsWith(KNOWN_DEFECT) || row.command().keepsGoing();
+                if (!isPassedOver || row.isShownBy(signature)) {
                     return Optional.of(signature);
                 }
             }
@@ -112,6 +116,9 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
         if (work.get("tests") instanceof List<?> tests) {
             work = tests.size() == 1 ? (Map<?, ?>) tests.get(0) : Map.of();
         }
+        if (row.command().keepsGoing()) {
+            return countsPastOtherBugs(exit, work, signature.isPresent());
+        }
         Optional<Map<?, ?>> warning = firstWarning(row, work);
         if (warning.isPresent()) {
             // A warning counts as a failure, although the exit code is 0.
@@ -125,6 +132,15 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
         return new Counts(result(row, exit, signature),
                 work.get("execution") instanceof Number first ? first.longValue() + 1 : executions.longValue(),
                 work.get("deliveries") instanceof Number steps ? steps.longValue() : 0);
+    }
+
+    /** The counts of a search that was interrupted may be a little higher than those at the failure. */
+    private static Counts countsPastOtherBugs(int exit, Map<?, ?> work, boolean isFound) {
+        if (!(work.get("executions") instanceof Number executions && work.get("deliveries") instanceof Number steps)
+                || !(exit == 0 || EXITS_WITH_FAILURE.contains(exit))) {
+            return new Counts(Result.WRONG, 0, 0);
+        }
+        return new Counts(isFound ? Result.FOUND : Result.MISSED, executions.longValue(), steps.longValue());
     }
 
     private static Optional<Map<?, ?>> firstWarning(BugRow row, Map<?, ?> work) {

@@ -10,6 +10,8 @@ enum RowVerdict {
     UNDECIDED("undecided"),
     /** Most seeds found the bug. */
     FOUND("found with most seeds"),
+    /** The row is too slow for several seeds, so only the one in bugs.txt was tried. */
+    ONE_SEED("searched with one seed"),
     /** The correct program raised no alarm. */
     PASSED("correct programs that passed"),
     /** Most seeds missed the bug, and bugs.txt admits that. */

@@ -95,9 +95,11 @@ public final class Scoreboard {
         Map<RowVerdict, List<String>> namesByVerdict = new EnumMap<>(RowVerdict.class);
         System.out.println(Score.HEADING);
         for (BugRow row : rows) {
-            RowVerdict verdict = searchUntilDecided(row, knownMisses.contains(row.name()));
+            boolean isKnownMiss = knownMisses.contains(row.name());
+            boolean hasOneSeed = !isKnownMiss && table(root).requiredSeeds().containsKey(row.name());
+            RowVerdict verdict = hasOneSeed ? RowVerdict.ONE_SEED : searchUntilDecided(row, isKnownMiss);
             namesByVerdict.computeIfAbsent(verdict, unused -> new ArrayList<>()).add(row.name());
-            if (verdict == RowVerdict.KNOWN_MISS) {
+            if (verdict == RowVerdict.KNOWN_MISS || hasOneSeed) {
                 checkRequiredSeed(row);
             }
         }
