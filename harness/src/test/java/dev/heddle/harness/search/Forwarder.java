@@ -114,6 +114,12 @@ final class Forwarder implements Target, TargetSystem {
         return List.of("n1", "n2");
     }
 
+    /** Returns only the node that forwards, because the other one is its partner and no replica. */
+    @Override
+    public List<String> replicas() {
+        return List.of("n1");
+    }
+
     @Override
     public List<Invariant> invariants() {
         return List.of(new Arrives());

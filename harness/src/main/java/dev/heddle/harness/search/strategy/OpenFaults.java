@@ -69,7 +69,7 @@ final class OpenFaults {
             return List.of();
         }
         Move form = rng.pick(forms);
-        List<ExternalAction> faults = aimsAtReplicas() ? aim(kind, form, spared) : drawAny(form);
+        List<ExternalAction> faults = choose(kind, form, spared);
         faults = faults.stream().filter(fault -> fault.possible(world) && !open.containsKey(fault)).toList();
         if (!faults.isEmpty()) {
             world.history().choseFault(form.name());
@@ -78,14 +78,19 @@ final class OpenFaults {
         return faults;
     }
 
-    /** Returns false if a server may be the victim, or if there is no choice among the application's nodes. */
-    private boolean aimsAtReplicas() {
-        boolean hasServers = world.nodes().stream().anyMatch(node -> node.isServer() && !node.isClient());
+    private List<ExternalAction> choose(FaultKind kind, Move form, List<String> spared) {
         if (Victims.replicas(world).size() < 2) {
-            return false;
+            return drawAny(form);
         }
-        // A fault that is drawn from all nodes also reaches the links between the application and its servers.
-        return !hasServers || !rng.chance(Math.max(Profile.OFTEN, world.options().serverFaults().share()));
+        if (world.nodes().stream().noneMatch(node -> node.isServer() && !node.isClient())) {
+            return aim(kind, form, spared);
+        }
+        // This draw gives the servers their share, and it also reaches the links between them and the application.
+        List<ExternalAction> drawn = drawAny(form);
+        if (drawn.isEmpty() || drawn.get(0).hitsServers(world)) {
+            return drawn;
+        }
+        return rng.chance(Profile.OFTEN) ? drawn : aim(kind, form, spared);
     }
 
     private List<ExternalAction> drawAny(Move form) {

@@ -31,6 +31,8 @@ final class SteadyClients implements PerturbationSource {
     private final int maxOpenSessions;
     private final double meanGapNanos;
     private final double burstRate;
+    /** True if the system runs too few executions for commands and faults to coincide by chance. */
+    private final boolean hasRounds;
     private boolean hasBegun;
 
     SteadyClients(RoundContext round, Rng rng) {
@@ -38,6 +40,7 @@ final class SteadyClients implements PerturbationSource {
         world = round.world();
         commands = round.commands();
         progress = round.progress();
+        hasRounds = round.bounds().limits().rounds() > 1 && round.settings().sendsCommands();
         maxOpenSessions = rng.nextBetween(MIN_OPEN_SESSIONS, MAX_OPEN_SESSIONS);
         burstRate = rng.nextDouble();
         int steady = drawNumberOfCommands(round.settings());
@@ -83,7 +86,7 @@ final class SteadyClients implements PerturbationSource {
 
     /** Plans a few commands shortly before and after a change, mostly for the given node. */
     void surround(long nanos, @Nullable Node node, Agenda agenda) {
-        if (!hasBegun || !rng.chance(burstRate)) {
+        if (!(hasBegun || hasRounds) || !rng.chance(burstRate)) {
             return;
         }
         for (int left = rng.nextBetween(1, Profile.MAX_BURST); left > 0; left--) {
