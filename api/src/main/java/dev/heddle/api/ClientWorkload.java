@@ -1,6 +1,5 @@
 package dev.heddle.api;
 
-import dev.heddle.harness.inject.command.OperatorAction;
 import dev.heddle.harness.world.error.HookError;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +45,15 @@ public final class ClientWorkload {
     public record Messages(String path, BiFunction<Operation, Client, Object> message,
             Function<Object, Result> result) {}
 
+    /** An operator's action, and the one that reverses it. */
+    @Experimental
+    public record Action(String name, Optional<String> undo) {
+        /** Returns true if this action, or the one that reverses it, has the given name. */
+        public boolean isCalled(String word) {
+            return name.equals(word) || undo.equals(Optional.of(word));
+        }
+    }
+
     /** The machines that run the system's own client. */
     @Experimental
     public record Clients(int machines, Callable<Operation.Performer> connect) {}
@@ -54,7 +62,7 @@ public final class ClientWorkload {
     @Experimental
     public static final class Settings implements Service.Embedded<Map<String, Operation.Performer>> {
         public final Model model;
-        public final List<OperatorAction> actions = new ArrayList<>();
+        public final List<Action> actions = new ArrayList<>();
         public int keys = 1;
         public Duration within = Duration.ofMinutes(1);
         public boolean everyNodeServes;
@@ -212,7 +220,7 @@ public final class ClientWorkload {
      */
     public ClientWorkload operator(String... actions) {
         for (String action : actions) {
-            settings.actions.add(new OperatorAction(newName(action), Optional.empty()));
+            settings.actions.add(new Action(newName(action), Optional.empty()));
         }
         return this;
     }
@@ -224,7 +232,7 @@ public final class ClientWorkload {
      * @throws IllegalArgumentException if a name is not a new word in lower case
      */
     public ClientWorkload operatorUndoes(String action, String undo) {
-        settings.actions.add(new OperatorAction(newName(action), Optional.of(newName(undo))));
+        settings.actions.add(new Action(newName(action), Optional.of(newName(undo))));
         return this;
     }
 

@@ -1,6 +1,5 @@
 package dev.heddle.api;
 
-import dev.heddle.harness.invariant.RaftReport;
 import dev.heddle.harness.world.error.HookError;
 import java.time.Duration;
 import java.util.Collection;
@@ -19,6 +18,12 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class RaftReporter {
+    /** The kinds of fact, one for each method. They are public only for Heddle itself. */
+    @Experimental
+    public enum Fact {
+        LEADS, APPLIED, RESTORED, HAS_TERM, SENDS_TERM, SENDS_VOTE, HAS_MEMBERS
+    }
+
     private @Nullable ServiceContext context;
 
     /** The part of the reporter that a scenario starts with each execution. */
@@ -47,7 +52,7 @@ public final class RaftReporter {
 
     /** Reports that the member is the leader of a term. */
     public void leads(long term) {
-        report(RaftReport.Kind.LEADS, term, "");
+        report(Fact.LEADS, term, "");
     }
 
     /**
@@ -57,27 +62,27 @@ public final class RaftReporter {
      * @param entry an immutable value with {@code equals}, such as the number that was appended
      */
     public void applied(long index, Object entry) {
-        report(RaftReport.Kind.APPLIED, index, Objects.requireNonNull(entry, "entry"));
+        report(Fact.APPLIED, index, Objects.requireNonNull(entry, "entry"));
     }
 
     /** Reports that the member's state machine now has all entries up to an index, as after loading a snapshot. */
     public void restored(long index) {
-        report(RaftReport.Kind.RESTORED, index, "");
+        report(Fact.RESTORED, index, "");
     }
 
     /** Reports the member's current term, such as the one that it has read from its disk. */
     public void hasTerm(long term) {
-        report(RaftReport.Kind.HAS_TERM, term, "");
+        report(Fact.HAS_TERM, term, "");
     }
 
     /** Reports that the member sends its current term to a peer. The next term in a pre-vote does not count. */
     public void sendsTerm(long term) {
-        report(RaftReport.Kind.SENDS_TERM, term, "");
+        report(Fact.SENDS_TERM, term, "");
     }
 
     /** Reports that the member sends a vote to a candidate, or asks for votes as one. A pre-vote does not count. */
     public void sendsVote(long term, String candidate) {
-        report(RaftReport.Kind.SENDS_VOTE, term, Objects.requireNonNull(candidate, "candidate"));
+        report(Fact.SENDS_VOTE, term, Objects.requireNonNull(candidate, "candidate"));
     }
 
     /**
@@ -85,13 +90,13 @@ public final class RaftReporter {
      * must catch up. Without this report, all nodes are members.
      */
     public void hasMembers(Collection<String> nodes) {
-        report(RaftReport.Kind.HAS_MEMBERS, 0, List.copyOf(nodes));
+        report(Fact.HAS_MEMBERS, 0, List.copyOf(nodes));
     }
 
-    private void report(RaftReport.Kind kind, long number, Object value) {
+    private void report(Fact fact, long number, Object value) {
         if (context == null) {
             throw HookError.wrong("the RaftReporter", "is not part of the scenario; add check(raft.invariants(…))");
         }
-        context.report(kind, number, value);
+        context.report(fact, number, value);
     }
 }

@@ -1,6 +1,5 @@
 package dev.heddle.api;
 
-import dev.heddle.harness.invariant.RaftReport;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +21,7 @@ public interface ServiceContext {
     String callingNode();
 
     /** Records a fact about the current node as a member of a Raft; see {@link RaftReporter}. */
-    void report(RaftReport.Kind kind, long number, Object value);
+    void report(RaftReporter.Fact fact, long number, Object value);
 
     /** Registers code to run when the current node crashes, for example to end its session. */
     void onCrash(Runnable cleanup);

@@ -34,7 +34,10 @@ record ScenarioWorkload(Commands commands, ClientCommands clients, RequestCatalo
 
     @Override
     public List<OperatorAction> actions() {
-        return commands instanceof WorkloadCommands workload ? workload.settings.actions : List.of();
+        if (!(commands instanceof WorkloadCommands workload)) {
+            return List.of();
+        }
+        return workload.settings.actions.stream().map(one -> new OperatorAction(one.name(), one.undo())).toList();
     }
 
     @Override

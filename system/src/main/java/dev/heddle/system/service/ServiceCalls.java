@@ -1,5 +1,6 @@
 package dev.heddle.system.service;
 
+import dev.heddle.api.RaftReporter;
 import dev.heddle.api.Service;
 import dev.heddle.api.ServiceContext;
 import dev.heddle.harness.invariant.RaftReport;
@@ -109,8 +110,8 @@ public final class ServiceCalls implements ServiceContext {
     }
 
     @Override
-    public void report(RaftReport.Kind kind, long number, Object value) {
-        jvm.world().report(caller(), kind, number, value);
+    public void report(RaftReporter.Fact fact, long number, Object value) {
+        jvm.world().report(caller(), RaftReport.Kind.valueOf(fact.name()), number, value);
     }
 
     private static Node caller() {

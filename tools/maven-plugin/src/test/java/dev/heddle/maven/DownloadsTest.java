@@ -18,7 +18,8 @@ class DownloadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "dev/heddle/cli/", "dev/heddle/junit/", "dev/heddle/invariants/", "dev/heddle/akka/", "dev/heddle/pekko/"
+        "dev/heddle/cli/", "dev/heddle/junit/", "dev/heddle/invariants/", "dev/heddle/invariants/raft/",
+        "dev/heddle/akka/", "dev/heddle/pekko/"
     })
     void includeTheTools(String resource) {
         assertNotNull(find(resource));
@@ -26,7 +27,7 @@ class DownloadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "dev/heddle/examples/", "dev/heddle/raft/", "dev/heddle/invariants/raft/", "META-INF/heddle/jars/",
+        "dev/heddle/examples/", "dev/heddle/raft/", "META-INF/heddle/jars/",
         "akka/actor/", "org/apache/pekko/actor/", "scala/"
     })
     void includeNeitherExamplesNorActorLibraries(String resource) {

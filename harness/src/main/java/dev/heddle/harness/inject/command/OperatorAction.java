@@ -11,9 +11,4 @@ import java.util.Optional;
 public record OperatorAction(String name, Optional<String> undo) {
     /** The client that sends these commands. */
     public static final String CLIENT = "operator";
-
-    /** Returns true if this action, or the one that reverses it, has the given name. */
-    public boolean isCalled(String word) {
-        return name.equals(word) || undo.equals(Optional.of(word));
-    }
 }
