@@ -33,8 +33,10 @@ public final class ProcessHost implements NodeProcess {
     /** True once the main method has been called. */
     boolean launched;
     private boolean starting = true;
-    /** True once the process has been asked to terminate. */
+    /** True once the process has received the signal to terminate. */
     private boolean signaled;
+    /** True from the request to shut down, which precedes the signal by a step. */
+    private boolean isAskedToStop;
 
     /** True once nothing but its shutdown hooks keeps the process from exiting. */
     private boolean ending;
@@ -190,11 +192,12 @@ public final class ProcessHost implements NodeProcess {
 
     @Override
     public boolean isServing() {
-        return launched && !signaled && !ending && plugin.hasJoined();
+        return launched && !isAskedToStop && !signaled && !ending && plugin.hasJoined();
     }
 
     @Override
     public void shutDown() {
+        isAskedToStop = true;
         markExit();
         later(TimerKind.SHUTDOWN.label(), 0, () -> {
             signaled = true;

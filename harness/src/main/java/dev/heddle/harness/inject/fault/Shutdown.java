@@ -13,6 +13,7 @@ import dev.heddle.harness.world.host.NodeProcess;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** A graceful shutdown of a node, as in a rolling update. Requires a {@link NodeProcess}. */
 public record Shutdown(String node) implements NodeAction {
@@ -24,8 +25,9 @@ public record Shutdown(String node) implements NodeAction {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
-            return new Shutdown(world.nodeSet().thatIs(true, i).name());
+        public @Nullable Action at(World world, int i, Rng rng) {
+            Shutdown fault = new Shutdown(world.nodeSet().thatIs(true, i).name());
+            return fault.possible(world) ? fault : null;
         }
     };
     public static final FaultKind KIND =
@@ -49,6 +51,25 @@ public record Shutdown(String node) implements NodeAction {
     @Override
     public boolean possible(Node own) {
         return own.up() && canShutDown(own);
+    }
+
+    @Override
+    public boolean possible(World world) {
+        return NodeAction.super.possible(world) && !isLastServing(world);
+    }
+
+    @Override
+    public @Nullable String blockedReason(World world) {
+        return isLastServing(world)
+                ? node + " is the last node that serves, and only an outage takes all nodes away"
+                : NodeAction.super.blockedReason(world);
+    }
+
+    /** A shutdown is planned, and no orchestrator plans to lose what three or more nodes hold in memory. */
+    private boolean isLastServing(World world) {
+        List<Node> replicas = world.nodes().stream().filter(one -> !one.isServer() && !one.reserved()).toList();
+        return replicas.size() > 2
+                && replicas.stream().filter(world::isReady).map(Node::name).toList().equals(List.of(node));
     }
 
     @Override

@@ -65,7 +65,8 @@ final class OpenFaults {
     private List<ExternalAction> begin(FaultKind kind, List<String> spared) {
         List<Move> forms = kind.moves().stream().filter(Move.WhileBusy.class::isInstance)
                 .filter(move -> settings.allows(move.name()) && move.count(world) > 0).toList();
-        if (forms.isEmpty()) {
+        // As in a rolling update, the next shutdown waits for the last node to be back.
+        if (forms.isEmpty() || (kind == Shutdown.KIND && !world.isServing())) {
             return List.of();
         }
         Move form = rng.pick(forms);
