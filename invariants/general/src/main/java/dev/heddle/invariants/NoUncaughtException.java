@@ -6,6 +6,7 @@ import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.support.library.ApplicationCode;
+import dev.heddle.harness.support.text.SourceLocation;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.error.MissingClass;
@@ -40,10 +41,10 @@ final class NoUncaughtException {
         Throwable reason = origin instanceof ExceptionInInitializerError && origin.getCause() != null
                 ? origin.getCause()
                 : origin;
-        String wrapped = reason == thrown ? "" : ", caused by " + StableText.of(reason);
+        String wrapped = reason == thrown ? "" : ", caused by " + Text.line(StableText.of(reason));
         String detail = MissingClass.of(origin)
                 .map(missing -> MissingClass.explain(failure.actor(), missing))
-                .orElseGet(() -> Text.line(failure.actor() + " " + action(thrown) + wrapped)
+                .orElseGet(() -> Text.line(failure.actor()) + " " + Text.line(action(thrown)) + wrapped
                         + (frame == null ? "" : " in " + frame)
                         + (isWithoutStack(origin) ? " (no stack trace)" : "")
                         + CauseChain.causes(reason, cause -> Text.line(StableText.of(cause))));
@@ -100,20 +101,11 @@ final class NoUncaughtException {
             if (ApplicationCode.contains(type)) {
                 // The generated accessor of a static field throws only if the class's initializer does.
                 String method = frame.getMethodName().replaceFirst("^heddle\\$[gs]et\\$.*", "<clinit>");
-                return Text.line(type) + "." + withoutNumbers(method);
+                return Text.line(type) + "." + SourceLocation.withoutNumbers(method);
             } else if (type.equals(World.class.getName()) || frame.getMethodName().equals("<clinit>")) {
                 return null;
             }
         }
         return null;
-    }
-
-    /**
-     * Returns {@code handle} for {@code lambda$handle$3}, {@code lambda$handle$8d727ee8$1} (a serializable lambda),
-     * {@code $anonfun$handle$3} and {@code handle_aroundBody2}.
-     */
-    private static String withoutNumbers(String method) {
-        return method.replaceFirst("^(?:lambda|\\$anonfun)\\$(.+?)(?:\\$[0-9a-f]{1,8})?\\$\\d+$", "$1")
-                .replaceFirst("_aroundBody\\d+$", "");
     }
 }

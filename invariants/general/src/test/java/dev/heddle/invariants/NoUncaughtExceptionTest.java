@@ -66,6 +66,13 @@ class NoUncaughtExceptionTest {
     }
 
     @Test
+    void aLongPathLeavesRoomForTheMessage() {
+        cluster.failure = new Failure(1, "n2" + "/child".repeat(200), at(new Error("the disk is full"), "app.Log.add"));
+        String detail = monitor.afterStep(cluster, 1).detail();
+        assertTrue(detail.endsWith("threw java.lang.Error: the disk is full in app.Log.add"), detail);
+    }
+
+    @Test
     void usesTheClassIfThereAreNoFrames() {
         assertEquals("java.lang.Error", thrown(at(new Error(), "akka.actor.ActorCell.invoke")).kind());
     }
