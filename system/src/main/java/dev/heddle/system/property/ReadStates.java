@@ -56,6 +56,7 @@ public final class ReadStates implements States {
     private Subjects subjects;
     /** The property's custom violation message, or null. */
     private Clause detail;
+    private Supplier<Optional<Clause>> description = Optional::empty;
     /** True if evaluation stopped at an actor that is blocked in a handler. */
     boolean metHandler;
 
@@ -337,11 +338,17 @@ public final class ReadStates implements States {
         return replied ? watched : unmodifiable;
     }
 
+    /** Sets a function whose result, if there is one, replaces the values that were read in a violation's message. */
+    public void describeBy(Supplier<Optional<Clause>> function) {
+        description = function;
+    }
+
     /** Returns the violation of a property, with the values that were read. */
     Violation violation(String id) {
         List<String> names = named.stream().filter(nodes::contains).toList();
-        if (detail != null) {
-            return Violation.of(id, names, detail);
+        Optional<Clause> custom = Optional.ofNullable(detail).or(description);
+        if (custom.isPresent()) {
+            return Violation.of(id, names, custom.get());
         }
         if (monitorState != null) {
             read(Clause.of("memory"), monitorState);

@@ -15,13 +15,16 @@ import dev.heddle.system.cluster.ClusterView;
 import dev.heddle.system.cluster.MajoritySurvives;
 import dev.heddle.system.cluster.Reunited;
 import dev.heddle.system.property.DefinedProperty;
+import dev.heddle.system.property.HiddenDifference;
 import dev.heddle.system.property.ReadStates;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -103,13 +106,16 @@ public final class Actors {
      */
     public static boolean dataConverges(States states) {
         ReadStates reading = (ReadStates) states;
-        Map<ClassLoader, Set<Object>> values = new HashMap<>();
+        Map<ClassLoader, Map<String, Object>> values = new LinkedHashMap<>();
         reading.members(ClusterView.class).forEach((node, view) -> values
-                .computeIfAbsent(view.loader(), loader -> new HashSet<>())
-                .add(reading.read(ReadValue.of(Clause.of("data on %s", node), node), view.distributedData())));
+                .computeIfAbsent(view.loader(), loader -> new LinkedHashMap<>())
+                .put(node, reading.read(ReadValue.of(Clause.of("data on %s", node), node), view.distributedData())));
         if (values.size() > 1) {
             reading.notCovered("dataConverges did not compare nodes that ran different versions or programs");
         }
-        return values.values().stream().allMatch(distinct -> distinct.size() == 1);
+        Optional<Map<String, Object>> diverged =
+                values.values().stream().filter(byNode -> new HashSet<>(byNode.values()).size() > 1).findFirst();
+        diverged.ifPresent(byNode -> reading.describeBy(() -> new HiddenDifference("data", byNode).describe()));
+        return diverged.isEmpty();
     }
 }
