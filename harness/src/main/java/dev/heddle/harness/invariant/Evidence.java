@@ -13,9 +13,10 @@ import java.util.List;
  * @param operation the number of the client's operation that has no reply, or -1
  * @param identifiers further names that distinguish one bug from another, but select no steps
  * @param differences a sentence for each reference, which says how the outcome differs from it
+ * @param proof the numbers of the few operations of a workload that show the violation
  */
 public record Evidence(List<String> values, List<String> subjects, int operation, List<String> identifiers,
-        List<String> differences) {
+        List<String> differences, List<Integer> proof) {
     public static final Evidence NONE = new Evidence(List.of(), List.of(), -1);
 
     public Evidence {
@@ -26,7 +27,7 @@ public record Evidence(List<String> values, List<String> subjects, int operation
     }
 
     public Evidence(List<String> values, List<String> subjects, int operation) {
-        this(values, subjects, operation, List.of(), List.of());
+        this(values, subjects, operation, List.of(), List.of(), List.of());
     }
 
     /**
@@ -35,7 +36,13 @@ public record Evidence(List<String> values, List<String> subjects, int operation
      * @param places the tables, reads and other sources that differ
      */
     public static Evidence ofDifferences(List<String> places, List<String> sentences) {
-        return new Evidence(places, List.of(), -1, List.of(), sentences);
+        return new Evidence(places, List.of(), -1, List.of(), sentences, List.of());
+    }
+
+    /** Returns the evidence of some operations that cannot have happened together. */
+    public static Evidence ofOperations(List<String> values, List<Integer> proof) {
+        int last = proof.stream().max(Integer::compare).orElse(-1);
+        return new Evidence(values, List.of(), last, List.of(), List.of(), proof);
     }
 
     /** Returns the values and subjects of a description. */

@@ -1,5 +1,9 @@
 package dev.heddle.harness.invariant;
 
+import dev.heddle.harness.support.text.Clause;
+import java.util.Optional;
+import java.util.function.Function;
+
 /**
  * A fact that an adapter has reported about one member of a Raft.
  *
@@ -12,5 +16,23 @@ public record RaftReport(int node, int incarnation, Kind kind, long number, Obje
     /** The kinds of fact. The API's {@code RaftReporter} has a method for each. */
     public enum Kind {
         LEADS, APPLIED, RESTORED, HAS_TERM, SENDS_TERM, SENDS_VOTE, HAS_MEMBERS
+    }
+
+    /** Returns an id that is equal for all reports about one index or one term, whichever member makes them. */
+    public String subject() {
+        return "<" + kind + " " + number + ">";
+    }
+
+    /**
+     * Returns the member's action, if it is one that an explanation shows.
+     *
+     * @param text returns the text of an entry
+     */
+    public Optional<Clause> action(Function<Object, String> text) {
+        return switch (kind) {
+            case LEADS -> Optional.of(Clause.of("becomes the leader of term %s", number));
+            case APPLIED -> Optional.of(Clause.of("applies %s at index %s", text.apply(value), number));
+            default -> Optional.empty();
+        };
     }
 }

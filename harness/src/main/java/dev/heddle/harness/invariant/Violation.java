@@ -95,7 +95,8 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
     /** Returns a copy with the given {@linkplain Evidence#identifiers identifiers}. */
     public Violation identifiedBy(List<String> identifiers) {
         Evidence old = evidence();
-        return with(new Evidence(old.values(), old.subjects(), old.operation(), identifiers, old.differences()));
+        return with(new Evidence(old.values(), old.subjects(), old.operation(), identifiers, old.differences(),
+                old.proof()));
     }
 
     /** Returns a copy with different wording for the same facts. */

@@ -263,7 +263,14 @@ public final class World {
 
     /** Records a fact about a running member of a Raft. */
     public void report(Node member, RaftReport.Kind kind, long number, Object value) {
-        raftReports.add(new RaftReport(member.index(), member.incarnation(), kind, number, value));
+        RaftReport report = new RaftReport(member.index(), member.incarnation(), kind, number, value);
+        raftReports.add(report);
+        if (log().notes().areWanted()) {
+            report.action(cluster::text).ifPresent(action -> {
+                log().notes().add(Note.Kind.CHANGE, action, report.subject());
+                log().notes().addWriter(action, report.subject());
+            });
+        }
         if (kind == RaftReport.Kind.LEADS) {
             leadership.report(member, number);
         }
@@ -410,7 +417,7 @@ public final class World {
     }
 
     /** See {@link Cluster#isReady}. */
-    boolean isReady(Node node) {
+    public boolean isReady(Node node) {
         return node.up() && !terminated(node) && passesProbe(node);
     }
 

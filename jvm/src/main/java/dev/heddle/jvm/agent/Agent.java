@@ -21,6 +21,7 @@ import dev.heddle.jvm.io.StreamCalls;
 import dev.heddle.jvm.io.WatchCalls;
 import dev.heddle.jvm.lang.AccessInstructions;
 import dev.heddle.jvm.lang.DirectMemoryCalls;
+import dev.heddle.jvm.lang.ExplanationInstructions;
 import dev.heddle.jvm.lang.HashCalls;
 import dev.heddle.jvm.lang.Instructions;
 import dev.heddle.jvm.lang.ReflectiveAccess;
@@ -73,7 +74,8 @@ public final class Agent {
     private static final List<Class<?>> FILES = List.of(ArchiveCalls.class, AttributeCalls.class, ChannelCalls.class,
             FileCalls.class, PathCalls.class, StreamCalls.class, WatchCalls.class);
 
-    private static final List<Class<?>> INSTRUCTIONS = List.of(Instructions.class, AccessInstructions.class);
+    private static final List<Class<?>> INSTRUCTIONS =
+            List.of(Instructions.class, AccessInstructions.class, ExplanationInstructions.class);
 
     /** All methods that rewritten code calls. */
     public static final Handlers HANDLERS = new Handlers(INSTRUCTIONS, Stream.concat(FILES.stream(), Stream.of(
@@ -99,7 +101,8 @@ public final class Agent {
     public static synchronized void agentmain(String options, Instrumentation instrumentation) {
         jvm = instrumentation;
         Set<Module> heddle = Set.of(Agent.class.getModule());
-        jvm.redefineModule(Object.class.getModule(), Set.of(), Map.of("jdk.internal.misc", heddle),
+        jvm.redefineModule(Object.class.getModule(), Set.of(),
+                Map.of("jdk.internal.misc", heddle, "jdk.internal.reflect", heddle),
                 Map.of("java.lang", heddle, "java.lang.invoke", heddle, "java.lang.ref", heddle, "sun.nio.ch", heddle,
                         "sun.nio.fs", heddle),
                 Set.of(), Map.of());
@@ -217,7 +220,7 @@ public final class Agent {
         initialize(SpecialCase.class, IndirectCalls.class, ReflectiveAccess.class, SimulatedThread.class,
                 SimulatedJvm.class, SimulatedProcess.class, ThreadRuntime.class, Unsimulated.class, StackBottom.class,
                 StaticState.class, DirectMemory.class, ThreadWaits.class, WaitNotes.class, ThreadView.class,
-                ThreadStarts.class, LoopAccessLimit.class);
+                ThreadStarts.class, LoopAccessLimit.class, ExplanationInstructions.class);
     }
 
     private static void initialize(Class<?>... types) {

@@ -92,6 +92,30 @@ public record Location(Directory directory, String name, Inode inode) {
         }
     }
 
+    /** Like {@link #note(Function)}, for a change of the file's contents. */
+    void noteWrite(Function<String, Clause> ofPath) {
+        note(ofPath);
+        if (StepNotes.current() != null) {
+            noteWriter(ofPath.apply("it"), shownPath());
+        }
+    }
+
+    /** Records the methods through which a library changes a file. */
+    static void noteWriter(Clause action, String path) {
+        StepNotes notes = StepNotes.current();
+        if (notes != null && notes.isInLibrary()) {
+            notes.addWriter(action, path);
+        }
+    }
+
+    /** Records that the process may read the file, without adding to the description of the step. */
+    void noteSilentUse() {
+        StepNotes notes = StepNotes.current();
+        if (notes != null) {
+            notes.add(Note.Kind.LINE, Clause.NONE, shownPath(), Note.Site.NONE);
+        }
+    }
+
     /** Returns true if a library uses a system file, or a temporary file such as a copy of its native code. */
     private boolean isPrivateToLibrary(StepNotes notes) {
         return shownPath().matches("/(tmp/[^/]*|(proc|sys|etc|dev)/.*)") && notes.isInLibrary();

@@ -91,7 +91,7 @@ public final class OpenFile {
         change.accept(file.content());
         file.modifiedNanos = files.host.clock().getAsLong();
         location.modified();
-        location.note(words);
+        location.noteWrite(words);
         files.host.disk().done(DiskPoint.Operation.WRITE, name);
         if (options.contains(StandardOpenOption.SYNC)) {
             force();

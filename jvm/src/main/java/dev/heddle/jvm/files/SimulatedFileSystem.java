@@ -171,6 +171,8 @@ public final class SimulatedFileSystem {
             inode.beforeChange();
             if (options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
                 file.resize(0);
+            } else if (options.contains(StandardOpenOption.READ)) {
+                at.noteSilentUse();
             }
         } else if (inode instanceof RegularFile regular && regular.origin == null) {
             at.note(path -> Clause.of("opens %s (%s)", path, Quantity.of(inode.size(), "byte")));
@@ -304,6 +306,10 @@ public final class SimulatedFileSystem {
         for (int i = 0; i < memories.size(); i++) {
             if (memories.get(i).contains(address) && mappedFiles.get(i) != null) {
                 force(mappedFiles.get(i));
+                // Writes to a mapping cannot be seen, so this call stands for them.
+                if (StepNotes.current() != null && mappedFiles.get(i).links > 0) {
+                    Location.noteWriter(Clause.of("forces its mapping"), shown(mappedFiles.get(i).path()));
+                }
             }
         }
     }

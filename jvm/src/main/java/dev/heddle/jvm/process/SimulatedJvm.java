@@ -14,6 +14,7 @@ import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.PrintedText;
 import dev.heddle.harness.world.thread.ExecutionThreads;
+import dev.heddle.jvm.heap.Heap;
 import dev.heddle.jvm.memory.SharedAccesses;
 import dev.heddle.jvm.net.TcpNetwork;
 import dev.heddle.jvm.race.RaceReports;
@@ -57,6 +58,7 @@ public final class SimulatedJvm {
     /** The nodes' machines, followed by the background process's machine. */
     private final List<SimulatedMachine> machines = new ArrayList<>();
     private final TcpNetwork tcp;
+    private final Heap heap = new Heap(this::runningProcess);
 
     /**
      * Creates a simulated JVM.
@@ -87,8 +89,15 @@ public final class SimulatedJvm {
                 () -> world.cluster().ranApplication() || accesses.hasNotes() ? site() : Note.Site.NONE,
                 text -> currentFrames().siteOfLiteral(text), thrown -> currentFrames().originOf(thrown));
         port.log().notes().recognizeLibrariesBy(() -> Optional.ofNullable(SimulatedProcess.current())
-                .flatMap(process -> process.frames().libraryMethod()).isPresent());
+                .flatMap(process -> process.frames().libraryMethod()).isPresent(),
+                () -> currentFrames().libraryCalls());
         port.calls().locateBy(SimulatedJvm::captureStack);
+        port.log().heap(heap);
+    }
+
+    private Optional<AbstractProcess> runningProcess(String node) {
+        return Optional.ofNullable(world.node(node)).<AbstractProcess>map(this::process)
+                .filter(AbstractProcess::isAlive);
     }
 
     private ApplicationFrames currentFrames() {
@@ -137,6 +146,10 @@ public final class SimulatedJvm {
     /** Returns a node's machine, or the background process's machine if the node is null. */
     SimulatedMachine machine(Node node) {
         return machines.get(node == null ? machines.size() - 1 : node.index());
+    }
+
+    public Heap heap() {
+        return heap;
     }
 
     public TcpNetwork tcp() {
@@ -299,6 +312,7 @@ public final class SimulatedJvm {
         machines.forEach(SimulatedMachine::reset);
         accesses.reset();
         races.reset();
+        heap.reset();
         background.statics = statics;
         runtime.begin(background, accesses);
     }

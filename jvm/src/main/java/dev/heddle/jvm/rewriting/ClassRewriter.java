@@ -204,6 +204,9 @@ public final class ClassRewriter implements Opcodes {
             callAtStart(method, Handlers.Fixed.HANDLED, method.tryCatchBlocks.stream()
                     .filter(block -> !catchesErrors(block)).map(block -> block.handler).distinct().toList());
         }
+        if (scope.compareTo(Scope.FRAMEWORK) >= 0 && detail == Detail.FULL) {
+            new LogPoints(handlers).mark(type, method);
+        }
         if (isForCustomLoader) {
             statics.linkAccesses(type, method);
         } else {

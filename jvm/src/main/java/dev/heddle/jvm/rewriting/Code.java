@@ -1,5 +1,6 @@
 package dev.heddle.jvm.rewriting;
 
+import dev.heddle.harness.support.text.SourceLocation;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -171,6 +172,11 @@ final class Code implements Opcodes {
             slot += local == LONG || local == DOUBLE ? 2 : 1;
         }
         return false;
+    }
+
+    /** Returns a line with its method, such as {@code Pool.java:41 (release)}. */
+    static String locationOf(ClassNode type, MethodNode method, int line) {
+        return SourceLocation.of(type.sourceFile, line, method.name);
     }
 
     static boolean hasFrames(ClassNode type) {

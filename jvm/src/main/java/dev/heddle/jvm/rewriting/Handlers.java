@@ -63,7 +63,12 @@ public final class Handlers {
         CALL_MOCK("callMock"),
         USE("use"),
         NOTE_CALL("noteCall"),
-        CREATED("created");
+        CREATED("created"),
+        IS_DEBUG_ENABLED("isDebugEnabled"),
+        IS_LEVEL_ENABLED("isLevelEnabled"),
+        LOG("log"),
+        USE_FIELD("useField"),
+        CREATE_EXCEPTION("createException");
 
         private final String method;
 

@@ -6,6 +6,7 @@ import java.lang.instrument.UnmodifiableClassException;
 import java.lang.reflect.Method;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -68,6 +69,7 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
     /** The instrumentation, which is kept to add the JDK's preemption points when they are first needed. */
     private static Instrumentation instrumentation;
     private static boolean hasPreemptionPoints;
+    private static FieldPoints fieldPoints;
 
     private final Handlers handlers;
     private final CallSites callSites;
@@ -126,6 +128,16 @@ public final class JdkRewriter implements ClassFileTransformer, Opcodes {
             new JdkPoints(installed.handlers).install(instrumentation);
             hasPreemptionPoints = true;
         }
+    }
+
+    /** Adds {@link FieldPoints} for the given fields. Must be called outside of any simulation. */
+    public static synchronized void markFields(Collection<String> fields) {
+        assert isInstalled() : "the agent is not installed";
+        if (fieldPoints == null) {
+            fieldPoints = new FieldPoints(installed.handlers);
+            instrumentation.addTransformer(fieldPoints, true);
+        }
+        fieldPoints.add(fields, instrumentation);
     }
 
     public static boolean isInstalled() {

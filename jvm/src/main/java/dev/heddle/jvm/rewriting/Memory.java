@@ -55,7 +55,12 @@ public interface Memory {
 
     void invokeCleaner(ByteBuffer buffer);
 
+    byte getByte(Object object, long offset);
+
+    short getShort(Object object, long offset);
+
     int getInt(Object object, long offset);
+
     void park(boolean absolute, long time);
 
     void unpark(Object thread);

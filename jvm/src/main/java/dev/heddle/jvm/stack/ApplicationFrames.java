@@ -27,6 +27,8 @@ public final class ApplicationFrames {
     private static final Set<String> RANDOM_BYTES = Set.of("randomUUID", "nextBytes", "generateSeed");
     /** The number of a library's methods that an explanation names for one operation. */
     private static final int LIBRARY_CALLS = 3;
+    /** The number of methods that show why something was written or thrown. */
+    private static final int CALLS_OF_PATH = 6;
     /** The methods whose replacements cannot have the same name, by the name of the replacement. */
     private static final Map<String, String> REPLACED_METHODS = Map.of("objectWait", "Object.wait",
             "objectNotify", "Object.notify", "objectNotifyAll", "Object.notifyAll", "yieldProcessor", "yield");
@@ -118,6 +120,22 @@ public final class ApplicationFrames {
                 .filter(frame -> !isApplication.test(frame.getClassName()))
                 .map(frame -> frame.getClassName().replaceAll(".*\\.|\\$.*", "") + "."
                         + OriginalStack.originalName(frame.getMethodName())));
+    }
+
+    /** Names the innermost library methods that the calling thread is in, below any listener of the application. */
+    public Optional<String> libraryCalls() {
+        return outside.run(() -> callsIn(Frames.own(new Throwable().getStackTrace())
+                .dropWhile(frame -> isApplication.test(frame.getClassName()))));
+    }
+
+    /** Names the innermost methods of the application and its libraries in a stack trace. */
+    public static Optional<String> callsIn(StackTraceElement[] stack) {
+        return callsIn(Frames.own(stack));
+    }
+
+    private static Optional<String> callsIn(Stream<StackTraceElement> frames) {
+        return distinctMethods(frames).stream().limit(CALLS_OF_PATH)
+                .reduce((inner, outer) -> inner + LogLine.CALLED_BY + outer);
     }
 
     /** Captures the calling thread's stack, and returns the much slower code that finds the application's frames. */

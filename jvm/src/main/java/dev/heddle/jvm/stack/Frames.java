@@ -2,10 +2,14 @@ package dev.heddle.jvm.stack;
 
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.library.SpecialCase;
+import dev.heddle.harness.support.text.SourceLocation;
+import dev.heddle.harness.world.log.LogLine;
 import dev.heddle.jvm.rewriting.StaticFields;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +59,34 @@ public final class Frames {
                 .takeWhile(frame -> !StackBottom.isAt(frame))
                 .filter(frame -> ApplicationCode.contains(frame.getClassName()) && frame.getFileName() != null
                         && !StaticFields.isAccessor(frame.getMethodName()));
+    }
+
+    /**
+     * Returns the innermost line and method outside of the JDK, Scala and Heddle, or an empty string. Unlike
+     * {@link #own}, it may be in the actor library.
+     *
+     * @param isSkipped returns true for the name of a method whose caller is wanted
+     */
+    public static String innermostLocation(StackTraceElement[] stack, Predicate<String> isSkipped) {
+        return withSource(stack, isSkipped)
+                .map(frame -> SourceLocation.of(frame.getFileName(), frame.getLineNumber(), frame.getMethodName()))
+                .findFirst().orElse("");
+    }
+
+    /** Returns the callers of the {@link #innermostLocation}, up to the actor library, each after a separator. */
+    public static String callersOfInnermost(StackTraceElement[] stack, Predicate<String> isSkipped, int limit) {
+        return withSource(stack, isSkipped).skip(1).takeWhile(frame -> ApplicationCode.contains(frame.getClassName()))
+                .limit(limit).map(frame -> LogLine.CALLED_BY + methodOf(frame) + ":" + frame.getLineNumber())
+                .collect(Collectors.joining());
+    }
+
+    private static Stream<StackTraceElement> withSource(StackTraceElement[] stack, Predicate<String> isSkipped) {
+        return Stream.of(stack).takeWhile(frame -> !StackBottom.isAt(frame))
+                .filter(frame -> frame.getModuleName() == null && frame.getLineNumber() > 0)
+                .filter(frame -> ApplicationCode.contains(frame.getClassName())
+                        || frame.getClassName().matches("(akka|org\\.apache\\.pekko)\\..*"))
+                .filter(frame -> !StaticFields.isAccessor(frame.getMethodName())
+                        && !isSkipped.test(frame.getMethodName()));
     }
 
     /** Returns true if a thread is inside an actor's message handler. */

@@ -22,6 +22,7 @@ import java.lang.reflect.Field;
 import java.sql.Driver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -98,6 +99,17 @@ public final class ClassStatics {
     /** Returns the enum constants, if each process constructs them separately; otherwise an empty list. */
     public List<Object> constants() {
         return constants;
+    }
+
+    String className() {
+        return type.getName();
+    }
+
+    /** Reports the value of each static field in the cells of one process. */
+    void forEachField(Object[] cells, BiConsumer<Variable, Object> field) {
+        for (int i = 0; i < variables.size() && variables.get(i).constant() == null; i++) {
+            field.accept(variables.get(i), Array.get(cells[i], 0));
+        }
     }
 
     private void findVariables() {

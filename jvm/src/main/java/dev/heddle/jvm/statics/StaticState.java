@@ -2,12 +2,15 @@ package dev.heddle.jvm.statics;
 
 import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.jvm.rewriting.RewriterOwner;
+import dev.heddle.jvm.rewriting.Variable;
 import dev.heddle.jvm.thread.AbstractProcess;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -77,6 +80,13 @@ public final class StaticState {
         StaticStateOwner owner = (StaticStateOwner) process;
         StaticState ofDatabase = owner.databaseStatics();
         return ofDatabase != null && ClassStatics.of(type).isOfDatabase ? ofDatabase : owner.statics();
+    }
+
+    /** Reports the static fields that a process has initialized for itself, in the order of their classes' names. */
+    public static void forEachField(AbstractProcess process, BiConsumer<Variable, Object> field) {
+        Map<ClassStatics, Initialization> classes = of(process).classes;
+        classes.keySet().stream().sorted(Comparator.comparing(ClassStatics::className))
+                .forEach(statics -> statics.forEachField(classes.get(statics).cells, field));
     }
 
     /** Returns true if several nodes use this state. */

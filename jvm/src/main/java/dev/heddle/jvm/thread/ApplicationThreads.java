@@ -128,6 +128,11 @@ public final class ApplicationThreads {
         return started.stream().filter(thread -> thread.state != State.ENDED);
     }
 
+    /** Returns the application's own objects for the threads that have not ended. */
+    public List<Thread> liveThreads() {
+        return live().map(thread -> thread.carrier.thread).toList();
+    }
+
     public void listen(Listener observer) {
         listener = observer;
     }

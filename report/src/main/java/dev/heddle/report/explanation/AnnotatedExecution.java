@@ -74,6 +74,12 @@ final class AnnotatedExecution implements StepListener {
 
     private final ExecutionRecorder recorder = new ExecutionRecorder();
     private final Monitor monitor;
+    private final Schedule schedule;
+    private final ClientOperations operations = new ClientOperations();
+    private final List<Set<String>> parties = new ArrayList<>();
+    private final List<LogRecorder.Footprint> footprints = new ArrayList<>();
+    /** The nodes that have led, by the simulated time from which they did. */
+    private final NavigableMap<Long, String> leaders = new TreeMap<>();
     /** The calls that the faults of the schedule name. */
     private final Map<Event, CallPoint> calls = new HashMap<>();
     private final List<List<Note>> notes = new ArrayList<>();
@@ -131,6 +137,7 @@ final class AnnotatedExecution implements StepListener {
     /** @param monitor a monitor of the violated property that is used for nothing else */
     AnnotatedExecution(Monitor monitor, Schedule schedule) {
         this.monitor = monitor;
+        this.schedule = schedule;
         schedule.events()
                 .forEach(event -> At.pointOf(event).ifPresent(point -> calls.put(At.withoutCall(event), point)));
     }
@@ -177,9 +184,40 @@ final class AnnotatedExecution implements StepListener {
             addInjectedFault(world.port().calls().faults().all());
         }
         addRequest(action, world);
+        operations.read(world, size());
+        parties.add(Parties.ofStep(world, own));
+        footprints.add(LogRecorder.Footprint.of(world));
+        addLeader(world);
         ids.add(action instanceof Pending pending ? pending.id() : null);
         notes.add(own);
         assert ids.size() == size() && requests.size() == size() : "each step has one id and one request";
+    }
+
+    private void addLeader(World world) {
+        String last = leaders.isEmpty() ? "" : leaders.lastEntry().getValue();
+        world.leadership().leaders().stream().limit(1).map(Node::name).filter(leader -> !leader.equals(last))
+                .forEach(leader -> leaders.put(world.nowNanos() - World.EPOCH_NANOS, leader));
+    }
+
+    Schedule schedule() {
+        return schedule;
+    }
+
+    ClientOperations operations() {
+        return operations;
+    }
+
+    /** Returns the {@link Parties} that run in a step. */
+    Set<String> parties(int step) {
+        return parties.get(step);
+    }
+
+    List<LogRecorder.Footprint> footprints() {
+        return footprints;
+    }
+
+    NavigableMap<Long, String> leaders() {
+        return leaders;
     }
 
     private void addClientEvent(ClientEvent event) {

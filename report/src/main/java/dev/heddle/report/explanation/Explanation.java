@@ -15,12 +15,9 @@ import java.util.stream.Stream;
  *     shows} a few
  * @param passing the steps of the nearest passing execution that correspond to those shown, or differ from them;
  *     empty if none was found
- * @param columns present if the told steps are those of two overlapping requests
- * @param plot present if work has piled up
  */
-public record Explanation(
-        String headline, List<String> opening, List<Line> failing, List<Line> passing, Conclusion conclusion,
-        Optional<SideBySide> columns, Optional<LoadPlot> plot) {
+public record Explanation(String headline, List<String> opening, List<Line> failing, List<Line> passing,
+        Conclusion conclusion, Figures figures) {
     /** The number of steps up to which the {@link RequiredSteps} get context. */
     static final int MAX_STEPS = 16;
 
@@ -86,19 +83,46 @@ public record Explanation(
         }
     }
 
+    /**
+     * The parts that a page shows in views of their own.
+     *
+     * @param columns present if the told steps are those of two overlapping requests
+     * @param plot present if work has piled up
+     * @param operations present if a workload's check has failed
+     */
+    public record Figures(Optional<SideBySide> columns, Optional<LoadPlot> plot, Optional<OperationTimeline> operations,
+            SystemLog log) {}
+
     /** Creates an explanation with one column, and without an opening. */
     public Explanation(String headline, List<Line> failing, List<Line> passing, Conclusion conclusion) {
         this(headline, List.of(), failing, passing, conclusion, Optional.empty());
     }
 
-    /** Creates an explanation without a plot. */
+    /** Creates an explanation without figures, except for the given columns. */
     public Explanation(String headline, List<String> opening, List<Line> failing, List<Line> passing,
             Conclusion conclusion, Optional<SideBySide> columns) {
-        this(headline, opening, failing, passing, conclusion, columns, Optional.empty());
+        this(headline, opening, failing, passing, conclusion,
+                new Figures(columns, Optional.empty(), Optional.empty(), SystemLog.EMPTY));
     }
 
     public Explanation with(LoadPlot course) {
-        return new Explanation(headline, opening, failing, passing, conclusion, columns, Optional.of(course));
+        return with(new Figures(columns(), Optional.of(course), figures.operations, figures.log));
+    }
+
+    public Explanation with(Optional<OperationTimeline> operations, SystemLog log) {
+        return with(new Figures(columns(), plot(), operations, log));
+    }
+
+    private Explanation with(Figures others) {
+        return new Explanation(headline, opening, failing, passing, conclusion, others);
+    }
+
+    public Optional<SideBySide> columns() {
+        return figures.columns;
+    }
+
+    public Optional<LoadPlot> plot() {
+        return figures.plot;
     }
 
     /** Returns the most steps that are told, given the required ones. */
@@ -136,16 +160,17 @@ public record Explanation(
                 : Stream.concat(Stream.of(headline), body().stream().map("  "::concat)).toList();
     }
 
-    /** Returns the opening, the told steps and the conclusion. */
+    /** Returns the opening, the operations of a proof, the told steps and the conclusion. */
     public List<String> body() {
-        return Stream.of(opening, rows(), ending()).flatMap(List::stream).toList();
+        List<String> operations = figures.operations.map(OperationTimeline::lines).orElse(List.of());
+        return Stream.of(opening, operations, rows(), ending()).flatMap(List::stream).toList();
     }
 
     /** Returns the told steps in columns. An ellipsis marks an omission before a step. */
     private List<String> rows() {
         List<Line> told = told();
-        if (columns.isPresent()) {
-            return columns.get().rows(told);
+        if (columns().isPresent()) {
+            return columns().get().rows(told);
         }
         List<Line> afterOmission = told.stream().skip(1).filter(line -> !failing.get(failing.indexOf(line) - 1).told)
                 .toList();

@@ -19,9 +19,13 @@ record Lines(Sentences sentences, SortedSet<Integer> told, Collection<Integer> u
         return sentences.steps().mapToObj(this::line).toList();
     }
 
+    /** Returns a simulated time such as {@code 5.001s}, or an empty string if time is not simulated. */
+    static String timeOf(long nanos) {
+        return nanos == Event.UNTIMED ? "" : String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
+    }
+
     Explanation.Line line(int step) {
-        long nanos = sentences.execution().step(step).nanos();
-        String time = nanos == Event.UNTIMED ? "" : String.format(Locale.ROOT, "%.3fs", nanos / 1e9);
+        String time = timeOf(sentences.execution().step(step).nanos());
         Sentences.Sentence sentence = sentences.of(step);
         boolean shown = told.contains(step);
         String text = shown ? sentence.text() + delay(step) + repeats(step) : sentence.text();

@@ -25,6 +25,7 @@ import dev.heddle.harness.world.log.Note.Kind;
 import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.minimizer.Neighborhood;
 import dev.heddle.minimizer.Tuning;
+import dev.heddle.report.explanation.ClientOperations.Sent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -37,7 +38,9 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -109,7 +112,7 @@ public final class Narrator {
             }
             Narrator narrator = new Narrator(replays, schedule, end, execution);
             return Script.isScript(schedule.events())
-                    ? narrator.explanation(Script.of(schedule.events()))
+                    ? narrator.explanation(Script.of(schedule.events()), requester)
                     : narrator.explanation(withoutBugs, passed, requester, new BacklogNarrator(traffic));
         } catch (CancellationException cutShort) {
             return Explanation.untold(violation, Objects.toString(cutShort.getMessage(), "the time limit was reached"));
@@ -132,11 +135,70 @@ public final class Narrator {
     }
 
     /** Returns the first passing neighbor that can be described. Each one that is tried takes replays. */
-    private Optional<NearestPass.Found> nearestPass(Neighborhood neighborhood, Requester requester) {
+    private Optional<Pass> nearestPass(Neighborhood neighborhood, Requester requester) {
         List<Integer> movable = Stream.iterate(execution.end(end.violation()), step -> step >= 0, step -> step - 1)
                 .filter(step -> failing.of(step).weight() > Sentences.SILENT).toList();
         return neighborhood.passing(execution.record(), execution.cost(), movable, execution.ids())
-                .map(neighbor -> describe(neighbor, requester)).filter(Objects::nonNull).findFirst();
+                .map(neighbor -> Optional.ofNullable(describe(neighbor, requester))
+                        .map(found -> new Pass(neighbor.schedule(), found)))
+                .filter(Optional::isPresent).findFirst().flatMap(pass -> pass);
+    }
+
+    private record Pass(Schedule schedule, NearestPass.Found found) {}
+
+    /** Returns the first bad state that one of the searches finds. */
+    private BadState badState(FailedRun failure, Optional<Schedule> passing) {
+        if (!execution.isComplete()) {
+            return BadState.UNKNOWN;
+        }
+        BadStateSearch search = new BadStateSearch(failure, failing);
+        LibraryWrites writes = new LibraryWrites(execution, end.violation());
+        List<Supplier<BadState>> searches = new ArrayList<>(List.of(writes::ofFacts));
+        if (isAboutProgress()) {
+            stuckNode().ifPresent(node -> searches.add(() -> search.behindStuckNode(node)));
+            FailingRequests.of(execution, end.violation())
+                    .ifPresent(stuck -> searches.add(() -> search.behind(stuck, passing)));
+        }
+        searches.add(writes::ofFiles);
+        wronglyServed().filter(any -> passing.isPresent())
+                .ifPresent(sent -> searches.add(() -> search.behindWrongValue(sent.request, passing.get())));
+        try {
+            for (Supplier<BadState> one : searches) {
+                BadState state = one.get();
+                if (state.isKnown()) {
+                    return state;
+                }
+            }
+        } catch (HookError | CancellationException unfit) {
+            // The steps must then speak for themselves.
+        }
+        return BadState.UNKNOWN;
+    }
+
+    /** Returns the node that a violation blames, unless it blames a request. */
+    private Optional<String> stuckNode() {
+        Violation violation = end.violation();
+        boolean blamesNode = violation.nodes().size() == 1 && violation.evidence().operation() < 0;
+        return violation.nodes().stream().filter(node -> blamesNode).findFirst();
+    }
+
+    /** Returns the request whose reply the violation may be about, unless a step is known to change that value. */
+    private Optional<Sent> wronglyServed() {
+        int last = execution.end(end.violation());
+        boolean isSeen = IntStream.rangeClosed(0, last).boxed().flatMap(step -> execution.notes(step).stream())
+                .anyMatch(note -> execution.isShownBy(end.violation(), note));
+        return execution.operations().all().stream().filter(sent -> !isSeen && sent.hasSucceeded())
+                .filter(sent -> sent.end.orElseThrow().step() == last
+                        || end.violation().evidence().values().contains(sent.command.text()))
+                .reduce((earlier, later) -> later);
+    }
+
+    /** Returns the steps that lead to a bad state, and what then happens to the first request that meets it. */
+    private SortedSet<Integer> storyOf(BadState state, List<Integer> decisive) {
+        SortedSet<Integer> told = RequiredSteps.of(failing, end.violation(), givenSteps(decisive));
+        told.addAll(BackwardSlice.from(state.writers(), failing));
+        failing.mergeAutocommits(told);
+        return told;
     }
 
     /** Returns the contrast with a passing execution, if both executions were recorded in full. */
@@ -176,11 +238,16 @@ public final class Narrator {
     }
 
     /** Explains a script. It needs no passing neighbor, because its serial runs are known. */
-    private Explanation explanation(Script script) {
+    private Explanation explanation(Script script, Requester requester) {
+        FailedRun failure = new FailedRun(replays, requester, execution, end.violation());
+        return stepsOf(script).with(Optional.empty(), new LogNarrator(failure, failing, Optional.empty()).log());
+    }
+
+    private Explanation stepsOf(Script script) {
         Violation violation = end.violation();
         boolean haveMet = execution.stepsCausedBy(ScriptClient.OF_PAIR.get(1)).findAny().isPresent();
         if (script.perturbation() instanceof Perturbation.Overlap && haveMet) {
-            return new OverlapNarrator(failing, script, violation).explanation();
+            return new OverlapNarrator(failing, script, violation).explanation(replays.requestList());
         }
         // The reads only observe the outcome, which the conclusion states.
         Set<Integer> reads = execution.stepsCausedBy(Workload.PROBER).boxed().collect(Collectors.toSet());
@@ -196,7 +263,7 @@ public final class Narrator {
                 required, Explanation.maxSteps(required), step -> step >= firstRequest && !reads.contains(step));
         failing.mergeAutocommits(told);
         List<String> ending = Stream.concat(stacks().stream(), violation.evidence().differences().stream()).toList();
-        return new Explanation(violation.headline(), opening(Opening.lastEffect(failing, told)),
+        return new Explanation(violation.headline(), opening(Opening.lastEffect(failing, told), told),
                 new Lines(failing, told, List.of()).all(), List.of(),
                 Explanation.Conclusion.of(ending), Optional.empty());
     }
@@ -216,12 +283,18 @@ public final class Narrator {
         Violation violation = end.violation();
         Neighborhood neighborhood = new Neighborhood(schedule, passed,
                 (variant, listener) -> !requester.isInterrupted() && replays.passes(variant, listener));
-        Optional<NearestPass.Found> pass = nearestPass(neighborhood, requester);
+        Optional<Pass> nearest = nearestPass(neighborhood, requester);
+        Optional<NearestPass.Found> pass = nearest.map(Pass::found);
+        FailedRun failure = new FailedRun(replays, requester, execution, violation);
+        BadState state = badState(failure, nearest.map(Pass::schedule));
+        Optional<OperationTimeline> operations = OperationTimeline.of(failing, violation);
         FirstDifference difference = requester.isInterrupted() ? null : difference(withoutBugs);
         List<Integer> decisive = new ArrayList<>(difference == null ? List.of() : List.of(difference.event() - 1));
         pass.ifPresent(found -> decisive.addAll(found.decisive()));
         Optional<Contrast> contrast = pass.flatMap(this::contrastWith);
-        SortedSet<Integer> told = choose(decisive, contrast, pass.isPresent() && isContrasted());
+        SortedSet<Integer> told = state.isKnown() || operations.isPresent()
+                ? storyOf(state, decisive)
+                : choose(decisive, contrast, pass.isPresent() && isContrasted());
 
         List<String> ending = new ArrayList<>(stacks());
         ending.addAll(backlogs);
@@ -236,6 +309,8 @@ public final class Narrator {
         } else if (!isTrivial) {
             contrast.ifPresent(found -> ending.addAll(found.words()));
         }
+        LogNarrator log = new LogNarrator(failure, failing, nearest.filter(any -> !isTrivial).map(Pass::schedule));
+        ending.addAll(log.words(told.stream().map(step -> failing.of(step).text()).collect(Collectors.joining())));
         decisiveSetting(told, requester).ifPresent(ending::add);
         if (!isTrivial) {
             ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
@@ -248,8 +323,17 @@ public final class Narrator {
         List<Explanation.Line> counterparts = contrast.map(found -> found.counterparts(told)).orElse(List.of());
         Explanation.Conclusion conclusion =
                 new Explanation.Conclusion(ending, pass.isPresent() && !isTrivial, difference, located + 1);
-        return new Explanation(violation.headline(), opening(source), new Lines(failing, told, unique).all(),
-                counterparts, conclusion, Optional.empty());
+        // The lines of a bad state have the source already.
+        List<String> opening =
+                Stream.concat(state.lines().stream(), opening(state.isKnown() ? -1 : source, told).stream()).toList();
+        return new Explanation(violation.headline(), opening, new Lines(failing, told, unique).all(), counterparts,
+                conclusion, Optional.empty()).with(operations, log.log());
+    }
+
+    private boolean isAboutProgress() {
+        Violation violation = end.violation();
+        boolean awaitsReply = execution.unanswered(violation) >= 0 && violation.evidence().proof().isEmpty();
+        return end.liveness() || awaitsReply || replays.hasDeadline(violation.invariant());
     }
 
     /** Returns the first decisive step if it is told with the line of its effect, and otherwise -1. */
@@ -274,12 +358,16 @@ public final class Narrator {
         return relevance;
     }
 
+    /** Returns the decisive steps and that of the violation. In a test, a decisive step may follow the violation. */
+    private List<Integer> givenSteps(List<Integer> decisive) {
+        int last = execution.end(end.violation());
+        return Stream.concat(decisive.stream(), Stream.of(stepOfViolation()))
+                .map(step -> execution.causes(step).filter(cause -> cause <= last).findFirst().orElse(-1)).toList();
+    }
+
     /** Returns the required steps with their context. */
     private SortedSet<Integer> choose(List<Integer> decisive, Optional<Contrast> contrast, boolean isContrasted) {
-        int last = execution.end(end.violation());
-        // A decisive step may follow the violation, in a test that goes on to clean up.
-        List<Integer> given = Stream.concat(decisive.stream(), Stream.of(stepOfViolation()))
-                .map(step -> execution.causes(step).filter(cause -> cause <= last).findFirst().orElse(-1)).toList();
+        List<Integer> given = givenSteps(decisive);
         SortedSet<Integer> required = RequiredSteps.of(failing, end.violation(), given);
         Relevance relevance = relevanceOf(required);
         given.forEach(relevance::addRoot);
@@ -299,8 +387,9 @@ public final class Narrator {
         return told;
     }
 
-    private List<String> opening(int source) {
-        return Opening.of(Opening.trigger(failing, execution.end(end.violation())), failing, source);
+    private List<String> opening(int source, SortedSet<Integer> told) {
+        String trigger = Opening.trigger(failing, execution.end(end.violation()));
+        return Opening.of(trigger, failing, Opening.outsideScenario(failing, source, told));
     }
 
     private static String earlyEnd(Neighborhood neighborhood, Requester requester) {

@@ -32,6 +32,22 @@ final class Opening {
         return lines;
     }
 
+    /**
+     * Replaces a step whose line is in the scenario's file with the last told step that has a line elsewhere, or with
+     * -1. The scenario's line stays if no other file of the application has run.
+     */
+    static int outsideScenario(Sentences sentences, int step, SortedSet<Integer> told) {
+        String target = sentences.execution().schedule().header().target();
+        String scenario = target.replaceFirst("[#$].*", "").replaceFirst(".*\\.", "") + ".";
+        boolean isInScenario = step >= 0 && sentences.of(step).location().startsWith(scenario);
+        if (!isInScenario || sentences.reachedLines().stream().allMatch(line -> line.startsWith(scenario))) {
+            return step;
+        }
+        return told.stream().filter(other -> hasOwnLine(sentences, other))
+                .filter(other -> !sentences.of(other).location().startsWith(scenario)).max(Comparator.naturalOrder())
+                .orElse(-1);
+    }
+
     private static String sourceOf(Sentences sentences, int step) {
         Sentences.Sentence sentence = sentences.of(step);
         if (sentence.location().isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.heddle.report.explanation;
 
+import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation.Overlap;
 import dev.heddle.harness.inject.script.Script;
@@ -58,7 +59,7 @@ final class OverlapNarrator {
         rowsDiffer = IntStream.range(0, execution.size()).anyMatch(this::isAboutDifference);
     }
 
-    Explanation explanation() {
+    Explanation explanation(RequestList list) {
         String secondClient = ScriptClient.OF_PAIR.get(1);
         int meeting = execution.stepsCausedBy(secondClient).findFirst().orElseThrow();
         SortedSet<Integer> told = new TreeSet<>(Set.of(meeting));
@@ -72,7 +73,8 @@ final class OverlapNarrator {
                 .mapToObj(step -> told.contains(step) ? shortened(lines.line(step), meeting) : lines.line(step))
                 .toList();
         SideBySide columns =
-                new SideBySide(setup(), heading("A", overlap.first()), heading("B", overlap.second()), ofSecond);
+                new SideBySide(list.withTitles(setup()), heading("A", overlap.first(), list),
+                        heading("B", overlap.second(), list), ofSecond);
         String trigger = "no fault, but " + overlap.second().name() + overlap.hold()
                 .map(point -> " runs while " + overlap.first().name() + " is held " + point.words())
                 .orElse(" is sent at the same time as " + overlap.first().name());
@@ -81,14 +83,19 @@ final class OverlapNarrator {
                 .filter(step -> statementsOf(step).stream().anyMatch(note -> note.kind() == Note.Kind.ACTION))
                 .filter(step -> !sentences.endsTransaction(step) && !sentences.of(step).location().isEmpty())
                 .max(Comparator.naturalOrder()).orElseGet(() -> Opening.lastEffect(sentences, told));
-        return new Explanation(violation.headline(), Opening.of(trigger + restart, sentences, lastWrite), all,
+        return new Explanation(violation.headline(),
+                Opening.of(list.withTitles(trigger) + restart, sentences,
+                        Opening.outsideScenario(sentences, lastWrite, told)),
+                all,
                 List.of(),
                 Explanation.Conclusion.of(violation.evidence().differences()), Optional.of(columns));
     }
 
-    private String heading(String letter, ListedSend send) {
+    private String heading(String letter, ListedSend send, RequestList list) {
         boolean onOneNode = overlap.first().node().equals(overlap.second().node());
-        return letter + ": " + send.command() + (onOneNode ? "" : ", on " + send.node());
+        String titled = list.withTitles(send.name());
+        String title = titled.equals(send.name()) ? "" : titled + ", ";
+        return letter + ": " + title + send.command() + (onOneNode ? "" : ", on " + send.node());
     }
 
     private String setup() {

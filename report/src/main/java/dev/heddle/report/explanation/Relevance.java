@@ -160,10 +160,6 @@ final class Relevance {
             if (isFirstAbsence(step) && !isOver) {
                 raise(step, ofAbsence);
             }
-            // A message that the application begins to handle over and over after a fault shows where it is stuck.
-            if (step > firstFault && beginsRoutineMessage(step)) {
-                raise(step, IMPORTANT);
-            }
         }
     }
 
@@ -201,14 +197,6 @@ final class Relevance {
                 raise(step, OVERTAKING);
             }
         }
-    }
-
-    private boolean beginsRoutineMessage(int step) {
-        if (!(execution.event(step) instanceof Deliver) || !sentences.of(step).isLocated()) {
-            return false;
-        }
-        List<Integer> alike = sentences.alike(step);
-        return alike.size() >= ROUTINE && alike.get(0) == step;
     }
 
     /** Returns true if the last step handles the same message as an earlier step of its actor. */
@@ -389,12 +377,6 @@ final class Relevance {
             double score = scores.get(step);
             double floor = isRareVariant(step, shown) ? Math.min(score, THRESHOLD) : 0;
             scores.put(step, Math.max(score / penalty, floor));
-        }
-        // The last of many polls shows where they got stuck.
-        int last = alike.isEmpty() ? shown : Collections.max(alike);
-        if (alike.size() >= ROUTINE && execution.has(shown, Kind.READ)
-                && !sentences.of(last).text().equals(sentences.of(shown).text())) {
-            scores.computeIfPresent(last, (any, score) -> Math.max(score, BACKGROUND));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.heddle.report.explanation;
 
+import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.command.StatedLoad.RecoveryGoal;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
@@ -21,6 +22,16 @@ public interface Replays {
     /** Returns a new monitor for an invariant, which exposes the values that it reads. */
     default Monitor monitor(String invariant) {
         return (cluster, acted) -> null;
+    }
+
+    /** Returns true for an invariant that demands progress within some time. */
+    default boolean hasDeadline(String invariant) {
+        return false;
+    }
+
+    /** Returns the scenario's list of requests, which knows their titles. */
+    default RequestList requestList() {
+        return RequestList.EMPTY;
     }
 
     /** Returns the scenario's terms for a reply under load, if it states a load. */

@@ -493,6 +493,17 @@ final class Sentences {
                 && visits.getOrDefault(rarestLocation(step), 0L) > POLLING_VISITS;
     }
 
+    /** Returns the reason for which a step runs, even if the step has no sentence. */
+    String occasionOf(int step) {
+        Handover handover = EventShape.handover(execution.event(step));
+        if (handover == null || execution.isIntervention(step)) {
+            return happeningIn(step);
+        }
+        String actor = actorOf(step);
+        String occasion = occasion(handover, actor);
+        return occasion.isEmpty() ? actor + " runs" : Excerpt.ofValue(plain(occasion));
+    }
+
     /** Describes the event of a step that no actor handles, with the call that it hits. */
     String happeningIn(int step) {
         Event event = execution.event(step);

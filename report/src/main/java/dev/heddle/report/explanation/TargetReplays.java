@@ -1,5 +1,6 @@
 package dev.heddle.report.explanation;
 
+import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.command.StatedLoad;
 import dev.heddle.harness.inject.command.StatedLoad.RecoveryGoal;
 import dev.heddle.harness.inject.phase.End;
@@ -64,6 +65,11 @@ public record TargetReplays(Checker checker, Heartbeat heartbeat) implements Rep
     }
 
     @Override
+    public RequestList requestList() {
+        return coordinator().target().workload().requestList();
+    }
+
+    @Override
     public Optional<RecoveryGoal> recoveryGoal() {
         return coordinator().target().workload().load().map(StatedLoad::goal);
     }
@@ -101,5 +107,10 @@ public record TargetReplays(Checker checker, Heartbeat heartbeat) implements Rep
     @Override
     public Monitor monitor(String invariant) {
         return coordinator().target().invariants(List.of(invariant)).get(0).newMonitor();
+    }
+
+    @Override
+    public boolean hasDeadline(String invariant) {
+        return coordinator().target().invariants(List.of(invariant)).get(0).within() != null;
     }
 }

@@ -67,6 +67,8 @@ final class PageData {
                                 .map(Clipping::clip).filter(this::reserve).toList())
                         .put("columns", explanation.columns().filter(this::reserve))
                         .put("plot", explanation.plot().filter(this::reserve))
+                        .put("operations", explanation.figures().operations().filter(this::reserve))
+                        .put("log", new PageLog(explanation.figures().log()).json(freeBytes / 2).filter(this::reserve))
                         .put("decisive", explanation.conclusion().decisive()));
         reserve(JsonEvents.object(diagram, List.of(), List.of()));
         Json sources = new Json();
@@ -88,7 +90,8 @@ final class PageData {
 
     /** Returns the opening without its indented timeline, which the plot shows. */
     private Stream<String> opening() {
-        return explanation.opening().stream().filter(line -> !line.startsWith(" "));
+        boolean isUnderLoad = Load.in(diagram.schedule().events()).isPresent();
+        return explanation.opening().stream().filter(line -> !(isUnderLoad && line.startsWith(" ")));
     }
 
     /** Takes a value's size from the budget, unless it needs over half of what is left. Returns true if it did. */

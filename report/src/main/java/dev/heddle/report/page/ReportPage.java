@@ -3,8 +3,11 @@ package dev.heddle.report.page;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.schedule.Verb;
 import dev.heddle.report.json.Json;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -22,13 +25,23 @@ public record ReportPage(List<RecordedExecution> executions, String replay, Stri
     private static final int MAX_DATA_BYTES = 4_500_000;
     private static final List<String> SCRIPTS = List.of(
             "model.js", "diagram.js", "inspector.js", "timeline.js", "sequence.js", "columns.js", "plot.js",
-            "explanation.js", "page.js");
+            "log.js", "operations.js", "explanation.js", "page.js");
 
     public ReportPage {
         executions = List.copyOf(executions);
         if (executions.isEmpty()) {
             throw new IllegalArgumentException("a report needs at least one execution");
         }
+    }
+
+    /** Returns the name of the file beside a page that has the whole log of its failure. */
+    public static String logNameFor(String pageName) {
+        return pageName.replaceFirst("(\\.html)?$", ".log");
+    }
+
+    /** Returns the file with the whole log of a page's failure, if the system has logged anything. */
+    public static Optional<Path> logBeside(Path page) {
+        return Optional.of(Path.of(logNameFor(page.toString()))).filter(Files::exists);
     }
 
     /** Returns the whole file. */

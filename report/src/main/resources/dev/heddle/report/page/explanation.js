@@ -10,7 +10,7 @@ class ExplanationView {
   open(view) {
     const {told, explanation} = this.execution;
     this.failing = view === "failing";
-    this.lines = view === "plot" ? [] : explanation[view] ?? [];
+    this.lines = view === "failing" || view === "passing" ? explanation[view] : [];
     $("explanation").hidden = view === "all" && (told.length > 0 || explanation.ending.length === 0);
     const title = view === "passing" ? "Conclusion, with the step numbers of the failing execution" : "Conclusion";
     $("ending").replaceChildren(html("h2", null, title), ...explanation.ending.map(text => html("p", null, text)));
@@ -18,6 +18,11 @@ class ExplanationView {
     if (view === "plot") {
       this.sequence = new LoadPlot(this.execution);
       this.#select({location: explanation.plot.location});
+      return;
+    }
+    if (view === "log" || view === "operations") {
+      this.sequence = view === "log" ? new LogColumns(this.execution) : new OperationRows(this.execution);
+      this.#select(undefined);
       return;
     }
     const Diagram = explanation.columns ? TwoColumns : SequenceDiagram;

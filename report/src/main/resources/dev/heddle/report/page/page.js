@@ -29,6 +29,8 @@ const page = {
     $("failing").hidden = execution.told.length === 0;
     $("passing").hidden = execution.explanation.passing.length === 0;
     $("plot").hidden = !execution.explanation.plot;
+    $("log").hidden = !execution.explanation.log;
+    $("operations").hidden = !execution.explanation.operations;
     $("all").hidden = execution.count === 0 && !$("plot").hidden;
     this.switchTo([view, "all", "plot"].find(tab => !$(tab).hidden));
   },
@@ -201,7 +203,8 @@ for (const tab of $("tabs").children) {
 
 document.addEventListener("keydown", event => {
   const field = event.target.closest("input, select, textarea, pre, code");
-  if (event.ctrlKey || event.metaKey || event.altKey || field && event.key.length > 1) { return; }
+  const isTyping = field !== null && (event.key.length > 1 || field.type === "search");
+  if (event.ctrlKey || event.metaKey || event.altKey || isTyping) { return; }
   const tab = $("tabs").children[event.key - 1];
   const action = tab ? () => page.switchTo(tab.id) : KEYS_BY_VIEW[page.view]?.[event.key];
   if (action) {

@@ -8,7 +8,7 @@ import java.util.List;
 /** One request of a file, before its variables are filled in. */
 public final class FileRequest {
     /** The names of a request. */
-    record RequestNames(String label, String kind) {}
+    record RequestNames(String label, String kind, String title) {}
 
     /** The labels of the requests that this one reads from, and the values that others read from it. */
     record RequestLinks(List<String> needs, List<String> logins, List<CapturedValue> captures) {}
@@ -45,6 +45,11 @@ public final class FileRequest {
     /** Returns the method and path, with an asterisk for each id and each variable that is not constant. */
     public String kind() {
         return names.kind();
+    }
+
+    /** Returns the text after the {@code ###} above the request, without secrets, or an empty string. */
+    public String title() {
+        return names.title();
     }
 
     /** Returns the body as it is written, with the names of its variables. */

@@ -19,7 +19,7 @@ final class FileRequests {
     private FileRequests() {}
 
     static List<FileRequest> of(ParsedFile file, List<RequestTemplate> templates, FileSecrets secrets) {
-        List<RequestNames> names = namesOf(templates, secrets);
+        List<RequestNames> names = namesOf(file, templates, secrets);
         List<CapturedValue> captures = templates.stream()
                 .flatMap(template -> TermLists.find(CapturedValue.class, template.terms()).stream()).distinct()
                 .toList();
@@ -35,7 +35,7 @@ final class FileRequests {
         return requests;
     }
 
-    private static List<RequestNames> namesOf(List<RequestTemplate> templates, FileSecrets secrets) {
+    private static List<RequestNames> namesOf(ParsedFile file, List<RequestTemplate> templates, FileSecrets secrets) {
         Map<String, Integer> occurrences = new TreeMap<>();
         List<RequestNames> names = new ArrayList<>();
         for (RequestTemplate template : templates) {
@@ -44,7 +44,8 @@ final class FileRequests {
             int occurrence = occurrences.merge(text, 1, Integer::sum);
             String path = VARIABLE.matcher(target).replaceAll("*").replace(" ", "%20");
             String kind = RequestKinds.of(template.method() + (path.startsWith("/") ? " " : " /") + path);
-            names.add(new RequestNames(occurrence == 1 ? text : text + " #" + occurrence, kind));
+            String title = secrets.mask(file.requests().get(names.size()).title());
+            names.add(new RequestNames(occurrence == 1 ? text : text + " #" + occurrence, kind, title));
         }
         return names;
     }

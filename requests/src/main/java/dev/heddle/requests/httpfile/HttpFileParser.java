@@ -47,6 +47,9 @@ final class HttpFileParser {
     private final List<ParsedRequest> requests = new ArrayList<>();
     private final List<Assignment> assignments = new ArrayList<>();
 
+    /** The text after the last separator. */
+    private String title = "";
+
     private HttpFileParser(List<FileLine> lines, FileSource source) {
         this.source = source;
         this.lines = new ArrayDeque<>(lines);
@@ -56,7 +59,8 @@ final class HttpFileParser {
         HttpFileParser parser = new HttpFileParser(FileLine.split(name, text), source);
         while (!parser.lines.isEmpty()) {
             parser.readBlock();
-            parser.lines.poll();
+            parser.title = Optional.ofNullable(parser.lines.poll())
+                    .map(separator -> separator.text().replaceAll("^[\\s#]+|[\\s#]+$", "")).orElse("");
         }
         if (parser.requests.isEmpty()) {
             throw new FileLine(name, 1, "").error("the file has no requests", "add a line such as 'GET /orders'");
@@ -117,7 +121,7 @@ final class HttpFileParser {
         String method = hasMethod ? withMethod.group(1).toUpperCase(Locale.ROOT) : "GET";
         List<Term> url = readUrl(hasMethod ? first.withText(withMethod.group(2)) : first);
         List<HeaderTemplate> headers = readHeaders();
-        requests.add(new ParsedRequest(first, name, new RequestTemplate(method, url, headers, readBody())));
+        requests.add(new ParsedRequest(first, name, title, new RequestTemplate(method, url, headers, readBody())));
     }
 
     private List<Term> readUrl(FileLine first) {

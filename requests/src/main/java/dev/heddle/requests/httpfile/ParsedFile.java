@@ -5,6 +5,6 @@ import java.util.Optional;
 
 /** The requests and assignments of a file in order, before their variables are linked. */
 record ParsedFile(List<ParsedRequest> requests, List<Assignment> assignments) {
-    /** A request with its first line, and the name from its {@code @name} directive. */
-    record ParsedRequest(FileLine line, Optional<String> name, RequestTemplate template) {}
+    /** A request with its first line, the name from its {@code @name} directive, and the text after its separator. */
+    record ParsedRequest(FileLine line, Optional<String> name, String title, RequestTemplate template) {}
 }

@@ -31,6 +31,13 @@ class HttpFileSyntaxTest {
     }
 
     @Test
+    void aRequestHasTheTitleOfItsSeparator() {
+        FileClient client = new FileClient("### Create an order ###\nPOST /orders\n\n###\nGET /orders\n");
+        assertEquals("Create an order", client.request(0).title());
+        assertEquals("", client.request(1).title());
+    }
+
+    @Test
     void skipsCommentsDirectivesAndSavedResponses() {
         FileClient client = new FileClient("""
                 \uFEFF### Create an order

@@ -75,6 +75,7 @@ public record Explainer(RunContext context, Recordings recordings, RunFiles file
             @Nullable String summary) {
         context.listener().begins("writing " + name);
         Shown first = schedules.get(0);
+        files.saveLog(name, explanation);
         return save(name, () -> {
             List<RecordedExecution> executions = new ArrayList<>();
             for (Shown one : schedules) {

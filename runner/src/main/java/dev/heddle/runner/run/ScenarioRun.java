@@ -104,7 +104,7 @@ final class ScenarioRun {
         if (task.directory() == RunTask.Directory.NEW) {
             files.deleteFromEarlierRuns(RunSummary.JSON);
         } else {
-            RunFiles.deleteEarlier(request.out(), name -> name.endsWith(".html"));
+            RunFiles.deleteEarlier(request.out(), name -> name.endsWith(".html") || name.endsWith(".log"));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.loading.PlainClassLoader;
+import dev.heddle.report.page.ReportPage;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.UsageException;
@@ -133,7 +134,9 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
     /** @param name the schedule's relative path, after which its report page is named */
     private CaseResult replayAsTest(ScheduleFile saved, String target, String name) {
         Path page = request.out().resolve(name + ".html");
-        RunFiles.deleteEarlier(Objects.requireNonNull(page.getParent()), page.getFileName().toString()::equals);
+        String pageName = page.getFileName().toString();
+        RunFiles.deleteEarlier(Objects.requireNonNull(page.getParent()),
+                List.of(pageName, ReportPage.logNameFor(pageName))::contains);
         return withTarget(saved, target, opened -> {
             host.context().listener().begins("replaying " + name);
             ReplayJudge judge = ReplayJudge.of(saved, opened, request.settings());

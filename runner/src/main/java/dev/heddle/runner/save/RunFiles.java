@@ -5,6 +5,9 @@ import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.harness.support.file.RunDirectory;
 import dev.heddle.harness.world.error.HookError;
+import dev.heddle.report.explanation.Explanation;
+import dev.heddle.report.explanation.SystemLog;
+import dev.heddle.report.page.ReportPage;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -158,6 +161,14 @@ public final class RunFiles {
         } catch (HookError | RuntimeException e) {
             notes.accept(name + " could not be generated: " + e);
             return null;
+        }
+    }
+
+    /** Saves the whole log of a failing execution beside its page, unless the system has logged nothing. */
+    public void saveLog(String pageName, Explanation explanation) {
+        SystemLog log = explanation.figures().log();
+        if (!log.entries().isEmpty()) {
+            save(ReportPage.logNameFor(pageName), log.text());
         }
     }
 

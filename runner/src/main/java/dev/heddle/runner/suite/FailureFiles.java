@@ -30,7 +30,9 @@ record FailureFiles(SuiteOptions options, RunListener listener) {
     @Nullable
     Path savePage(String test, SuiteExecution failing, RecordedExecution execution, String replay) {
         ReportPage page = new ReportPage(List.of(execution), replay, "../" + RunSummary.SUMMARY);
-        return files(schedule(test, failing)).save(name(test) + ".html", page.html());
+        RunFiles files = files(schedule(test, failing));
+        files.saveLog(name(test) + ".html", execution.explanation());
+        return files.save(name(test) + ".html", page.html());
     }
 
     static Schedule schedule(String test, SuiteExecution failing) {

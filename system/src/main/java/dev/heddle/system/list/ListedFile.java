@@ -56,7 +56,8 @@ public final class ListedFile {
             ListedRequest.Links links = new ListedRequest.Links(joined(request.needs(), implied),
                     joined(request.logins(), implied), request.captures(), request.hasUniqueValues());
             listed.add(new ListedRequest(
-                    request.label(), request.kind(), semanticsOf(request), receivers(request, processes), links));
+                    request.label(), request.kind(), semanticsOf(request), receivers(request, processes), links,
+                    request.title()));
             if (isCookieLogin) {
                 cookieLogin = List.of(request.label());
             }

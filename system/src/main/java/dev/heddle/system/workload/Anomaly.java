@@ -20,8 +20,8 @@ record Anomaly(String format, List<Invocation> proof) {
         Object[] names = proof.stream().map(one -> describe(one, texts, cluster)).toArray();
         List<String> nodes = proof.stream().map(one -> cluster.name(one.command.node())).toList();
         List<String> values = proof.stream().filter(Invocation::isWrite).map(one -> texts.of(one.operation)).toList();
-        int last = proof.stream().mapToInt(one -> one.command.operation()).max().orElse(-1);
-        return Violation.of(invariant, nodes, format.formatted(names)).with(new Evidence(values, List.of(), last));
+        List<Integer> numbers = proof.stream().map(one -> one.command.operation()).toList();
+        return Violation.of(invariant, nodes, format.formatted(names)).with(Evidence.ofOperations(values, numbers));
     }
 
     static String describe(Invocation one, OperationText texts, Cluster cluster) {

@@ -13,6 +13,7 @@ import dev.heddle.minimizer.MinimizerOptions;
 import dev.heddle.minimizer.Tuning;
 import dev.heddle.minimizer.engine.FreshExecutions;
 import dev.heddle.report.json.Json;
+import dev.heddle.report.page.ReportPage;
 import dev.heddle.runner.Recordings;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunContext;
@@ -101,6 +102,7 @@ final class MinimizeCommand extends Subcommand {
         int exit = environment().interrupts().requested() ? ExitCode.INTERRUPTED : result.exit();
         Stream.concat(page.stream(), result.summary().files()).forEach(output().layout()::addPath);
         output().paragraph(new MinimizeReport(result.summary()).lines());
+        page.flatMap(ReportPage::logBeside).ifPresent(log -> output().detail("log: " + log));
         page.ifPresent(path -> output().detail("report: " + path));
         if (result.replayable()) {
             output().detail("replay it with");

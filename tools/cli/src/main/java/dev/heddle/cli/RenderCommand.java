@@ -8,6 +8,7 @@ import dev.heddle.cli.report.ReplayReport;
 import dev.heddle.report.JsonEvents;
 import dev.heddle.report.SpaceTime;
 import dev.heddle.report.explanation.Explanation;
+import dev.heddle.report.explanation.SystemLog;
 import dev.heddle.report.json.Json;
 import dev.heddle.report.page.RecordedExecution;
 import dev.heddle.report.page.ReportPage;
@@ -133,6 +134,13 @@ abstract sealed class RenderCommand extends Subcommand {
             arguments.addAll(classPath.shortArguments(Path.of(page).resolveSibling("")));
             ReportPage report = new ReportPage(List.of(execution), Launch.replayCommand(file, arguments), null);
             TextFile.write(environment(), OUT, page, report.html());
+            SystemLog log = execution.explanation().figures().log();
+            if (!log.entries().isEmpty()) {
+                String logFile = ReportPage.logNameFor(page);
+                TextFile.write(environment(), OUT, logFile, log.text());
+                output().layout().addPath(Path.of(logFile));
+                output().line("log: " + logFile);
+            }
             output().layout().addPath(Path.of(page));
             output().line("report: " + page);
             output().result(result.put("report", page));

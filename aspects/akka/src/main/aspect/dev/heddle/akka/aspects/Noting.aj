@@ -52,6 +52,11 @@ public aspect Noting {
         ExplanationAdvice.onRestart(cause);
     }
 
+    @Advises(value = "akka.actor.typed.internal.RestartSupervisor", method = "prepareRestart", optional = true)
+    after() throwing(Throwable thrown) : execution(* akka.actor.typed..RestartSupervisor.*prepareRestart(..)) {
+        ExplanationAdvice.onFailedRestart(thrown);
+    }
+
     @Advises(value = "akka.actor.dungeon.FaultHandling", method = "terminate", optional = true)
     before(Object cell) : execution(void akka.actor.dungeon.FaultHandling.terminate()) && this(cell)
             && within(akka.actor.dungeon.FaultHandling) {

@@ -125,7 +125,11 @@ public abstract class ActorHost implements ScheduledMailbox.Nodes {
     public ScheduledMailbox mailbox(ActorCell cell) {
         ControlledCell controlled = (ControlledCell) cell;
         if (controlled.scheduledMailbox() == null) {
-            controlled.scheduledMailbox(new ScheduledMailbox(identify(cell), this));
+            ActorIdentity actor = identify(cell);
+            controlled.scheduledMailbox(new ScheduledMailbox(actor, this));
+            if (jvm.heap().isInspected() && actor.endpoint() != null) {
+                jvm.heap().add(new InspectedCell(cell, actor.endpoint(), actor.endpoint().node().incarnation()));
+            }
         }
         return controlled.scheduledMailbox();
     }

@@ -180,6 +180,16 @@ public final class ExplanationAdvice {
         }
     }
 
+    /** Called if a typed supervisor throws while it prepares a restart. */
+    public static void onFailedRestart(Throwable thrown) {
+        if (isInApplication()) {
+            StepNotes.current().retract(Clause.Type.RESTART);
+            note(Note.Kind.LOSS, texts -> Clause.of(Clause.Type.EXCEPTION,
+                    "is not restarted, because its supervisor throws %s",
+                    Excerpt.ofValue(texts.normalize(StableText.of(thrown)))));
+        }
+    }
+
     /** Called before a classic actor changes its behavior. */
     public static void beforeBecome() {
         if (isInApplication() && StepNotes.current().site().callee().equals("become")) {

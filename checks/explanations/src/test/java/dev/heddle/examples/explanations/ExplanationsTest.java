@@ -5,7 +5,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The explanations of bugs that others have reported. Each explanation must name the cause that the report gives. */
+/** The explanations of bugs, most of which others have reported. Each explanation must name the known cause. */
 @Tag("nightly")
 class ExplanationsTest {
     @AutoClose
@@ -29,5 +29,16 @@ class ExplanationsTest {
     @Test
     void namesTheWritesAndTheCommit() throws Exception {
         SCHEDULES.tells("EarlyCommit", "Broker.append", "committed from 0");
+    }
+
+    @Test
+    void namesTheBadStateAndTheLinesThatOnlyTheFailureLogs() throws Exception {
+        SCHEDULES.tells("KeptPermit", "RateService.permits is 0, but was 1", "DEBUG: no rate from the bank",
+                "DEBUG: the bank has failed, with password=MASKED", "thrown in RateService.askBank");
+    }
+
+    @Test
+    void keepsTheNormalLevelIfLoggingChangesTheExecution() throws Exception {
+        SCHEDULES.tells("KeptPermitWithSlowLog", "logging at DEBUG would change this execution");
     }
 }

@@ -9,8 +9,15 @@ import java.util.List;
  * @param name the text of its command, which is unique in the list and has no secret
  * @param kind its {@linkplain RequestKinds kind}
  * @param receivers the nodes that accept it
+ * @param title the name that its author has given it, or an empty string
  */
-public record ListedRequest(String name, String kind, Semantics semantics, List<String> receivers, Links links) {
+public record ListedRequest(
+        String name, String kind, Semantics semantics, List<String> receivers, Links links, String title) {
+    /** Creates a request without a title. */
+    public ListedRequest(String name, String kind, Semantics semantics, List<String> receivers, Links links) {
+        this(name, kind, semantics, receivers, links, "");
+    }
+
     /** The promise that a request makes by its form. */
     public enum Semantics {
         /** An HTTP request that changes nothing, such as a GET. */

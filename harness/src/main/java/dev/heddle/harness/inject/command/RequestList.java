@@ -1,7 +1,11 @@
 package dev.heddle.harness.inject.command;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A scenario's requests in their natural order, from a request file or a list of commands. */
 public record RequestList(List<ListedRequest> requests) {
@@ -31,6 +35,26 @@ public record RequestList(List<ListedRequest> requests) {
      */
     public ListedRequest get(String command) {
         return find(command).orElseThrow();
+    }
+
+    /** Returns a sentence in which each request that has a title of its own is called by it, in quotes. */
+    public String withTitles(String sentence) {
+        if (requests.stream().noneMatch(this::hasOwnTitle)) {
+            return sentence;
+        }
+        // A name may begin with another one, so the longest is tried first.
+        String names = requests.stream().map(ListedRequest::name)
+                .sorted(Comparator.comparing(String::length).reversed()).map(Pattern::quote)
+                .collect(Collectors.joining("|", "(?:", ")(?![\\w/?{-])"));
+        return Pattern.compile(names).matcher(sentence).replaceAll(name -> {
+            ListedRequest request = get(name.group());
+            return Matcher.quoteReplacement(hasOwnTitle(request) ? '"' + request.title() + '"' : request.name());
+        });
+    }
+
+    private boolean hasOwnTitle(ListedRequest request) {
+        return !request.title().isEmpty() && !request.title().contains(request.name())
+                && requests.stream().filter(other -> other.title().equals(request.title())).count() == 1;
     }
 
     /** Returns the body that a command names in place of its request's own. */

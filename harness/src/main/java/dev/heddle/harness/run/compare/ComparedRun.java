@@ -79,10 +79,12 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
         OutcomeDiff core = core(difference);
         List<String> places = core.sources().stream().map(FactSource::name).distinct().toList();
         String firstClause = core.clauses().stream().findFirst().map(": "::concat).orElse("");
-        Violation violation = new Violation(claim.check.id(), List.of(), kind, claim.text + firstClause);
+        String detail = list.withTitles(claim.text + firstClause);
+        Violation violation = new Violation(claim.check.id(), List.of(), kind, detail);
+        Evidence evidence = Evidence.ofDifferences(places, sentences.stream().map(list::withTitles).toList());
         // The clauses are for the reader of a list of accepted failures. The digest covers what they leave out.
         String exactly = difference.isEmpty() ? statuses() : words(difference) + " (" + difference.digest() + ")";
-        return new Finding(violation.with(Evidence.ofDifferences(places, sentences)), claim.weight, exactly);
+        return new Finding(violation.with(evidence), claim.weight, exactly);
     }
 
     /** Returns the ways in which the compared requests have ended, whatever their order. */

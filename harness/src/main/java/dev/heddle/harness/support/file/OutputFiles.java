@@ -22,9 +22,11 @@ public final class OutputFiles {
     /** The signature of an application's log. It is the first line. */
     public static final String LOG_HEADER = "# output of a failed start, saved by Heddle";
 
+    /** The signature of the log of a failing execution. It is the first line. */
+    public static final String SYSTEM_LOG_HEADER = "# log of a failing execution, saved by Heddle";
     private static final Pattern SIGNATURE = Pattern.compile(String.join("|",
             "(<[?!].*>\n)?" + COMMENT,
-            LOG_HEADER,
+            LOG_HEADER, SYSTEM_LOG_HEADER,
             // Schedules and traces, and their hashes.
             "heddle-schedule \\d",
             "schedule [0-9a-f]{8}\n",

@@ -144,6 +144,17 @@ public enum SpecialCase {
     /** The supertypes of the objects that hold the state of an actor. */
     ACTOR("akka.actor.Actor;", "akka.actor.typed.Behavior;", "org.apache.pekko.actor.Actor;",
             "org.apache.pekko.actor.typed.Behavior;"),
+    /** The supertypes of the references to actors. */
+    ACTOR_REFERENCE("akka.actor.ActorRef;", "akka.actor.typed.ActorRef;", "org.apache.pekko.actor.ActorRef;",
+            "org.apache.pekko.actor.typed.ActorRef;"),
+    /** The supertypes of the infrastructure in which an explanation does not look for a bad state. */
+    HOLDS_NO_STATE("java.lang.Class", "java.lang.Module", "java.lang.Thread", "java.lang.ref.", "java.lang.reflect.",
+            "java.lang.invoke.", "java.nio.", "java.security.", "java.util.Comparator;", "java.util.Random;",
+            "java.util.logging.", "java.io.PrintStream;", "javax.management.", "org.slf4j.", "org.apache.logging.",
+            "com.typesafe.config.", "scala.concurrent.ExecutionContext;", "scala.reflect.", "*.actor.ActorSystem",
+            "*.actor.typed.ActorSystem", "*.actor.ActorCell", "*.actor.ActorRefProvider", "*.actor.ActorPath",
+            "*.actor.Extension", "*.actor.typed.Extension", "*.actor.Props", "*.actor.Scheduler", "*.event.EventStream",
+            "*.event.LoggingAdapter", "*.stream.Materializer"),
     /** The traits whose fields hold the application's own state, unlike other fields that libraries add to an actor. */
     HOLDS_STATE_OF_ACTOR("akka.actor.FSM;", "org.apache.pekko.actor.FSM;"),
     /** The class whose frames show that an actor is handling a message. */

@@ -30,6 +30,8 @@ public final class ApplicationLog {
     private final List<LogLine> lines = new ArrayList<>();
     private final StringBuilder unfinished = new StringBuilder();
     private final StepNotes notes = new StepNotes();
+    private final LoggedCalls calls = new LoggedCalls();
+    private HeapInspector heap = HeapInspector.NONE;
     private Supplier<?> source = () -> null;
     private Consumer<String> onOutput = text -> {};
     private Consumer<String> onError = line -> {};
@@ -70,6 +72,7 @@ public final class ApplicationLog {
     public void record(boolean on) {
         recording = on;
         notes.begin(false, "");
+        calls.capture(false);
         clear();
     }
 
@@ -171,5 +174,17 @@ public final class ApplicationLog {
 
     public StepNotes notes() {
         return notes;
+    }
+
+    public LoggedCalls calls() {
+        return calls;
+    }
+
+    public HeapInspector heap() {
+        return heap;
+    }
+
+    public void heap(HeapInspector inspector) {
+        heap = inspector;
     }
 }

@@ -28,6 +28,12 @@ public record Note(Kind kind, Clause clause, String about, Site site) {
     /** The id of the {@link Kind#LINE} note for a preemption in a library. Its value names the library's methods. */
     public static final String LIBRARY_STACK = "<library-stack>";
 
+    /**
+     * The id prefix of a {@link Kind#LINE} note for a library's write to a file or a reported fact. Its arguments are
+     * the action and the library's methods.
+     */
+    public static final String WRITER = "<writer>";
+
     /** The kinds of note, most important first. If a step has many notes, an explanation drops the least important. */
     public enum Kind {
         /** A message or data that is lost. */

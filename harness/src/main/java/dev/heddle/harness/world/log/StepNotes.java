@@ -36,6 +36,7 @@ public final class StepNotes {
     private Function<Throwable, Optional<Note.Site>> throwSites = thrown -> Optional.empty();
     private ObjIntConsumer<boolean[]> branches = (flags, probe) -> {};
     private BooleanSupplier inLibrary = () -> false;
+    private Supplier<Optional<String>> libraryCalls = Optional::empty;
     private boolean wanted;
     private String prolonged = "";
     /** The unmet expectations. They are in a list, because asking for an identity hash would change the execution. */
@@ -46,6 +47,13 @@ public final class StepNotes {
         @Override
         public Note get() {
             return note.get();
+        }
+    }
+
+    private record Finished(Note note) implements Supplier<Note> {
+        @Override
+        public Note get() {
+            return note;
         }
     }
 
@@ -84,9 +92,10 @@ public final class StepNotes {
         literalSites = ofText;
     }
 
-    /** Sets the function that implements {@link #isInLibrary}. */
-    public void recognizeLibrariesBy(BooleanSupplier test) {
+    /** Sets the functions that implement {@link #isInLibrary} and {@link #addWriter}. */
+    public void recognizeLibrariesBy(BooleanSupplier test, Supplier<Optional<String>> calls) {
         inLibrary = test;
+        libraryCalls = calls;
     }
 
     /** Returns true if the calling thread has entered the JDK from a library, and not from the application. */
@@ -130,9 +139,21 @@ public final class StepNotes {
     /** Adds a note at the given line, if notes are enabled. */
     public void add(Note.Kind kind, Clause clause, String about, Note.Site site) {
         if (wanted) {
-            Note note = new Note(kind, clause, about, site);
-            notes.add(() -> note);
+            notes.add(new Finished(new Note(kind, clause, about, site)));
         }
+    }
+
+    /** Records the library methods through which the calling thread changes something, if notes are enabled. */
+    public void addWriter(Clause action, String about) {
+        if (wanted) {
+            libraryCalls.get().ifPresent(methods -> add(Note.Kind.LINE, Clause.of("%s, in %s", action, methods),
+                    Note.WRITER + about, Note.Site.NONE));
+        }
+    }
+
+    /** Removes this step's notes of a type, because what they announce has not happened. */
+    public void retract(Clause.Type type) {
+        notes.removeIf(note -> note instanceof Finished finished && finished.note.clause().is(type));
     }
 
     /**

@@ -49,7 +49,7 @@ public final class ReportedInvariants {
             if (first == null || first == report.node()) {
                 return null;
             }
-            return ElectionSafety.bothElected(cluster, first, report.node(), report.number());
+            return ElectionSafety.bothElected(cluster, first, report.node(), report.number()).showing(report.subject());
         }
 
         @Override
@@ -71,7 +71,8 @@ public final class ReportedInvariants {
             return Violation.of(StateMachineSafety.ID, RaftProperty.names(cluster, report.node(), first.node()),
                     cluster.name(report.node()) + " applies " + cluster.text(report.value()) + " at index "
                             + report.number() + ", where " + cluster.name(first.node()) + " has applied "
-                            + cluster.text(first.value()));
+                            + cluster.text(first.value()))
+                    .showing(report.subject());
         }
 
         @Override

@@ -8,6 +8,7 @@ import dev.heddle.harness.search.ledger.Matrix;
 import dev.heddle.harness.search.ledger.TrialStatus;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.json.Json;
+import dev.heddle.report.page.ReportPage;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.result.FailureSummary;
@@ -197,6 +198,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .flatMap(found -> found.file().stream())
                 .forEach(file -> lines.add(file.getFileName() + " was reproduced in a fresh JVM"));
         lines.addAll(signatures());
+        result.report().flatMap(ReportPage::logBeside).ifPresent(log -> lines.add("log: " + log));
         result.report().ifPresent(page -> lines.add("report: " + page));
         return lines;
     }
