@@ -3,7 +3,6 @@ package dev.heddle.jvm.heap;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.world.log.HeapInspector;
 import dev.heddle.jvm.rewriting.JdkRewriter;
-import dev.heddle.jvm.stack.ApplicationFrames;
 import dev.heddle.jvm.stack.Frames;
 import dev.heddle.jvm.statics.StaticState;
 import dev.heddle.jvm.thread.AbstractProcess;
@@ -15,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The objects of all processes in a simulated JVM. */
 public final class Heap implements HeapInspector {

@@ -1,6 +1,5 @@
 package dev.heddle.report.explanation;
 
-import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.log.HeapInspector.Activity;
 import dev.heddle.harness.world.log.HeapInspector.FieldUse;
 import java.util.BitSet;
@@ -9,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** The steps that have read and written the variable of a {@link StateDifference} in the failing execution. */
 final class VariableHistory {

@@ -18,14 +18,12 @@ import dev.heddle.system.property.DefinedProperty;
 import dev.heddle.system.property.HiddenDifference;
 import dev.heddle.system.property.ReadStates;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /** Nodes, clusters, references and properties for Akka. Intended for static import. All times are simulated. */
