@@ -268,7 +268,7 @@ public final class Search {
             queue.stop();
             return false;
         }
-        if (Worker.isBlockedByPreemption(hang)) {
+        if (Worker.isBlockedByChance(hang)) {
             worker.countAbandoned();
             return true;
         }

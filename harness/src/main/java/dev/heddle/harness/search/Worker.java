@@ -111,16 +111,17 @@ final class Worker {
     }
 
     /**
-     * Returns true if an execution blocked on an unsimulated lock after a preemption, without a deadlock. The target is
-     * not to blame for that.
+     * Returns true if an execution blocked on an unsimulated lock after a preemption or a fault, without a deadlock.
+     * The target is not to blame for that, and other executions may be unaffected.
      */
-    static boolean isBlockedByPreemption(FailingExecution hung) {
+    static boolean isBlockedByChance(FailingExecution hung) {
         return hung.outcome() instanceof Outcome.Unsupported unsupported
                 && unsupported.uncontrolled().blockedThread().isPresent()
-                && hung.schedule().events().stream().map(At::plain).anyMatch(Preempt.class::isInstance);
+                && hung.schedule().events().stream().map(At::plain)
+                        .anyMatch(event -> event instanceof Preempt || !event.faultFree());
     }
 
-    /** Counts the current execution, which is {@linkplain #isBlockedByPreemption blocked}. */
+    /** Counts the current execution, which is {@linkplain #isBlockedByChance blocked}. */
     void countAbandoned() {
         current.orElseThrow().countAbandoned();
     }

@@ -4,15 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
+import dev.heddle.api.Fault;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.Scenario;
+import dev.heddle.api.http.HttpService;
 import dev.heddle.harness.search.watchdog.Watchdog;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
 import java.util.List;
 import java.util.Vector;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junitpioneer.jupiter.SetSystemProperty;
 
-/** Scenarios in which a preemption makes a thread wait while it holds a lock that Heddle does not simulate. */
+/** Scenarios in which a preemption or a fault makes a thread wait while it holds a lock that Heddle does not simulate. */
 @Tag("long")
 @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
 class JdkLockTest {
@@ -41,6 +48,29 @@ class JdkLockTest {
     void aPreemptionDoesNotMakeAScenarioUnsupported() {
         Heddle.settings().seed(1).executions(10).jobs(1)
                 .fuzz(() -> Scenario.processes(1, () -> clearWhileReading(false)));
+    }
+
+    private static void clearAfterUpload() throws InterruptedException {
+        List<String> items = new Vector<>(List.of("item"));
+        Thread uploader = new Thread(() -> items.forEach(item -> {
+            try (InputStream reply = URI.create("http://store:8080/" + item).toURL().openStream()) {
+                reply.readAllBytes();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }), "uploader");
+        uploader.start();
+        Thread.sleep(100);
+        items.clear();
+        uploader.join();
+    }
+
+    @Test
+    void aSlowCallDoesNotMakeAScenarioUnsupported() {
+        Heddle.settings().seed(1).executions(10).jobs(1)
+                .fuzz(() -> Scenario.processes(1, JdkLockTest::clearAfterUpload)
+                        .uses(HttpService.of("http://store:8080", request -> new HttpReply(200, "")))
+                        .tolerates(Fault.SLOW_SERVICE));
     }
 
     @Test
