@@ -57,13 +57,23 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
         Map<Long, Duration> cpuByProcess = new HashMap<>();
         boolean searching = true;
         for (int poll = 1; searching; poll++) {
-            searching = !process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) && signature(row).isEmpty();
+            searching = !process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) && signature(row).isEmpty()
+                    && !(row.command().keepsGoing() && explainsOtherBugs());
             // Listing the descendants scans all processes on the machine, so it is not done on every poll.
             Stream<ProcessHandle> descendants = !searching || poll % 20 == 0 ? process.descendants() : Stream.empty();
             Stream.concat(Stream.of(process.toHandle()), descendants)
                     .forEach(one -> one.info().totalCpuDuration().ifPresent(cpu -> cpuByProcess.put(one.pid(), cpu)));
         }
         return cpuByProcess.values().stream().mapToLong(Duration::toMillis).sum() / 1e3;
+    }
+
+    /** Returns true if the search has used up its budget, and has gone on to replay the failures that it has kept. */
+    private boolean explainsOtherBugs() throws IOException {
+        try (Stream<Path> files = Files.walk(out)) {
+            return files.anyMatch(file -> file.toString().endsWith(".hashes"));
+        } catch (UncheckedIOException | NoSuchFileException renamedMeanwhile) {
+            return false;
+        }
     }
 
     private Process start(BugRow.Command search, int seed) throws IOException {
