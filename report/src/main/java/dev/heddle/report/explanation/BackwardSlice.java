@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * (Korel and Laski, 1988). Each chain ends at a command or a fault, and the nearest steps are taken first.
  */
 final class BackwardSlice {
-    private static final int MAX_STEPS = 8;
+    private static final int MAX_STEPS = 5;
     /** The most steps that are visited, including those that have no description. */
     private static final int MAX_VISITS = 300;
 

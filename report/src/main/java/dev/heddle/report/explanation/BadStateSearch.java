@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * with a reverse debugger (Zeller, FSE 2002, compares states likewise). Each method throws a
  * {@link CancellationException} if there is no time or no replay left.
  *
- * <p>A difference is shown only if it lasts through the retries, occurs at no good moment, and is read by the stuck
+ * <p>A difference is shown only if the last request finds it there, if it lasts through the retries, occurs at no good moment, and is read by the stuck
  * parties. Those that the requests themselves read come first.
  */
 final class BadStateSearch {
@@ -76,7 +76,7 @@ final class BadStateSearch {
         BitSet ofRequests = stuck.steps();
         Predicate<VariableHistory> isReadByRequest = history -> history.reads.intersects(ofRequests);
         List<VariableHistory> read = follow(differences(parties, stuck.badMoments(), good, this::isNamed)).stream()
-                .filter(history -> history.reads.nextSetBit(stuck.begin()) >= 0)
+                .filter(history -> history.since() < stuck.lastBegin() && history.reads.nextSetBit(stuck.begin()) >= 0)
                 .filter(history -> history.difference.isTelling() || isReadByRequest.test(history))
                 .sorted(Comparator.comparing(history -> !isReadByRequest.test(history))).toList();
         return VariableWords.of(strongest(read), "when a request succeeded", sentences);
@@ -123,7 +123,10 @@ final class BadStateSearch {
         GoodMoments moments = goodMoments(passing, request.kind(), roles);
         Predicate<Value> isInViolation = value -> isNamed(value) || isListed(value);
         List<StateDifference> differences = differences(parties, Set.of(end), moments.lastSnapshots(), isInViolation)
-                .stream().filter(difference -> isInViolation.test(difference.value())).toList();
+                .stream().filter(difference -> isInViolation.test(difference.value()))
+                .filter(difference -> difference.isMissing() || violation.nodes().isEmpty()
+                        || violation.nodes().contains(Event.nodeOf(difference.party())))
+                .toList();
         return VariableWords.of(strongest(follow(differences)), "in the passing execution", sentences);
     }
 

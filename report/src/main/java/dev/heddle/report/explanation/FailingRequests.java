@@ -53,6 +53,11 @@ record FailingRequests(AnnotatedExecution execution, List<Sent> requests, int en
         return retries().get(0).begin.step();
     }
 
+    /** Returns the step in which the last request is sent. */
+    int lastBegin() {
+        return requests.get(requests.size() - 1).begin.step();
+    }
+
     /** Returns the steps after which the state is taken to be bad. The first request may itself have spoilt it. */
     SortedSet<Integer> badMoments() {
         SortedSet<Integer> steps = retries().stream().filter(one -> one != requests.get(0))

@@ -24,7 +24,9 @@ import java.util.stream.Stream;
 
 /** The comparison of a failing execution's log with that of the nearest passing one. It takes two replays. */
 final class LogNarrator {
-    private static final int MAX_SHOWN = 5;
+    private static final int MAX_SHOWN = 3;
+    /** The number of characters by which a line is recognized in the steps, which shorten it. */
+    private static final int TOLD_LENGTH = 40;
     private static final int MAX_TEXT = 200;
 
     private final FailedRun failure;
@@ -131,14 +133,17 @@ final class LogNarrator {
      * Returns the sentences for the terminal, with the first line of each new kind. Most kinds only deal with a fault,
      * so problems are preferred, then the kinds that recur until the end, and then the violating nodes.
      *
-     * @param told the text of the explanation, which need not be repeated
+     * @param steps the steps that the explanation shows. Their text is not repeated, and many leave room for one line.
      */
-    List<String> words(String told) {
+    List<String> words(Set<Integer> steps) {
+        String told = steps.stream().map(step -> sentences.of(step).text()).collect(Collectors.joining())
+                + failure.violation().detail();
+        int room = steps.size() > Explanation.MAX_STEPS ? 1 : MAX_SHOWN;
         List<List<Entry>> shown = news.values().stream().filter(alike -> isWorthShowing(alike.get(0), told))
                 .sorted(Comparator.comparing((List<Entry> alike) -> !alike.get(0).isImportant())
                         .thenComparing(alike -> !recursUntilEnd(alike))
                         .thenComparing(alike -> alike.stream().noneMatch(this::isOfViolatingNode)))
-                .limit(MAX_SHOWN).sorted(Comparator.comparingInt(alike -> alike.get(0).origin().step())).toList();
+                .limit(room).sorted(Comparator.comparingInt(alike -> alike.get(0).origin().step())).toList();
         List<String> words = new ArrayList<>(failure.requester().isInterrupted() ? List.of() : remarks);
         if (!shown.isEmpty()) {
             words.add("The log has these lines, and the nearest passing execution has none like them:");
@@ -159,7 +164,9 @@ final class LogNarrator {
     private static boolean isWorthShowing(Entry entry, String told) {
         boolean isPartOfStack = entry.text().matches("(?s)\\s+(at |\\.\\.\\. ).*|\\s*");
         boolean isOfHeddle = entry.level().equals(LogLine.STACK) || entry.level().equals(LogLine.DISK);
-        return !isPartOfStack && !isOfHeddle && !told.contains(excerpt(entry).replace("…", ""));
+        String beginning = Excerpt.of(excerpt(entry), TOLD_LENGTH).replace("…", "");
+        boolean isTold = told.contains(beginning) && !entry.text().contains(LoggedCalls.THROWN_IN);
+        return !isPartOfStack && !isOfHeddle && !isTold;
     }
 
     private static String describe(List<Entry> alike) {

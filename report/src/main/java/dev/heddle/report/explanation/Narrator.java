@@ -193,14 +193,6 @@ public final class Narrator {
                 .reduce((earlier, later) -> later);
     }
 
-    /** Returns the steps that lead to a bad state, and what then happens to the first request that meets it. */
-    private SortedSet<Integer> storyOf(BadState state, List<Integer> decisive) {
-        SortedSet<Integer> told = RequiredSteps.of(failing, end.violation(), givenSteps(decisive));
-        told.addAll(BackwardSlice.from(state.writers(), failing));
-        failing.mergeAutocommits(told);
-        return told;
-    }
-
     /** Returns the contrast with a passing execution, if both executions were recorded in full. */
     private Optional<Contrast> contrastWith(NearestPass.Found pass) {
         if (!isContrasted() || !execution.isComplete() || !pass.passing().execution().isComplete()) {
@@ -292,9 +284,7 @@ public final class Narrator {
         List<Integer> decisive = new ArrayList<>(difference == null ? List.of() : List.of(difference.event() - 1));
         pass.ifPresent(found -> decisive.addAll(found.decisive()));
         Optional<Contrast> contrast = pass.flatMap(this::contrastWith);
-        SortedSet<Integer> told = state.isKnown() || operations.isPresent()
-                ? storyOf(state, decisive)
-                : choose(decisive, contrast, pass.isPresent() && isContrasted());
+        SortedSet<Integer> told = choose(decisive, state, contrast, pass.isPresent() && isContrasted());
 
         List<String> ending = new ArrayList<>(stacks());
         ending.addAll(backlogs);
@@ -310,7 +300,7 @@ public final class Narrator {
             contrast.ifPresent(found -> ending.addAll(found.words()));
         }
         LogNarrator log = new LogNarrator(failure, failing, nearest.filter(any -> !isTrivial).map(Pass::schedule));
-        ending.addAll(log.words(told.stream().map(step -> failing.of(step).text()).collect(Collectors.joining())));
+        ending.addAll(log.words(told));
         decisiveSetting(told, requester).ifPresent(ending::add);
         if (!isTrivial) {
             ending.add(pass.map(found -> "It passes if " + found.condition() + ".")
@@ -365,10 +355,13 @@ public final class Narrator {
                 .map(step -> execution.causes(step).filter(cause -> cause <= last).findFirst().orElse(-1)).toList();
     }
 
-    /** Returns the required steps with their context. */
-    private SortedSet<Integer> choose(List<Integer> decisive, Optional<Contrast> contrast, boolean isContrasted) {
+    /** Returns the required steps and those that lead to a bad state, with their context. */
+    private SortedSet<Integer> choose(List<Integer> decisive, BadState state, Optional<Contrast> contrast,
+            boolean isContrasted) {
         List<Integer> given = givenSteps(decisive);
         SortedSet<Integer> required = RequiredSteps.of(failing, end.violation(), given);
+        int maxSteps = Explanation.maxSteps(required);
+        required.addAll(BackwardSlice.from(state.writers(), failing));
         Relevance relevance = relevanceOf(required);
         given.forEach(relevance::addRoot);
         relevance.follow(execution.unanswered(end.violation()), OF_REQUEST);
@@ -380,7 +373,7 @@ public final class Narrator {
         contrast.ifPresent(found -> found.addTo(relevance));
         relevance.spread();
         Set<ClientRequest> repeatedProbes = execution.repeatedProbes();
-        SortedSet<Integer> told = relevance.choose(required, Explanation.maxSteps(required),
+        SortedSet<Integer> told = relevance.choose(required, maxSteps,
                 step -> !repeatedProbes.contains(execution.request(step)));
         failing.mergeAutocommits(told);
         told.addAll(required.stream().filter(given::contains).toList());
