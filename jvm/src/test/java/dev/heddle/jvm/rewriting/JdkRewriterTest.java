@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.jvm.lang.AccessInstructions;
+import dev.heddle.jvm.lang.ExplanationInstructions;
 import dev.heddle.jvm.lang.Instructions;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /** A JDK that lacks an intercepted member is refused. These tests do not change the running JVM. */
 class JdkRewriterTest {
-    private static final List<Class<?>> INSTRUCTIONS = List.of(Instructions.class, AccessInstructions.class);
+    private static final List<Class<?>> INSTRUCTIONS =
+            List.of(Instructions.class, AccessInstructions.class, ExplanationInstructions.class);
 
     static class Fits {
         @Intercept.Body({"java.lang.Math.oldName|java.lang.Math.random", "java.lang.Math.newer?"})

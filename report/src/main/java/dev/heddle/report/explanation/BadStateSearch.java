@@ -33,8 +33,8 @@ import java.util.stream.Stream;
  * with a reverse debugger (Zeller, FSE 2002, compares states likewise). Each method throws a
  * {@link CancellationException} if there is no time or no replay left.
  *
- * <p>A difference is shown only if the last request finds it there, if it lasts through the retries, occurs at no good moment, and is read by the stuck
- * parties. Those that the requests themselves read come first.
+ * <p>A difference is shown only if it precedes the last request, lasts through the retries, occurs at no good moment,
+ * and is read by the stuck parties. Those that the requests themselves read come first.
  */
 final class BadStateSearch {
     /** The most replays of all searches for one failure. Each search takes two to four. */

@@ -318,7 +318,7 @@ class NarratorTest {
         List<Boolean> recorded = new ArrayList<>();
         try (Replayer replayer = new Replayer(target, target.invariants(), schedule.header())) {
             Explanation explanation = Narrator.tell((variant, listener) -> {
-                recorded.add(listener.recordsLog());
+                recorded.add(listener.recordsLog() && !(listener instanceof LogRecorder));
                 Outcome outcome = replayer.lenient(variant, listener).outcome();
                 for (int step = 0; step < Tuning.EXPENSIVE_STEPS; step++) {
                     listener.stepped(new NextRound(), replayer.coordinator().world());
@@ -327,7 +327,8 @@ class NarratorTest {
             }, null, schedule, end.violation(), Map.of(), Narrator.Requester.UNINTERRUPTED);
 
             assertTells(explanation, "It passes if c1 does not send add 1");
-            assertEquals(List.of(true, false), recorded);
+            // The last replay only captures the system's log.
+            assertEquals(List.of(true, false, false), recorded);
         }
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junitpioneer.jupiter.SetSystemProperty;
 
-/** Scenarios in which a preemption or a fault makes a thread wait while it holds a lock that Heddle does not simulate. */
+/** Scenarios in which a preemption or a fault makes a thread wait while it holds an unsimulated lock. */
 @Tag("long")
 @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
 class JdkLockTest {
