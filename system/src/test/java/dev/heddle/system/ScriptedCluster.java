@@ -121,6 +121,11 @@ public final class ScriptedCluster implements Cluster {
         receive(command, scenario.clientCommands().reply(value, true));
     }
 
+    /** Lets the network deliver a command for a second time. */
+    public void duplicate(ClientEvent command) {
+        events.add(command);
+    }
+
     public void receive(ClientEvent command, Reply reply) {
         events.add(new ClientEvent.Replied(command.operation(), command.client(), command.node(), reply));
     }

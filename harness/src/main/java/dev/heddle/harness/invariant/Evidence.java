@@ -4,6 +4,7 @@ import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.StableText;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The facts behind a violation's description. An explanation selects the steps that relate to these facts.
@@ -13,10 +14,10 @@ import java.util.List;
  * @param operation the number of the client's operation that has no reply, or -1
  * @param identifiers further names that distinguish one bug from another, but select no steps
  * @param differences a sentence for each reference, which says how the outcome differs from it
- * @param proof the numbers of the few operations of a workload that show the violation
+ * @param proof the texts of the few operations of a workload that show the violation, by their numbers
  */
 public record Evidence(List<String> values, List<String> subjects, int operation, List<String> identifiers,
-        List<String> differences, List<Integer> proof) {
+        List<String> differences, Map<Integer, String> proof) {
     public static final Evidence NONE = new Evidence(List.of(), List.of(), -1);
 
     public Evidence {
@@ -27,7 +28,7 @@ public record Evidence(List<String> values, List<String> subjects, int operation
     }
 
     public Evidence(List<String> values, List<String> subjects, int operation) {
-        this(values, subjects, operation, List.of(), List.of(), List.of());
+        this(values, subjects, operation, List.of(), List.of(), Map.of());
     }
 
     /**
@@ -36,12 +37,12 @@ public record Evidence(List<String> values, List<String> subjects, int operation
      * @param places the tables, reads and other sources that differ
      */
     public static Evidence ofDifferences(List<String> places, List<String> sentences) {
-        return new Evidence(places, List.of(), -1, List.of(), sentences, List.of());
+        return new Evidence(places, List.of(), -1, List.of(), sentences, Map.of());
     }
 
     /** Returns the evidence of some operations that cannot have happened together. */
-    public static Evidence ofOperations(List<String> values, List<Integer> proof) {
-        int last = proof.stream().max(Integer::compare).orElse(-1);
+    public static Evidence ofOperations(List<String> values, Map<Integer, String> proof) {
+        int last = proof.keySet().stream().max(Integer::compare).orElse(-1);
         return new Evidence(values, List.of(), last, List.of(), List.of(), proof);
     }
 

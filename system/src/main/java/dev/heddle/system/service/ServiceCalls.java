@@ -111,6 +111,11 @@ public final class ServiceCalls implements ServiceContext {
 
     @Override
     public void report(RaftReporter.Fact fact, long number, Object value) {
+        if (fact == RaftReporter.Fact.HAS_MEMBERS && value instanceof List<?> names && !names.isEmpty()
+                && names.stream().allMatch(name -> jvm.world().node(name.toString()) == null)) {
+            throw HookError.wrong("the RaftReporter", "got the members " + names + ", which are not nodes; pass names"
+                    + " such as " + caller().name());
+        }
         jvm.world().report(caller(), RaftReport.Kind.valueOf(fact.name()), number, value);
     }
 

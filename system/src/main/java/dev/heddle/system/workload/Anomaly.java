@@ -4,7 +4,9 @@ import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Evidence;
 import dev.heddle.harness.invariant.Violation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A few operations that no correct system can have performed together.
@@ -20,8 +22,9 @@ record Anomaly(String format, List<Invocation> proof) {
         Object[] names = proof.stream().map(one -> describe(one, texts, cluster)).toArray();
         List<String> nodes = proof.stream().map(one -> cluster.name(one.command.node())).toList();
         List<String> values = proof.stream().filter(Invocation::isWrite).map(one -> texts.of(one.operation)).toList();
-        List<Integer> numbers = proof.stream().map(one -> one.command.operation()).toList();
-        return Violation.of(invariant, nodes, format.formatted(names)).with(Evidence.ofOperations(values, numbers));
+        Map<Integer, String> byNumber = new TreeMap<>();
+        proof.forEach(one -> byNumber.put(one.command.operation(), texts.of(one.operation)));
+        return Violation.of(invariant, nodes, format.formatted(names)).with(Evidence.ofOperations(values, byNumber));
     }
 
     static String describe(Invocation one, OperationText texts, Cluster cluster) {

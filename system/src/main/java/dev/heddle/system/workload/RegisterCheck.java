@@ -6,10 +6,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The linearizability of one register with unique values (Gibbons and Korach, SIAM J. Comput. 1997).
@@ -75,7 +77,8 @@ final class RegisterCheck implements KeyCheck {
             }
             value = witness.operation.expected();
             Invocation rival = successors.put(value, witness);
-            if (rival != null) {
+            boolean mayRecur = history.writerOf(value, key).filter(write -> write.isDuplicated).isPresent();
+            if (rival != null && !mayRecur) {
                 return Anomaly.of("%s and %s have both replaced the same value", rival, witness, observer);
             }
         }
@@ -85,13 +88,10 @@ final class RegisterCheck implements KeyCheck {
     }
 
     private Optional<Anomaly> checkRealTime() {
-        if (held.stream().anyMatch(value -> writerOf(value).isDuplicated)) {
-            // A write that takes effect twice no longer identifies one version.
-            return Optional.empty();
-        }
-        VersionChain initial = chainFrom(INITIAL);
-        List<VersionChain> others =
-                held.stream().filter(value -> !isConditional(writerOf(value))).map(this::chainFrom).toList();
+        // A write that takes effect twice no longer identifies one version, so its chain is left out.
+        VersionChain initial = hasDuplicate(INITIAL) ? new VersionChain() : chainFrom(INITIAL);
+        List<VersionChain> others = held.stream().filter(value -> !isConditional(writerOf(value)))
+                .filter(value -> !hasDuplicate(value)).map(this::chainFrom).toList();
         Optional<Anomaly> anomaly = initial.checkRealTime();
         List<Span> spans = new ArrayList<>();
         for (VersionChain chain : others) {
@@ -123,6 +123,12 @@ final class RegisterCheck implements KeyCheck {
             }
         }
         return Optional.empty();
+    }
+
+    private boolean hasDuplicate(int first) {
+        Stream<Invocation> replacements =
+                Stream.iterate(successors.get(first), Objects::nonNull, one -> successors.get(one.operation.value()));
+        return Stream.concat(history.writerOf(first, key).stream(), replacements).anyMatch(one -> one.isDuplicated);
     }
 
     private VersionChain chainFrom(int first) {

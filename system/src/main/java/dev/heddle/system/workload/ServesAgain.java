@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The condition that a write succeeds, and then a read. That read also shows whether earlier writes have survived.
+ * The condition that a write succeeds, and then a read. That read also shows whether earlier writes have survived. A
+ * register is read first too, because the write would hide a loss.
  *
  * @param groups the indexes of some nodes, of which one must serve, for each group
  */
@@ -45,6 +46,10 @@ record ServesAgain(OperationText texts, List<List<Integer>> groups) implements F
         List<Invocation> served =
                 probes.stream().filter(one -> one.hasSucceeded() && group.contains(one.command.node())).toList();
         List<Invocation> writes = served.stream().filter(Invocation::isWrite).toList();
+        boolean overwrites = texts.stores(OperationText.COMPARE_AND_SET);
+        if (overwrites && served.stream().noneMatch(Invocation::isRead)) {
+            return Optional.of(texts.readType());
+        }
         if (writes.isEmpty()) {
             return Optional.of(texts.writeType());
         }

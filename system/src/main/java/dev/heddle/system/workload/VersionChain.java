@@ -55,7 +55,7 @@ final class VersionChain {
             return Anomaly.of("%s misses %s, which was acknowledged before the read began", second, first);
         }
         if (second.isRead()) {
-            return Anomaly.of("%s goes back behind %s, which had returned before it began", second, first);
+            return Anomaly.of("%s returns an older state than %s, which had returned before it began", second, first);
         }
         return Anomaly.of("%s had returned before %s began, but takes effect after it", first, second);
     }

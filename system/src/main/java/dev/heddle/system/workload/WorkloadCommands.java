@@ -14,6 +14,7 @@ import dev.heddle.system.reflection.Hooks;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** The commands of a ready-made workload, and its invariants. */
 public final class WorkloadCommands implements Commands {
@@ -48,11 +49,12 @@ public final class WorkloadCommands implements Commands {
 
     /** Returns the check of the data, and {@code serves-again}. */
     public List<Invariant> invariants() {
-        List<Integer> receivers = nodes.receivers.stream().map(nodes.all::indexOf).toList();
-        List<List<Integer>> groups =
-                settings.everyNodeServes ? receivers.stream().map(List::of).toList() : List.of(receivers);
-        Invariant servesAgain = new WorkloadInvariant(
-                ServesAgain.ID, this, Optional.empty(), Optional.of(new ServesAgain(texts, groups)));
+        List<Integer> receivers = receiversAfter(List.of());
+        Function<List<Integer>, FinalCheck> serving = members -> new ServesAgain(texts,
+                settings.everyNodeServes && !members.isEmpty()
+                        ? members.stream().map(List::of).toList()
+                        : List.of(receivers));
+        Invariant servesAgain = new WorkloadInvariant(ServesAgain.ID, this, Optional.empty(), Optional.of(serving));
         boolean isExactlyOnce = settings.model == ClientWorkload.Model.EXACTLY_ONCE_QUEUE;
         BiFunction<WorkloadHistory, Integer, KeyCheck> deliveries =
                 (history, key) -> new DeliveryCheck(history, isExactlyOnce);
@@ -60,12 +62,32 @@ public final class WorkloadCommands implements Commands {
             case LIST -> linearizability(ListCheck::new);
             case REGISTER -> linearizability(RegisterCheck::new);
             case SET -> new WorkloadInvariant(
-                    SetConverges.ID, this, Optional.of(deliveries), Optional.of(new SetConverges(receivers)));
+                    SetConverges.ID, this, Optional.of(deliveries), Optional.of(SetConverges::new));
             case AT_LEAST_ONCE_QUEUE, EXACTLY_ONCE_QUEUE -> new WorkloadInvariant(
-                    QueueDrains.ID, this, Optional.of(deliveries), Optional.of(new QueueDrains(receivers)));
+                    QueueDrains.ID, this, Optional.of(deliveries), Optional.of(members -> new QueueDrains(receivers)));
         };
         // A system that does not serve at all has not lost any data.
         return List.of(servesAgain, ofData);
+    }
+
+    /** Returns the indexes of the nodes that perform operations, except those that an operator may have removed. */
+    List<Integer> receiversAfter(List<Invocation> actions) {
+        return nodes.receivers.stream().filter(node -> !isWeakened(node, actions)).map(nodes.all::indexOf).toList();
+    }
+
+    private boolean isWeakened(String node, List<Invocation> actions) {
+        List<Invocation> onNode = actions.stream().filter(one -> one.operation.member().equals(node)).toList();
+        for (Invocation one : onNode) {
+            Optional<String> undo = settings.actions.stream()
+                    .filter(action -> action.name().equals(one.operation.type())).findFirst()
+                    .flatMap(ClientWorkload.Action::undo);
+            boolean isUndone = onNode.stream().anyMatch(later -> later.hasSucceeded() && one.precedes(later)
+                    && undo.equals(Optional.of(later.operation.type())));
+            if (undo.isPresent() && !one.hasFailed() && !isUndone) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Invariant linearizability(BiFunction<WorkloadHistory, Integer, KeyCheck> check) {

@@ -22,6 +22,7 @@ public final class WorkloadHistory {
     private final Map<Integer, Invocation> byValue = new HashMap<>();
     private final Map<Integer, List<Invocation>> byKey = new HashMap<>();
     private final Map<Integer, Integer> lastSeen = new HashMap<>();
+    private final List<Invocation> actions = new ArrayList<>();
     private int highestValue;
     private int eventsRead;
 
@@ -71,6 +72,8 @@ public final class WorkloadHistory {
         }
         if (invocation.isWrite() || invocation.isRead()) {
             byKey.computeIfAbsent(invocation.operation.key(), key -> new ArrayList<>()).add(invocation);
+        } else {
+            actions.add(invocation);
         }
     }
 
@@ -101,6 +104,11 @@ public final class WorkloadHistory {
     /** Returns the reads and writes of a key, in the order in which they began. */
     List<Invocation> on(int key) {
         return byKey.getOrDefault(key, List.of());
+    }
+
+    /** Returns the operator's actions, in the order in which they began. */
+    List<Invocation> actions() {
+        return actions;
     }
 
     List<Invocation> successfulReadsOn(int key) {

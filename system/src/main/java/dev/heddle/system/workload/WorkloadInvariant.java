@@ -16,16 +16,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
  * An invariant of a workload, which applies a check after each reply, a final check, or both to each key.
  *
  * @param safety creates the check of a key
+ * @param liveness creates the final check, given the indexes of the nodes that must still take part
  */
 record WorkloadInvariant(String id, WorkloadCommands commands,
         Optional<BiFunction<WorkloadHistory, Integer, KeyCheck>> safety,
-        Optional<FinalCheck> liveness) implements Invariant {
+        Optional<Function<List<Integer>, FinalCheck>> liveness) implements Invariant {
     /** The number of operations that a node which never replies gets in a recovery phase. */
     private static final int ATTEMPTS_WITHOUT_REPLY = 6;
 
@@ -61,8 +63,9 @@ record WorkloadInvariant(String id, WorkloadCommands commands,
         public Violation afterStep(Cluster cluster, int acted) {
             for (Optional<Invocation> replied = history.readUntilReply(cluster); replied.isPresent();
                     replied = history.readUntilReply(cluster)) {
-                servedNanos =
-                        replied.get().isWrite() && replied.get().hasSucceeded() ? cluster.nowNanos() : servedNanos;
+                if (replied.get().isWrite() && replied.get().hasSucceeded()) {
+                    servedNanos = cluster.nowNanos();
+                }
                 Optional<Anomaly> anomaly = check(replied.get());
                 if (anomaly.isPresent()) {
                     return anomaly.get().asViolation(id, commands.texts, cluster);
@@ -109,7 +112,11 @@ record WorkloadInvariant(String id, WorkloadCommands commands,
         }
 
         private Optional<Anomaly> unmet(int key) {
-            return liveness.orElseThrow().unmet(operations(key, false), operations(key, true));
+            return finalCheck().unmet(operations(key, false), operations(key, true));
+        }
+
+        private FinalCheck finalCheck() {
+            return liveness.orElseThrow().apply(commands.receiversAfter(history.actions()));
         }
 
         private List<Invocation> operations(int key, boolean areProbes) {
@@ -130,7 +137,7 @@ record WorkloadInvariant(String id, WorkloadCommands commands,
             List<Query> queries = new ArrayList<>();
             for (int key : openKeys().toArray()) {
                 List<Invocation> probes = operations(key, true);
-                for (FinalCheck.Probe probe : liveness.orElseThrow().next(operations(key, false), probes)) {
+                for (FinalCheck.Probe probe : finalCheck().next(operations(key, false), probes)) {
                     if (probes.stream().noneMatch(sent -> isAwaitedFrom(probe.node(), sent, cluster))) {
                         queries.add(new Query(Workload.PROBER, List.of(cluster.name(probe.node())),
                                 commands.texts.of(probe.type(), key)));

@@ -125,6 +125,33 @@ class WorkloadChecksTest {
     }
 
     @Test
+    void aRegisterIsReadBeforeAProbeOverwritesIt() {
+        ScriptedWorkload register = new ScriptedWorkload(ClientWorkload.register(), "serves-again");
+        assertEquals(List.of("read", "read"), queries(register.then("write 1", ok()).recover()));
+        assertEquals(List.of("write", "write"), queries(register.read(0, 1)));
+    }
+
+    @Test
+    void aRemovedMemberNeedNotConvergeUntilItIsAddedAgain() {
+        ScriptedWorkload shrinking =
+                new ScriptedWorkload(ClientWorkload.set().operatorUndoes("remove", "restore"), "set-converges");
+        shrinking.then("add 1", ok()).then("remove n2", ok()).recover().read(0, 1);
+        assertEquals(Optional.empty(), shrinking.violation());
+        assertViolation("the set was not read after the faults", shrinking.then("restore n2", ok()));
+    }
+
+    @Test
+    void aDuplicatedWriteMayBeReplacedTwiceButExcusesNoOtherWrite() {
+        ScriptedWorkload register = new ScriptedWorkload(ClientWorkload.register(), "linearizability");
+        ClientEvent write = register.begin(0, "write 1");
+        register.cluster.duplicate(write);
+        register.end(write, ok());
+        register.then("compare-and-set 2 from 1", ok()).read(0, 1).then("compare-and-set 3 from 1", ok());
+        assertEquals(Optional.empty(), register.violation());
+        assertTrue(register.then("write 5", ok()).then("write 6", ok()).read(0, 5).violation().isPresent());
+    }
+
+    @Test
     void aNodeGetsNoFurtherProbeWhileItsReplyIsDue() {
         serving.recover().begin(0, "append");
         assertEquals(List.of("append"), queries(serving));

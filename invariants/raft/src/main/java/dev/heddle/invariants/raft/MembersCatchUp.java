@@ -74,7 +74,9 @@ final class MembersCatchUp extends ReportMonitor {
         super.afterStep(cluster, acted);
         if (cluster.isInRecoveryPhase()) {
             // The index stays, because the members may always be a little behind the probes of the recovery phase.
-            recoveryIndex = recoveryIndex >= 0 || highest == null ? recoveryIndex : highest.number();
+            if (recoveryIndex < 0 && highest != null) {
+                recoveryIndex = highest.number();
+            }
             return null;
         }
         if (leader == null || !cluster.simulated() || cluster.nowNanos() - sampledNanos < SAMPLE_NANOS) {
@@ -115,7 +117,7 @@ final class MembersCatchUp extends ReportMonitor {
                 && cluster.connected(leader.node(), node);
     }
 
-    /** Returns false if a member is making progress, or something has happened that gives it new time. */
+    /** Returns true if a member is still below the lag's index, with no new leader, restart or fault since then. */
     private boolean lasts(Lag lag, int node, Cluster cluster) {
         return lag.leader == leader && lag.incarnation == cluster.incarnation(node)
                 && indexOf(node, cluster) < lag.index && cluster.lastFaultNanos() < lag.sinceNanos;
@@ -165,7 +167,7 @@ final class MembersCatchUp extends ReportMonitor {
     private Violation behind(int node, int ahead, long index, Cluster cluster, String when) {
         List<String> nodes = List.of(cluster.name(node));
         String detail = cluster.name(node) + " is still at index " + indexOf(node, cluster) + ", behind the " + index
-                + " of " + cluster.name(ahead) + ", " + when;
+                + (ahead == node ? " that it had before its restart" : " of " + cluster.name(ahead)) + ", " + when;
         if (leader != null && termOf(node, cluster) > termOf(leader.node(), cluster)) {
             return new Violation(ID, nodes, "in a later term", detail + "; it is in term " + termOf(node, cluster)
                     + ", but " + cluster.name(leader.node()) + " leads term " + leader.number());

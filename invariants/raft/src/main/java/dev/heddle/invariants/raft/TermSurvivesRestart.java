@@ -18,7 +18,7 @@ final class TermSurvivesRestart extends ReportMonitor {
 
     /** The report of the highest term that each member has sent, in any incarnation. */
     private final Map<Integer, RaftReport> highestSent = new HashMap<>();
-    /** The same, for the incarnations before the current one. */
+    /** The report of the highest term that each member sent before its latest restart. */
     private final Map<Integer, RaftReport> sentBeforeRestart = new HashMap<>();
     private final Map<Ballot, RaftReport> votes = new HashMap<>();
 
