@@ -188,7 +188,8 @@ try {
   checkLinks(pages)
   checkOptions(pages)
   blocks.forEach(classify)
-  compile(blocks.filter(({ language, attributes }) => language === 'java' && !attributes.skip && !attributes.from))
+  compile(blocks.filter(({ language, attributes }) => language === 'java'
+    && !attributes.skip && !attributes.from && !(attributes.file && attributes.slow)))
   if (!options['no-commands']) {
     const installation = blocks.filter(block => block.attributes.installs)
     if (options.all && !options.installed) installation.forEach(install)
