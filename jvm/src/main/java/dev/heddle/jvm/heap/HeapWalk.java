@@ -43,7 +43,18 @@ final class HeapWalk {
     private final Deque<Place> queue = new ArrayDeque<>();
     private final Map<String, Value> values = new LinkedHashMap<>();
 
-    private record Place(String path, Origin origin, Object object) {}
+    /** @param mapKey the string before this element of a collection, which is its key if that is a map */
+    private record Place(String path, Origin origin, Object object, String mapKey) {
+        Place(String path, Origin origin, Object object) {
+            this(path, origin, object, "");
+        }
+
+        /** Returns true if the key, or any name on the way to a string, marks it as a secret. */
+        boolean isSecret(String text) {
+            Stream<String> names = Stream.concat(Stream.of(path.split("[^\\w]+")), origin.route().stream());
+            return Stream.concat(names, Stream.of(mapKey)).anyMatch(name -> Secrets.isSecret(name, text));
+        }
+    }
 
     /** A set of objects that gives them no identity hashes, because that would change the execution. */
     private static final class Visited {
@@ -111,8 +122,8 @@ final class HeapWalk {
         if (object == null || object instanceof Boolean || isBoxedNumber(object)) {
             add(place, String.valueOf(object), Kind.PLAIN);
         } else if (object instanceof String text) {
-            String name = place.path.substring(place.path.lastIndexOf('.') + 1);
-            add(place, '"' + Excerpt.of(StableText.of(Secrets.mask(name, text)), MAX_STRING) + '"', Kind.PLAIN);
+            String masked = place.isSecret(text) ? Secrets.MASKED : Secrets.mask(text);
+            add(place, '"' + Excerpt.of(StableText.of(masked), MAX_STRING) + '"', Kind.PLAIN);
         } else if (object instanceof Enum<?> constant) {
             add(place, constant.name(), Kind.PLAIN);
         } else if (object instanceof Throwable thrown) {
@@ -139,14 +150,19 @@ final class HeapWalk {
             if (layout.role() != Role.WRAPPER) {
                 add(place, layout.name(), Kind.SHAPE);
             }
-            if (mayDescend(place) && visited.add(place.object)) {
-                addFields(place);
-            }
+            descend(place, () -> addFields(place));
         }
     }
 
-    private boolean mayDescend(Place place) {
-        return place.origin.route().size() < MAX_DEPTH && visited.size < MAX_OBJECTS;
+    /** Adds an object's contents, unless a limit is reached or they have been added before. */
+    private void descend(Place place, Runnable addContents) {
+        if (place.origin.route().size() >= MAX_DEPTH || visited.size >= MAX_OBJECTS) {
+            return;
+        }
+        boolean isFirstVisit = visited.add(place.object);
+        if (isFirstVisit) {
+            addContents.run();
+        }
     }
 
     private void addReference(Place place) {
@@ -169,9 +185,19 @@ final class HeapWalk {
         // The keys and the values of a map count alike, so the number is only good for a comparison.
         add(place, elements.isEmpty() ? "empty" : Quantity.of(elements.size(), "item"),
                 elements.isEmpty() ? "empty" : "not empty", Kind.SHAPE);
-        if (mayDescend(place) && !elements.isEmpty() && visited.add(place.object)) {
-            elements.stream().limit(MAX_ELEMENTS)
-                    .forEach(element -> queue.add(new Place(place.path + "[]", place.origin, element)));
+        if (!elements.isEmpty()) {
+            descend(place, () -> addElements(place, elements));
+        }
+    }
+
+    private void addElements(Place collection, List<Object> elements) {
+        String path = collection.path + "[]";
+        for (int i = 0; i < Math.min(MAX_ELEMENTS, elements.size()); i++) {
+            String key = i > 0 && elements.get(i - 1) instanceof String text ? text : "";
+            queue.add(new Place(path, collection.origin, elements.get(i), key));
+        }
+        if (elements.size() > MAX_ELEMENTS) {
+            add(new Place(path, collection.origin, collection.object), Value.MORE, Kind.SHAPE);
         }
     }
 
@@ -186,7 +212,7 @@ final class HeapWalk {
             }
             for (Object inside : referencesIn(part).filter(HeapWalk::isContent).toList()) {
                 Role role = Layout.of(inside).role();
-                if (role == Role.COLLECTION || role == Role.COLLECTION_PART) {
+                if ((role == Role.COLLECTION && !(inside instanceof byte[])) || role == Role.COLLECTION_PART) {
                     parts.add(inside);
                 } else {
                     elements.add(inside);

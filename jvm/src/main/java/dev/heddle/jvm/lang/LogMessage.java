@@ -1,5 +1,6 @@
 package dev.heddle.jvm.lang;
 
+import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.ObjectText;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.log.LogLine;
@@ -72,7 +73,10 @@ record LogMessage(String method, List<Object> arguments) {
         while (hasValues && used < values.size() && placeholder.find()) {
             boolean isNumbered = placeholder.group(1) != null && !placeholder.group(1).isEmpty();
             int position = isNumbered ? Math.min(values.size() - 1, Integer.parseInt(placeholder.group(1))) : used;
-            placeholder.appendReplacement(text, Matcher.quoteReplacement(textOf(values.get(position))));
+            // The word before a value may mark it as a secret, as in "using token {}".
+            String key = template.substring(0, placeholder.start()).replaceFirst("(?s).*?([\\w.-]*)\\W*$", "$1");
+            String value = Secrets.mask(key, textOf(values.get(position)));
+            placeholder.appendReplacement(text, Matcher.quoteReplacement(value));
             used++;
         }
         placeholder.appendTail(text);

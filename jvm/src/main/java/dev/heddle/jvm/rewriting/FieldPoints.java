@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.objectweb.asm.Opcodes;
@@ -94,21 +93,21 @@ final class FieldPoints implements ClassFileTransformer, Opcodes {
         if (StaticFields.isAccessor(method.name)) {
             String name = method.name.replaceFirst("heddle\\$.et\\$", "");
             boolean writes = method.desc.endsWith(")V");
-            find(name, marked).ifPresent(field -> method.instructions.insert(report(field, writes)));
+            find(name, marked).forEach(field -> method.instructions.insert(report(field, writes)));
             return;
         }
         for (AbstractInsnNode instruction : method.instructions.toArray()) {
             if (instruction instanceof FieldInsnNode access) {
                 boolean writes = access.getOpcode() == PUTFIELD || access.getOpcode() == PUTSTATIC;
                 find(access.name, marked)
-                        .ifPresent(field -> method.instructions.insertBefore(access, report(field, writes)));
+                        .forEach(field -> method.instructions.insertBefore(access, report(field, writes)));
             }
         }
     }
 
     /** Goes by the name alone, because an instruction may name a subclass of the declaring class. */
-    private static Optional<String> find(String name, Set<String> marked) {
-        return marked.stream().filter(field -> field.endsWith("." + name)).sorted().findFirst();
+    private static List<String> find(String name, Set<String> marked) {
+        return marked.stream().filter(field -> field.endsWith("." + name)).sorted().toList();
     }
 
     private InsnList report(String field, boolean writes) {

@@ -31,9 +31,10 @@ final class BackwardSlice {
         Deque<Integer> open = new ArrayDeque<>(roots);
         while (!open.isEmpty() && slice.size() < MAX_STEPS && visited.size() < MAX_VISITS) {
             int step = open.remove();
-            if (step < first || !visited.add(step)) {
+            if (step < first || visited.contains(step)) {
                 continue;
             }
+            visited.add(step);
             boolean isNew = slice.stream().noneMatch(sentences.alike(step)::contains);
             if (sentences.of(step).weight() >= Sentences.MINOR && isNew) {
                 slice.add(step);

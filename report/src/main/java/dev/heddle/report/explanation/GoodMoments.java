@@ -56,8 +56,8 @@ final class GoodMoments implements StepListener {
             attempts.get(step.request()).workers.addAll(parties);
         }
         for (Sent sent : operations.read(world, steps++)) {
-            if (sent.reply.isEmpty() && sent.request.kind().equals(kind) && takesNext(world)) {
-                attempts.put(sent.request, new Attempt(Snapshot.ofRoles(world, roles), new HashSet<>()));
+            if (sent.reply.isEmpty() && sent.request.kind().equals(kind)) {
+                sample(sent, world);
             } else if (sent.hasSucceeded() && attempts.containsKey(sent.request)) {
                 keep(sent, attempts.remove(sent.request), world);
             }
@@ -65,13 +65,15 @@ final class GoodMoments implements StepListener {
     }
 
     /** Takes the first, second, fourth … request, and begins anew in the recovery phase. */
-    private boolean takesNext(World world) {
+    private void sample(Sent sent, World world) {
         if (!isRecovering && !world.phases().isBeforeRecovery()) {
             isRecovering = true;
             requests = 0;
         }
         requests++;
-        return Integer.bitCount(requests) == 1;
+        if (Integer.bitCount(requests) == 1) {
+            attempts.put(sent.request, new Attempt(Snapshot.ofRoles(world, roles), new HashSet<>()));
+        }
     }
 
     /** A party that the request has not needed may be in a bad state, so it counts only if none of its role has. */

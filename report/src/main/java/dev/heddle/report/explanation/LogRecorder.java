@@ -51,7 +51,10 @@ final class LogRecorder implements StepListener {
 
     /** Returns true if a line is what a backend has made of a call. */
     private static boolean repeats(LogLine line, Call call) {
-        String message = call.line().text().lines().findFirst().orElse("");
+        String message = call.line().text().strip().lines().findFirst().orElse("");
+        if (message.isEmpty()) {
+            return false;
+        }
         String fixedPart = call.template().split("[{%\\n]", 2)[0];
         return line.text().contains(message.substring(0, Math.min(PREFIX_LENGTH, message.length())))
                 || (fixedPart.length() > PREFIX_LENGTH / 2 && line.text().contains(fixedPart));

@@ -171,6 +171,8 @@ public final class Narrator {
             }
         } catch (HookError | CancellationException unfit) {
             // The steps must then speak for themselves.
+        } catch (RuntimeException | LinkageError failed) {
+            return new BadState(List.of("State: unknown, because its analysis failed with " + failed), List.of());
         }
         return BadState.UNKNOWN;
     }

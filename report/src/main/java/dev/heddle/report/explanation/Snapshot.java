@@ -41,6 +41,12 @@ record Snapshot(String party, Map<String, Map<String, Value>> byPath) {
         return byPath.getOrDefault(path, Map.of());
     }
 
+    /** Returns true if a value may be in the part of a collection that was not read. */
+    boolean mayHide(Value value) {
+        int element = value.path().lastIndexOf("[]");
+        return element >= 0 && at(value.path().substring(0, element + 2)).containsKey(Value.MORE);
+    }
+
     boolean holds(Value value) {
         return at(value.path()).containsKey(value.key());
     }

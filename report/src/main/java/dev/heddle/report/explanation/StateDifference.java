@@ -34,7 +34,7 @@ record StateDifference(String party, Value value, boolean isMissing, List<Value>
         good.stream().limit(1).flatMap(Snapshot::values)
                 .filter(value -> value.kind() == Kind.RUNNING_ACTOR || isInViolation.test(value))
                 .filter(value -> good.stream().allMatch(moment -> moment.holds(value)))
-                .filter(value -> bad.stream().noneMatch(moment -> moment.holds(value)))
+                .filter(value -> bad.stream().noneMatch(moment -> moment.holds(value) || moment.mayHide(value)))
                 .filter(value -> last.values().anyMatch(other -> other.origin().variable().equals(variableOf(value))))
                 .forEach(
                         value -> differences.add(new StateDifference(last.party(), value, true, List.of(value), true)));
@@ -47,8 +47,11 @@ record StateDifference(String party, Value value, boolean isMissing, List<Value>
         boolean isSteady = good.stream().map(moment -> moment.at(value.path()).keySet()).distinct().count() == 1;
         StateDifference difference = new StateDifference(party, value, false, before, isSteady);
         boolean looksEqual = before.stream().anyMatch(other -> other.text().equals(value.text()));
+        boolean isUnsure = value.key().equals(Value.MORE) || good.stream().anyMatch(moment -> moment.mayHide(value));
         boolean isComparable = !before.isEmpty() || difference.isSuspect();
-        return isComparable && !looksEqual && !isIdOrTime(value) ? Optional.of(difference) : Optional.empty();
+        return isComparable && !looksEqual && !isIdOrTime(value) && !isUnsure
+                ? Optional.of(difference)
+                : Optional.empty();
     }
 
     /** Returns true for a number that differs between the good moments too. */

@@ -8,7 +8,7 @@ import dev.heddle.report.SpaceTime;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.report.explanation.Explanation.Conclusion;
 import dev.heddle.report.explanation.OperationTimeline;
-import dev.heddle.report.explanation.OperationTimeline.Span;
+import dev.heddle.report.explanation.OperationTimeline.Bar;
 import dev.heddle.report.explanation.SystemLog;
 import dev.heddle.report.explanation.SystemLog.Entry;
 import dev.heddle.report.explanation.SystemLog.Origin;
@@ -30,10 +30,10 @@ class LogInChromium extends Browsing {
     private static final int NEW_LINE = 7;
 
     private static final OperationTimeline OPERATIONS = new OperationTimeline(
-            List.of(new Span("c1", 1, 2, "append 7 on n1: ok", true), new Span("c2", 2, 3, "read on n1: ok [7]", false),
-                    new Span("c2", 6, 7, "read on n2: ok []", true)),
-            List.of(new Span("n1", 0.5, 4, "n1", false), new Span("n2", 4, 8, "n2", false)),
-            List.of(new Span("faults", 3, 3, "n1 crashes", false)));
+            List.of(new Bar("c1", 1, 2, "append 7 on n1: ok", true), new Bar("c2", 2, 3, "read on n1: ok [7]", false),
+                    new Bar("c2", 6, 7, "read on n2: ok []", true)),
+            List.of(new Bar("n1", 0.5, 4, "n1", false), new Bar("n2", 4, 8, "n2", false)),
+            List.of(new Bar("faults", 3, 3, "n1 crashes", false)));
 
     @TempDir
     private Path directory;

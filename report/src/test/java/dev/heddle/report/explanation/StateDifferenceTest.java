@@ -42,6 +42,11 @@ class StateDifferenceTest {
     }
 
     @Test
+    void aValueMayBeInThePartOfACollectionThatWasNotRead() {
+        assertEquals(List.of(), between(moments("Pool.idle[]", "cy " + Value.MORE), moments("Pool.idle[]", "ann cy")));
+    }
+
+    @Test
     void aMissingValueCountsIfTheViolationMentionsIt() {
         assertEquals(List.of("Pool.idle[] lacks ann, which it had before"),
                 between(moments("Pool.idle[]", "cy"), moments("Pool.idle[]", "ann bob cy")));

@@ -58,7 +58,8 @@ class FuzzFailuresTest {
         Map<?, ?> minimized = (Map<?, ?>) json.get("minimized");
         assertNull(((Map<?, ?>) json.get("found")).get("verified"));
         assertEquals(true, minimized.get("verified"));
-        assertEquals((long) json.get("executions") + (long) minimized.get("replays") + 2,
+        // One replay records the steps, one captures the log, and one verifies the schedule.
+        assertEquals((long) json.get("executions") + (long) minimized.get("replays") + 3,
                 ToyTargets.EXPENSIVE_RUNS.get(), json::toString);
         for (String file : List.of("minimized.hashes", "minimized.trace", "report.html")) {
             assertTrue(Files.exists(Path.of((String) minimized.get("schedule")).resolveSibling(file)), file);

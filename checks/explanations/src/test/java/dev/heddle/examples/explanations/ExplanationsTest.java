@@ -33,7 +33,7 @@ class ExplanationsTest {
 
     @Test
     void namesTheBadStateAndTheLinesThatOnlyTheFailureLogs() throws Exception {
-        SCHEDULES.tells("KeptPermit", "RateService.permits is 0, but was 1", "DEBUG: no rate from the bank",
+        SCHEDULES.tells("KeptPermit", "RateService.permits is 0, but was 1", "for the token MASKED",
                 "DEBUG: the bank has failed, with password=MASKED", "thrown in RateService.askBank");
     }
 

@@ -48,7 +48,7 @@ final class RateService {
             return true;
         } catch (IOException failure) {
             LOG.debug("the bank has failed, with password={}", "hunter2", failure);
-            AUDIT.log(Level.FINE, "no rate from {0}", "the bank");
+            AUDIT.log(Level.FINE, "no rate for the token {0}", "ab12cd34ef56gh78");
             return false;
         }
     }

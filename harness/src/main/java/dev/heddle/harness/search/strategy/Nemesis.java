@@ -66,7 +66,7 @@ final class Nemesis implements PerturbationSource {
     private final OpenFaults faults;
     private final OperatorTurns operator;
 
-    // Each round draws its own temperament.
+    // Each round draws these parameters anew.
     private final List<Cue> cues;
     private final long kindsSeed;
     private final double persistence;

@@ -30,7 +30,7 @@ final class OpenFaults {
     private final FuzzSettings settings;
     private final Rng rng;
     private final FaultTurns turns;
-    private final List<Victims> victimChoices = new ArrayList<>();
+    private final List<VictimChoice> victimChoices = new ArrayList<>();
     private final boolean sparesClients;
 
     /** The kind of each open fault, in the order of injection. */
@@ -41,8 +41,8 @@ final class OpenFaults {
         this.settings = settings;
         this.rng = rng;
         turns = new FaultTurns(rng);
-        victimChoices.addAll(rng.subset(List.of(Victims.values())));
-        victimChoices.add(rng.chance(Profile.OFTEN) ? Victims.LEADER : Victims.ANY_ONE);
+        victimChoices.addAll(rng.subset(List.of(VictimChoice.values())));
+        victimChoices.add(rng.chance(Profile.OFTEN) ? VictimChoice.LEADER : VictimChoice.ANY_ONE);
         sparesClients = rng.chance(Profile.MOSTLY);
     }
 
@@ -80,7 +80,7 @@ final class OpenFaults {
     }
 
     private List<ExternalAction> choose(FaultKind kind, Move form, List<String> spared) {
-        if (Victims.replicas(world).size() < 2) {
+        if (VictimChoice.replicas(world).size() < 2) {
             return drawAny(form);
         }
         if (world.nodes().stream().noneMatch(node -> node.isServer() && !node.isClient())) {
@@ -100,7 +100,8 @@ final class OpenFaults {
 
     private List<ExternalAction> aim(FaultKind kind, Move form, List<String> spared) {
         List<Node> candidates =
-                Victims.replicas(world).stream().filter(node -> node.up() && !spared.contains(node.name())).toList();
+                VictimChoice.replicas(world).stream().filter(node -> node.up() && !spared.contains(node.name()))
+                        .toList();
         if (candidates.isEmpty()) {
             return List.of();
         }
@@ -117,7 +118,7 @@ final class OpenFaults {
     private List<Node> drawVictims(FaultKind kind, List<Node> candidates) {
         List<Node> leaders = world.leadership().leaders();
         if (kind == Outage.KIND) {
-            return rng.pick(List.of(Victims.ALL, Victims.ANY_SUBSET)).draw(candidates, leaders, rng);
+            return rng.pick(List.of(VictimChoice.ALL, VictimChoice.ANY_SUBSET)).draw(candidates, leaders, rng);
         }
         List<Node> victims = rng.pick(victimChoices).draw(candidates, leaders, rng);
         boolean mayHitSeveral = kind == PartitionFault.KIND || kind == Faults.PAUSE;
@@ -135,12 +136,12 @@ final class OpenFaults {
 
     /** Separates the victims from the other nodes. If there are no others, each victim is alone. */
     private List<ExternalAction> partition(List<Node> victims) {
-        List<Node> others = Victims.replicas(world).stream().filter(node -> !victims.contains(node)).toList();
+        List<Node> others = VictimChoice.replicas(world).stream().filter(node -> !victims.contains(node)).toList();
         List<List<String>> groups = new ArrayList<>();
         if (others.isEmpty()) {
-            Victims.replicas(world).forEach(node -> groups.add(names(Stream.of(node))));
+            VictimChoice.replicas(world).forEach(node -> groups.add(names(Stream.of(node))));
         } else {
-            groups.add(names(Victims.replicas(world).stream().filter(victims::contains)));
+            groups.add(names(VictimChoice.replicas(world).stream().filter(victims::contains)));
             groups.add(names(others.stream()));
         }
         if (!sparesClients) {
@@ -155,8 +156,8 @@ final class OpenFaults {
 
     /** Cuts a node off from some peers, in one direction or both (Alquraan et al., OSDI 2018). */
     private List<ExternalAction> cutSomeLinks(Node victim) {
-        List<Node> others = Victims.replicas(world).stream().filter(node -> node != victim).toList();
-        List<Node> peers = Victims.ANY_SUBSET.draw(others, List.of(), rng);
+        List<Node> others = VictimChoice.replicas(world).stream().filter(node -> node != victim).toList();
+        List<Node> peers = VictimChoice.ANY_SUBSET.draw(others, List.of(), rng);
         boolean cutsBothWays = rng.chance(Profile.OFTEN);
         if (!cutsBothWays && rng.chance(Profile.OFTEN)) {
             // The node becomes deaf or mute.

@@ -40,8 +40,8 @@ final class OperatorTurns {
         if (action.undo().isPresent() && undo.isPresent()) {
             return send(undo.get());
         }
-        Victims choice = rng.chance(Profile.RARELY) ? Victims.LEADER : Victims.ANY_ONE;
-        String member = choice.draw(Victims.replicas(world), world.leadership().leaders(), rng).get(0).name();
+        VictimChoice choice = rng.chance(Profile.RARELY) ? VictimChoice.LEADER : VictimChoice.ANY_ONE;
+        String member = choice.draw(VictimChoice.replicas(world), world.leadership().leaders(), rng).get(0).name();
         action.undo().ifPresent(name -> undo = Optional.of(name + " " + member));
         return send(action.name() + " " + member);
     }
@@ -52,7 +52,7 @@ final class OperatorTurns {
         if (receivers.isEmpty()) {
             return List.of();
         }
-        Victims choice = rng.chance(Profile.MOSTLY) ? Victims.LEADER : Victims.ANY_ONE;
+        VictimChoice choice = rng.chance(Profile.MOSTLY) ? VictimChoice.LEADER : VictimChoice.ANY_ONE;
         Node receiver = choice.draw(receivers, world.leadership().leaders(), rng).get(0);
         return List.of(new Command(OperatorAction.CLIENT, receiver.name(), command));
     }

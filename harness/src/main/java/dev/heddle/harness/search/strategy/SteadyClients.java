@@ -53,7 +53,7 @@ final class SteadyClients implements PerturbationSource {
         boolean hasSessions = world.nodes().stream().anyMatch(Node::isClient);
         if (settings.workload().isEndless()) {
             commands.allow(Math.min(limit, 2 * (int) ENDLESS_COMMANDS.next(rng)));
-        } else if (hasSessions && limit > settings.commands() && Victims.replicas(world).size() > 1) {
+        } else if (hasSessions && limit > settings.commands() && VictimChoice.replicas(world).size() > 1) {
             commands.allow(Math.min(limit, (int) SESSIONS.next(rng)));
         }
         // The others are for the bursts, and for the other sources.

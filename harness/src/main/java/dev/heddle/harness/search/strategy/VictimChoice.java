@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The ways in which a {@link Nemesis} chooses among the application's nodes. */
-enum Victims {
+enum VictimChoice {
     LEADER,
     /** The leader and some others, so that a majority is left. */
     MINORITY_WITH_LEADER,

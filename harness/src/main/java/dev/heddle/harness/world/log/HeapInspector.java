@@ -42,7 +42,10 @@ public interface HeapInspector {
      * @param key the form in which values are compared, which leaves out the names of nodes
      * @param text the form in which the value is shown
      */
-    record Value(String path, String key, String text, Kind kind, Origin origin) {}
+    record Value(String path, String key, String text, Kind kind, Origin origin) {
+        /** The key of a value that stands for the elements of a large collection that were not read. */
+        public static final String MORE = "…";
+    }
 
     /** The kinds of value. */
     enum Kind {
