@@ -440,6 +440,10 @@ public final class SimulatedThread {
     }
 
     private void timedOut() {
+        if (timeout == null) {
+            // The thread's container was killed, which leaves its timers pending.
+            return;
+        }
         World world = process.runtime.world;
         timedOutAtStep = world.history().steps();
         idleTurns.recordTimeout(timeout.isIdleTurn() ? world.nowNanos() - timeout.deadlineNanos() : 0);
