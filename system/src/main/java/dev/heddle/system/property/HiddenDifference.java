@@ -62,7 +62,8 @@ public record HiddenDifference(String path, Map<String, Object> byNode) {
             return Stream.empty();
         }
         return ClassFields.of(first().getClass()).stream()
-                .map(field -> part("." + field.getName(), value -> Internals.read(value, field.getName())));
+                .filter(field -> !field.getDeclaringClass().getModule().isNamed())
+                .map(field -> part("." + field.getName(), value -> Internals.read(value, field)));
     }
 
     private HiddenDifference part(String suffix, UnaryOperator<Object> reader) {

@@ -26,7 +26,7 @@ record InspectedCell(ActorCell cell, Endpoint endpoint, int incarnation) impleme
             return List.of();
         }
         // The stack has what a classic actor has passed to "become".
-        return List.of(cell.actor(), Internals.read(cell, "behaviorStack"));
+        return List.of(cell.actor(), Internals.read(cell, Internals.field(ActorCell.class, "behaviorStack")));
     }
 
     @Override
