@@ -31,6 +31,7 @@ public record RaftReport(int node, int incarnation, Kind kind, long number, Obje
     public Optional<Clause> action(Function<Object, String> text) {
         return switch (kind) {
             case LEADS -> Optional.of(Clause.of("becomes the leader of term %s", number));
+            case SENDS_VOTE -> Optional.of(Clause.of("votes for %s in term %s", value, number));
             case APPLIED -> Optional.of(Clause.of("applies %s at index %s", text.apply(value), number));
             default -> Optional.empty();
         };

@@ -264,8 +264,11 @@ public final class World {
     /** Records a fact about a running member of a Raft. */
     public void report(Node member, RaftReport.Kind kind, long number, Object value) {
         RaftReport report = new RaftReport(member.index(), member.incarnation(), kind, number, value);
+        // A library may repeat its role in each status report.
+        boolean isNews =
+                log().notes().areWanted() && (kind == RaftReport.Kind.APPLIED || !raftReports.contains(report));
         raftReports.add(report);
-        if (log().notes().areWanted()) {
+        if (isNews) {
             report.action(cluster::text).ifPresent(action -> {
                 log().notes().add(Note.Kind.CHANGE, action, report.subject());
                 log().notes().addWriter(action, report.subject());

@@ -202,7 +202,7 @@ public final class ApplicationFrames {
                 .takeWhile(frame -> !StackBottom.isAt(frame))
                 .filter(frame -> frame.getModuleName() == null && frame.getLineNumber() > 0)
                 .filter(frame -> !frame.getClassName().matches("(scala|kotlin|dev\\.heddle)\\..*"));
-        return outside.run(() -> innermost(distinctMethods(ofLibraries)).map(methods -> new Note.Site("", methods)));
+        return outside.run(() -> callsIn(ofLibraries).map(methods -> new Note.Site("", methods)));
     }
 
     /** Returns the innermost application line in a stack trace, which may be null. */

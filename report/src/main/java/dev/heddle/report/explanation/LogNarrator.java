@@ -28,6 +28,7 @@ final class LogNarrator {
     /** The number of characters by which a line is recognized in the steps, which shorten it. */
     private static final int TOLD_LENGTH = 40;
     private static final int MAX_TEXT = 200;
+    private static final int MAX_TEXT_OF_ERROR = 500;
 
     private final FailedRun failure;
     private final Sentences sentences;
@@ -165,7 +166,8 @@ final class LogNarrator {
         boolean isPartOfStack = entry.text().matches("(?s)\\s+(at |\\.\\.\\. ).*|\\s*");
         boolean isOfHeddle = entry.level().equals(LogLine.STACK) || entry.level().equals(LogLine.DISK);
         String beginning = Excerpt.of(excerpt(entry), TOLD_LENGTH).replace("…", "");
-        boolean isTold = told.contains(beginning) && !entry.text().contains(LoggedCalls.THROWN_IN);
+        boolean hasMore = entry.text().contains(LoggedCalls.THROWN_IN) || excerpt(entry).length() > MAX_TEXT;
+        boolean isTold = told.contains(beginning) && !hasMore;
         return !isPartOfStack && !isOfHeddle && !isTold;
     }
 
@@ -181,6 +183,7 @@ final class LogNarrator {
     }
 
     private static String excerpt(Entry entry) {
-        return Excerpt.of(ShortForms.plain(entry.text().lines().findFirst().orElse("")), MAX_TEXT);
+        return Excerpt.of(ShortForms.plain(entry.text().lines().findFirst().orElse("")),
+                entry.level().equals("ERROR") ? MAX_TEXT_OF_ERROR : MAX_TEXT);
     }
 }
