@@ -59,6 +59,11 @@ public final class LeaderTracker {
         return leaders;
     }
 
+    /** Returns true if nobody has named the leader, so that it is only a guess from the traffic. */
+    public boolean isInferred() {
+        return source == Source.TRAFFIC;
+    }
+
     /** Returns the number of times that a leader has taken over from another node. */
     public int changes() {
         return changes;

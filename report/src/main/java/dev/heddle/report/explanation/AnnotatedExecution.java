@@ -195,7 +195,9 @@ final class AnnotatedExecution implements StepListener {
 
     private void addLeader(World world) {
         String last = leaders.isEmpty() ? "" : leaders.lastEntry().getValue();
-        world.leadership().leaders().stream().limit(1).map(Node::name).filter(leader -> !leader.equals(last))
+        String mark = world.leadership().isInferred() ? OperationTimeline.INFERRED : "";
+        world.leadership().leaders().stream().limit(1).map(leader -> leader.name() + mark)
+                .filter(leader -> !leader.equals(last))
                 .forEach(leader -> leaders.put(world.nowNanos() - World.EPOCH_NANOS, leader));
     }
 

@@ -310,7 +310,8 @@ public final class Narrator {
         }
         int located = locatedStep(decisive, told);
         boolean isInApplication = located >= 0 && Opening.hasOwnLine(failing, located);
-        int source = isInApplication ? located : Opening.likeliestSource(failing, told);
+        int source = Opening.ofLastOperation(failing, violation)
+                .orElseGet(() -> isInApplication ? located : Opening.likeliestSource(failing, told));
         List<Integer> unique = contrast.map(found -> found.unique(told)).orElse(List.of());
         List<Explanation.Line> counterparts = contrast.map(found -> found.counterparts(told)).orElse(List.of());
         Explanation.Conclusion conclusion =

@@ -2,6 +2,7 @@ package dev.heddle.report.explanation;
 
 import dev.heddle.harness.inject.fault.HandoverFault;
 import dev.heddle.harness.inject.fault.NetworkFault;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Postpone;
 import dev.heddle.harness.support.text.Clause;
@@ -67,19 +68,32 @@ final class Opening {
         return step < 0 && endsWithChange ? told.last() : step;
     }
 
+    /** Returns the last step in which the application works for the last operation of a workload's proof, if any. */
+    static Optional<Integer> ofLastOperation(Sentences sentences, Violation violation) {
+        AnnotatedExecution execution = sentences.execution();
+        return execution.operations().get(violation.evidence().operation())
+                .filter(sent -> !violation.evidence().proof().isEmpty())
+                .flatMap(sent -> sentences.steps().filter(step -> execution.request(step) == sent.request)
+                        .filter(step -> !sentences.of(step).location().isEmpty()).boxed()
+                        .max(Comparator.naturalOrder()));
+    }
+
     /** Names the faults and preemptions up to a step. Without any, tells whether requests have overlapped. */
     static String trigger(Sentences sentences, int end) {
         AnnotatedExecution execution = sentences.execution();
         List<String> triggers = new ArrayList<>();
+        List<String> preemptions = new ArrayList<>();
         for (int step = 0; step <= end; step++) {
             if (execution.beginsFault(step) || isSubtleFault(execution.event(step))) {
                 triggers.add(sentences.happeningIn(step));
             }
             String actor = sentences.of(step).actor();
             sentences.of(step).effects().stream().filter(effect -> effect.clause().is(Clause.Type.PREEMPTION))
-                    .forEach(effect -> triggers.add(actor + " " + effect.clause().words()
+                    .forEach(effect -> preemptions.add(actor + " " + effect.clause().words()
                             + (effect.location().isEmpty() ? "" : " at " + effect.location())));
         }
+        // Only the first few are named, and faults say more than preemptions.
+        triggers.addAll(preemptions);
         if (triggers.isEmpty()) {
             return execution.overlapBefore(end).or(() -> delays(execution)).map("no fault, but "::concat)
                     .orElse("no fault");

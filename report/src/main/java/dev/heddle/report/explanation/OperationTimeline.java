@@ -20,6 +20,9 @@ import java.util.stream.IntStream;
  * @param leaders a span for each time that a node has led, in which the row is that node
  */
 public record OperationTimeline(List<Bar> operations, List<Bar> leaders, List<Bar> faults) {
+    /** The mark after the name of a leader that is only a guess. */
+    static final String INFERRED = "?";
+
     private static final int MAX_OTHERS = 200;
     private static final int MAX_LEADERS_IN_TEXT = 6;
     private static final int MAX_RESULT = 80;
@@ -91,8 +94,9 @@ public record OperationTimeline(List<Bar> operations, List<Bar> leaders, List<Ba
         List<String> leaderTexts = leaders.stream().skip(Math.max(0, leaders.size() - MAX_LEADERS_IN_TEXT))
                 .map(span -> String.format(Locale.ROOT, "%s from %.3fs", span.row, span.from)).toList();
         if (!leaderTexts.isEmpty()) {
-            lines.add(
-                    "Leaders: " + (leaderTexts.size() < leaders.size() ? "…, " : "") + String.join(", ", leaderTexts));
+            boolean isGuess = leaderTexts.stream().anyMatch(text -> text.contains(INFERRED));
+            lines.add("Leaders" + (isGuess ? " (" + INFERRED + " is a guess from the traffic)" : "") + ": "
+                    + (leaderTexts.size() < leaders.size() ? "…, " : "") + String.join(", ", leaderTexts));
         }
         return lines;
     }
