@@ -66,11 +66,13 @@ class JdkLockTest {
     }
 
     @Test
-    void aSlowCallDoesNotMakeAScenarioUnsupported() {
-        Heddle.settings().seed(1).executions(10).jobs(1)
+    void theSearchGoesOnAfterASlowCallAndCountsTheBlockedExecutions() {
+        String message = assertThrows(Throwable.class, () -> Heddle.settings().seed(1).executions(10).jobs(1)
                 .fuzz(() -> Scenario.processes(1, JdkLockTest::clearAfterUpload)
                         .uses(HttpService.of("http://store:8080", request -> new HttpReply(200, "")))
-                        .tolerates(Fault.SLOW_SERVICE));
+                        .tolerates(Fault.SLOW_SERVICE)))
+                .getMessage();
+        assertTrue(message.contains("of 10 executions, a thread blocked on a JDK lock"), message);
     }
 
     @Test
