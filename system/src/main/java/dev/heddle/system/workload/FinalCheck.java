@@ -16,6 +16,11 @@ interface FinalCheck {
      */
     Optional<Anomaly> unmet(List<Invocation> operations, List<Invocation> probes);
 
+    /** Returns a noun phrase for what had to be excused, if the condition holds only for that reason. */
+    default Optional<String> excused(List<Invocation> operations, List<Invocation> probes) {
+        return Optional.empty();
+    }
+
     /** Returns the operations to send next, while the condition does not hold. */
     List<Probe> next(List<Invocation> operations, List<Invocation> probes);
 }

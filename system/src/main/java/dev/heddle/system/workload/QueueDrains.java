@@ -34,6 +34,15 @@ record QueueDrains(List<Integer> nodes) implements FinalCheck {
                 : Anomaly.of("no dequeue has found the queue empty since the faults stopped");
     }
 
+    @Override
+    public Optional<String> excused(List<Invocation> operations, List<Invocation> probes) {
+        if (missing(operations, probes).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("whether acknowledged values that no client received were lost, or were taken by dequeues"
+                + " with an unknown outcome; return Result.failed if a dequeue has certainly taken nothing");
+    }
+
     private static List<Invocation> missing(List<Invocation> operations, List<Invocation> probes) {
         Set<Integer> delivered = Stream.concat(operations.stream(), probes.stream()).filter(Invocation::isRead)
                 .flatMap(dequeue -> dequeue.values().stream()).collect(Collectors.toSet());

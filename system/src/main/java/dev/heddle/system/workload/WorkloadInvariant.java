@@ -166,6 +166,16 @@ record WorkloadInvariant(String id, WorkloadCommands commands,
         }
 
         @Override
+        public List<String> notCovered() {
+            if (!hasRecovered) {
+                return List.of();
+            }
+            return IntStream.rangeClosed(1, commands.settings.keys).boxed()
+                    .flatMap(key -> finalCheck().excused(operations(key, false), operations(key, true)).stream())
+                    .distinct().toList();
+        }
+
+        @Override
         public void nextRound(Cluster cluster) {
             met.clear();
             roundBegin = cluster.clients().size();

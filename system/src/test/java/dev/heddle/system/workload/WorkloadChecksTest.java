@@ -104,6 +104,8 @@ class WorkloadChecksTest {
         queue.then("enqueue 1", ok()).then("enqueue 2", ok()).then("dequeue", unknown("timeout"));
         assertTrue(queue.recover().then("dequeue", ok()).violation().orElseThrow().contains("never dequeued"));
         assertEquals(Optional.empty(), queue.then("dequeue", ok(2)).violation());
+        assertTrue(queue.monitor.notCovered().toString().contains("were lost, or were taken by dequeues"));
+        assertEquals(List.of(), queue.then("dequeue", ok(1)).monitor.notCovered());
     }
 
     @Test
