@@ -48,6 +48,7 @@ public final class SimulatedJvm {
     long dateOffsetNanos;
 
     private boolean sharesDatabase;
+    private boolean sharesMachine;
     private Object attachment;
     private final RaceReports races;
 
@@ -145,7 +146,15 @@ public final class SimulatedJvm {
 
     /** Returns a node's machine, or the background process's machine if the node is null. */
     SimulatedMachine machine(Node node) {
-        return machines.get(node == null ? machines.size() - 1 : node.index());
+        if (node == null) {
+            return machines.get(machines.size() - 1);
+        }
+        return machines.get(sharesMachine ? 0 : node.index());
+    }
+
+    /** Runs all nodes on the machine of the first, so that they have the same files and clocks. */
+    public void shareMachine() {
+        sharesMachine = true;
     }
 
     public Heap heap() {
@@ -285,7 +294,9 @@ public final class SimulatedJvm {
     /** Terminates all threads of a node that is down. Their {@code catch} and {@code finally} blocks do not run. */
     public void abandon(Node node) {
         abandon(process -> process.node() == node);
-        machine(node).crashed();
+        if (!sharesMachine) {
+            machine(node).crashed();
+        }
     }
 
     void abandon(Predicate<AbstractProcess> dead) {

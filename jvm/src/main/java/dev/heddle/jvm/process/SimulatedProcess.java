@@ -209,11 +209,11 @@ public final class SimulatedProcess extends AbstractProcess implements StaticSta
     }
 
     /**
-     * Returns true if other processes may still appear. Returns false for a test process, which is recognized by
-     * its {@linkplain #onRefusal blocked-call handler}.
+     * Returns true if other processes may still appear. Returns false for the only process of a test, which is
+     * recognized by its {@linkplain #onRefusal blocked-call handler}.
      */
     public boolean hasPeers() {
-        return environment != null && refusalHandler() == null;
+        return environment != null && (refusalHandler() == null || jvm.world.size() > 1);
     }
 
     /**

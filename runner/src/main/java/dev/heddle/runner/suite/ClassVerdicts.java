@@ -267,11 +267,14 @@ final class ClassVerdicts {
         return details;
     }
 
-    /** A normal JVM does not detect races and lacks Heddle's servers, so its result would then be meaningless. */
+    /**
+     * A normal JVM does not detect races and lacks Heddle's servers, so its result would then be meaningless. A
+     * multi-JVM spec would take minutes.
+     */
     private static boolean canRunWithoutHeddle(String test, TestTally tally, SuiteExecution failing) {
         boolean isRace = failing.failure(test).isRace();
         boolean usesServers = !Remark.Topic.CONTAINER.textsIn(failing.progress().remarks()).isEmpty();
-        return tally.rejection == null && !isRace && !usesServers;
+        return tally.rejection == null && !isRace && !usesServers && !failing.progress().isMultiJvm();
     }
 
     /** @param passes true if the test passes in some schedule, even one that was tried only to explain the failure */

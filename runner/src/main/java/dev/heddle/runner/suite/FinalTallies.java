@@ -5,7 +5,7 @@ import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -77,7 +77,8 @@ final class FinalTallies {
         }
         // A busy test can still run on its own, so it gets all of these schedules.
         boolean isBusy = roster.busy().contains(test);
-        Interleaving alone = options.defaultSchedule(roster.selection().with(List.of(test)));
+        Interleaving alone =
+                options.defaultSchedule(Objects.requireNonNull(roster.retired().get(test)).narrowedTo(test));
         int schedules = Math.min(SCHEDULES_AFTER_EXCESS, options.plan().executions() - 1);
         for (int number = 1; number <= schedules && !stopped.getAsBoolean(); number++) {
             if (tally.passing != null && !isBusy) {
@@ -108,6 +109,11 @@ final class FinalTallies {
                 explain(test, "a thread blocked on a JDK lock that Heddle does not simulate; guard the shared object"
                         + " with a separate lock");
             }
+        }
+        if (roster.isCutShort() && options.plan().executions() > 1) {
+            results.tallies().values().stream().filter(tally -> tally.executions == 1)
+                    .forEach(tally -> tally.whyOneSchedule =
+                            Optional.of("another test of the spec cannot finish under Heddle; exclude that test"));
         }
         for (String test : roster.busy()) {
             if (results.tally(test).executions == 1 && options.plan().executions() > 1) {

@@ -104,7 +104,8 @@ final class ScheduleCounter {
     /** Returns true if an execution of the whole class ended early, and the framework has not announced its tests. */
     private boolean endedAtUnknownTest(TestProgress progress) {
         boolean endedEarly = !progress.isComplete() && !executions.isStopped();
-        return endedEarly && progress.planned().isEmpty() && roster.selection().tests().isEmpty();
+        return endedEarly && !progress.isMultiJvm() && progress.planned().isEmpty()
+                && roster.selection().tests().isEmpty();
     }
 
     /**
@@ -144,7 +145,7 @@ final class ScheduleCounter {
     private boolean leaveOutObstacles(Counting counting, SuiteExecution execution) {
         List<String> obstacles = obstacles(execution);
         boolean leavesOutMore = counting.leftOut.addAll(obstacles);
-        if (!leavesOutMore || obstacles.contains(TestProgress.FIXTURE)) {
+        if (!leavesOutMore || roster.isInseparable() || obstacles.contains(TestProgress.FIXTURE)) {
             return false;
         }
         return roster.knownWithout(counting.leftOut).stream()

@@ -6,6 +6,7 @@ import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestFailure;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestResult;
+import dev.heddle.system.suite.TestSelection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -108,6 +109,11 @@ record SuiteExecution(
     boolean isConcurrent(String test) {
         Set<String> concurrent = progress.concurrentTests();
         return concurrent.isEmpty() ? progress.isConcurrent() : TestRoster.covers(concurrent, test);
+    }
+
+    /** Returns the fewest tests that can run instead of this execution's, if only one of them matters. */
+    TestSelection narrowedTo(String test) {
+        return progress.isMultiJvm() ? interleaving.selection() : interleaving.selection().with(List.of(test));
     }
 
     /** Returns the names of the tests that have a result, in the order in which they ran. */

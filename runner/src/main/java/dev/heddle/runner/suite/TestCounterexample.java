@@ -125,7 +125,8 @@ final class TestCounterexample implements Counterexample {
 
     /** Excludes the class's other tests if possible. Returns false if the schedule should not be minimized. */
     private boolean isolate() {
-        if (examples.passing != null && !tally.kept && !test.equals(TestProgress.FIXTURE)) {
+        boolean canRunAlone = !test.equals(TestProgress.FIXTURE) && !examples.requireFailing().progress().isMultiJvm();
+        if (examples.passing != null && !tally.kept && canRunAlone) {
             int executions =
                     plan.isTimed() ? Math.max(InterleavingPlan.EXECUTIONS, tally.executions) : plan.executions();
             Examples alone = search(alone(),
@@ -144,7 +145,7 @@ final class TestCounterexample implements Counterexample {
     }
 
     private TestSelection alone() {
-        return examples.requireFailing().interleaving().selection().with(List.of(TestCheck.named(test).test()));
+        return examples.requireFailing().narrowedTo(TestCheck.named(test).test());
     }
 
     /** Runs executions until the test has both passed and reproduced the original failure. */

@@ -1,9 +1,11 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.schedule.Similarity;
+import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.loading.PlainClassLoader;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
+import dev.heddle.system.suite.MultiJvmSpec;
 import dev.heddle.system.suite.TestFramework;
 import dev.heddle.system.suite.TestSelection;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -26,7 +29,7 @@ public final class TestDiscovery {
     /** The name pattern for candidate test classes in a jar. In a directory, every class is a candidate. */
     private static final Pattern IN_JAR = Pattern.compile(
             "(?!org\\.scalatest|org\\.junit\\.|junit\\.|munit\\.|org\\.specs2\\.|org\\.testng\\.)"
-                    + "(.*\\.)?(Test\\w*|\\w*(Test|Tests|TestCase|Spec|Suite|IT))");
+                    + "(.*\\.)?(Test\\w*|\\w*(Test|Tests|TestCase|Spec|Suite|IT|MultiJvmNode1))");
     private static final Pattern IN_DIRECTORY = Pattern.compile("[^$-]*");
 
     /** The test frameworks' package names, as they appear in class files. */
@@ -46,7 +49,7 @@ public final class TestDiscovery {
      * Returns the selected tests, sorted by class.
      *
      * @param names each {@code CLASS} or {@code CLASS#TEST}; empty for all. A class may be given without its package,
-     *     and {@code *} is a wildcard.
+     *     and {@code *} is a wildcard. A {@link MultiJvmSpec} counts as one class.
      * @param excluded classes to exclude, in the same form
      * @throws UsageException if a name without {@code *} matches no test class
      */
@@ -60,7 +63,7 @@ public final class TestDiscovery {
             // Scanning the jars is slow, and fully qualified names do not need it.
             boolean scans = names.isEmpty()
                     || !names.stream().allMatch(name -> exists(TestSelection.parse(name).className(), loader));
-            List<String> candidates = scans ? candidatesExcept(excluded) : List.of();
+            List<String> candidates = scans ? candidatesExcept(excluded, loader) : List.of();
             List<String> patterns = names.isEmpty() ? List.of("*") : names;
             for (String name : patterns) {
                 TestSelection wanted = TestSelection.parse(name);
@@ -81,6 +84,8 @@ public final class TestDiscovery {
         SortedMap<String, TestSelection> found = new TreeMap<>();
         try (PlainClassLoader loader = new PlainClassLoader(classPath)) {
             names.stream().flatMap(name -> members(name, loader)).map(TestSelection::parse)
+                    .map(one -> new TestSelection(specOrClass(one.className(), loader), one.tests()))
+                    .filter(one -> !isBaseOfNodeClasses(one.className(), loader))
                     .forEach(one -> found.merge(one.className(), one, TestDiscovery::union));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -109,9 +114,28 @@ public final class TestDiscovery {
         }
     }
 
-    private List<String> candidatesExcept(List<String> excluded) {
+    /** Returns the name of the multi-JVM spec that a node class belongs to, or else the name of the class. */
+    private static String specOrClass(String className, ClassLoader loader) {
+        return MultiJvmSpec.nameOf(className).filter(name -> MultiJvmSpec.find(name, loader).isPresent())
+                .orElse(className);
+    }
+
+    /** Returns true for a class with the tests of a multi-JVM spec that has another name. It cannot run by itself. */
+    private static boolean isBaseOfNodeClasses(String className, ClassLoader loader) {
+        if (MultiJvmSpec.find(className, loader).isPresent()) {
+            return false;
+        }
+        try {
+            return Stream.<Class<?>>iterate(loader.loadClass(className), Objects::nonNull, Class::getSuperclass)
+                    .anyMatch(type -> SpecialCase.MULTI_NODE_SPEC.appliesTo(type.getName()));
+        } catch (ClassNotFoundException | LinkageError reportedLater) {
+            return false;
+        }
+    }
+
+    private List<String> candidatesExcept(List<String> excluded, ClassLoader loader) {
         List<Pattern> exclusions = excluded.stream().map(TestDiscovery::pattern).toList();
-        return scanned.stream().flatMap(TestDiscovery::candidatesIn)
+        return scanned.stream().flatMap(TestDiscovery::candidatesIn).map(name -> specOrClass(name, loader)).distinct()
                 .filter(name -> exclusions.stream().noneMatch(exclusion -> exclusion.matcher(name).matches())).toList();
     }
 
@@ -121,18 +145,24 @@ public final class TestDiscovery {
     }
 
     private static boolean exists(String className, ClassLoader loader) {
-        return loader.getResource(className.replace('.', '/') + ".class") != null;
+        return loader.getResource(className.replace('.', '/') + ".class") != null
+                || MultiJvmSpec.find(className, loader).isPresent();
     }
 
     private List<String> classes(String name, List<String> candidates, ClassLoader loader, TestFramework frameworks) {
         boolean exact = exists(name, loader);
         List<String> matching =
-                exact ? members(name, loader).toList()
-                        : candidates.stream().filter(pattern(name).asMatchPredicate()).toList();
+                exact ? members(specOrClass(name, loader), loader).toList()
+                        : candidates.stream().filter(pattern(MultiJvmSpec.nameOf(name).orElse(name)).asMatchPredicate())
+                                .toList();
         boolean isNamed = !name.contains("*");
         List<String> withTests = matching.stream().filter(type -> hasTests(type, loader, frameworks, isNamed)).toList();
         if (!withTests.isEmpty() || !isNamed) {
             return withTests;
+        }
+        if (!matching.isEmpty() && isBaseOfNodeClasses(matching.get(0), loader)) {
+            throw new UsageException(matching.get(0) + " needs several JVMs; name one of its subclasses, such as"
+                    + " ExampleMultiJvmNode1");
         }
         if (!matching.isEmpty()) {
             throw noTests(matching.get(0));
@@ -147,15 +177,16 @@ public final class TestDiscovery {
      * jars contain such classes too, so a class in a jar counts only if the user specified the class or the jar.
      */
     private boolean hasTests(String name, ClassLoader loader, TestFramework frameworks, boolean named) {
+        String className = MultiJvmSpec.find(name, loader).map(spec -> spec.nodeClasses().get(0)).orElse(name);
         try {
-            return frameworks.hasTests(Class.forName(name, false, loader));
+            return frameworks.hasTests(Class.forName(className, false, loader)) && !isBaseOfNodeClasses(name, loader);
         } catch (ClassNotFoundException | LinkageError | RuntimeException e) {
-            URL file = loader.getResource(name.replace('.', '/') + ".class");
+            URL file = loader.getResource(className.replace('.', '/') + ".class");
             boolean own = file.getProtocol().equals("file") || !scanned.equals(classPath);
             if (named || e instanceof RuntimeException) {
                 return true;
             }
-            return own && (IN_JAR.matcher(name).matches() || mentionsFramework(file));
+            return own && (IN_JAR.matcher(className).matches() || mentionsFramework(file));
         }
     }
 

@@ -251,7 +251,7 @@ final class TestExecutor implements AutoCloseable {
     /** An execution with its steps. */
     record Recorded(SuiteExecution executed, ExecutionRecord record) {}
 
-    /** @param afterBoot called when the process exists, but has not run yet; returns the action before each step */
+    /** @param afterBoot called when the processes exist, but have not run yet; returns the action before each step */
     private SuiteExecution run(Interleaving interleaving, String focus, StepListener listener, LoopThrottle throttle,
             Function<World, Runnable> afterBoot) {
         if (examining && control.isOverdue()) {
@@ -272,7 +272,7 @@ final class TestExecutor implements AutoCloseable {
             if (history.current() instanceof Pending last && history.steps() > stepsBefore) {
                 stepsHash[0] = 31 * stepsHash[0] + Objects.hashCode(last.id());
             }
-            if (history.steps() == stepsBefore + 1) {
+            if (history.steps() == stepsBefore + world.size()) {
                 watch.ifPresent(program.progress()::watchChanges);
                 beforeStep[0] = afterBoot.apply(world);
                 if (!listener.recordsLog()) {

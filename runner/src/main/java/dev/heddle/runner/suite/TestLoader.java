@@ -3,6 +3,7 @@ package dev.heddle.runner.suite;
 import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.invariant.coverage.CodeUnderTest;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.jvm.process.SimulatedJvm;
 import dev.heddle.jvm.statics.Region;
 import dev.heddle.jvm.statics.StaticState;
@@ -11,15 +12,20 @@ import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.UsageException;
 import dev.heddle.system.Plugin;
+import dev.heddle.system.suite.MultiJvmSpec;
 import dev.heddle.system.suite.TestFramework;
+import dev.heddle.system.suite.TestJvm;
 import dev.heddle.system.suite.TestProgram;
 import dev.heddle.system.suite.TestSelection;
 import dev.heddle.system.testing.TestTarget;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** One copy of the test classes, and the test frameworks found among them. */
 final class TestLoader implements AutoCloseable {
@@ -56,12 +62,26 @@ final class TestLoader implements AutoCloseable {
 
     /** @throws UsageException if the class is missing or has no tests */
     TestProgram program(TestSelection selection) {
+        return new TestProgram(jvms(selection.className()), frameworks, selection, classes::isApplication);
+    }
+
+    private List<TestJvm> jvms(String name) {
+        Optional<MultiJvmSpec> spec = MultiJvmSpec.find(name, classes.loader());
+        if (spec.isEmpty()) {
+            return List.of(new TestJvm(TestNode.NAME, testClass(name), Map.of()));
+        }
+        List<String> types = spec.get().nodeClasses();
+        return IntStream.range(0, types.size()).mapToObj(index -> new TestJvm(TestNode.name(index, types.size()),
+                testClass(types.get(index)), spec.get().properties(index, classes.loader()))).toList();
+    }
+
+    private Class<?> testClass(String name) {
         try {
-            Class<?> type = classes.load(selection.className());
+            Class<?> type = classes.load(name);
             if (!observing(() -> frameworks.hasTests(type))) {
-                throw TestDiscovery.noTests(selection.className());
+                throw TestDiscovery.noTests(name);
             }
-            return new TestProgram(type, frameworks, selection, classes::isApplication);
+            return type;
         } catch (LoadingException e) {
             throw new UsageException(e);
         }

@@ -93,7 +93,7 @@ final class TestPruner {
 
     /** Runs the remaining tests. Returns those, and the fixture, that pass by default only with the excluded tests. */
     private List<String> findDependents(TestExecutor executor) {
-        if (roster.hasNothingToRun()) {
+        if (roster.hasNothingToRun() || roster.isInseparable()) {
             return List.of();
         }
         TestSelection remaining = roster.running();

@@ -10,7 +10,6 @@ import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.schedule.event.StepId;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
-import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.minimizer.Candidate;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Experiment;
@@ -128,7 +127,7 @@ final class TestReplays implements Experiment, Replays {
         if (!executed.failed(test)) {
             return null;
         }
-        return Execution.of(List.of(TestNode.NAME), executed.interleaving().schedule(test),
+        return Execution.of(executed.progress().jvms(), executed.interleaving().schedule(test),
                 executed.failure(test).violation(), executed.steps());
     }
 

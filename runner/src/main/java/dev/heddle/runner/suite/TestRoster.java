@@ -12,7 +12,8 @@ import java.util.Set;
 
 /**
  * The tests of one class, and which of them still run. A test stops running if it is <i>finished</i>, so that it needs
- * no more schedules, or <i>retired</i>, so that it cannot have more.
+ * no more schedules, or <i>retired</i>, so that it cannot have more. The tests of a multi-JVM spec are
+ * <i>inseparable</i>: they all run, or none does.
  */
 final class TestRoster {
     /** The names by which the framework can select tests, in order. */
@@ -28,6 +29,7 @@ final class TestRoster {
     /** The finished tests that no longer run. The others still do, because some test needs them. */
     private final Set<String> omitted = new HashSet<>();
     private TestSelection selection;
+    private boolean inseparable;
 
     TestRoster(TestSelection selection) {
         this.selection = selection;
@@ -49,6 +51,16 @@ final class TestRoster {
         // Not every framework announces its tests.
         known.addAll(planned.isEmpty() ? execution.tests() : planned);
         known.remove(TestProgress.FIXTURE);
+        inseparable = execution.progress().isMultiJvm();
+    }
+
+    boolean isInseparable() {
+        return inseparable;
+    }
+
+    /** Returns true if a retired test has ended the search for inseparable tests. */
+    boolean isCutShort() {
+        return inseparable && !retired.isEmpty();
     }
 
     Set<String> known() {
@@ -113,7 +125,7 @@ final class TestRoster {
     }
 
     TestSelection selectionWithout(Set<String> leftOut) {
-        return leftOut.isEmpty() ? selection : selection.with(knownWithout(leftOut));
+        return leftOut.isEmpty() || inseparable ? selection : selection.with(knownWithout(leftOut));
     }
 
     /** Returns the known tests, except those that a set {@linkplain #covers covers}. */
@@ -122,7 +134,7 @@ final class TestRoster {
     }
 
     boolean hasNothingToRun() {
-        if (isRetired(TestProgress.FIXTURE)) {
+        if (isRetired(TestProgress.FIXTURE) || isCutShort()) {
             return true;
         }
         Set<String> leftOut = leftOut();

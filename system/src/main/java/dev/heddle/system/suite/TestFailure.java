@@ -118,6 +118,12 @@ public record TestFailure(String type, String message, String location, List<Str
         return location.isEmpty() ? "" : " (at " + location + ")";
     }
 
+    /** Returns this failure with a last line that names the JVM of a multi-JVM spec. */
+    TestFailure in(String jvm) {
+        return new TestFailure(type, message, location, stack,
+                Stream.concat(causes.stream(), Stream.of("in " + jvm)).toList());
+    }
+
     /** Returns the type and the message, followed by a line for each cause, or by the stacks of a race. */
     public List<String> lines() {
         return isRace() ? linesWithStack() : Stream.concat(Stream.of(text(type, message)), causes.stream()).toList();

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A program that runs tests in a simulated JVM. It handles one execution at a time. */
+/** A program that runs tests in one or more simulated JVMs. It handles one execution at a time. */
 public final class TestProgram {
     private static final int SEARCH_PATIENCE = 3;
 
@@ -22,7 +22,7 @@ public final class TestProgram {
     private static final Pattern OF_TESTS =
             Pattern.compile("(/(test|it)-classes|/test(Fixtures)?|/\\w+Test|-(tests?|test-fixtures)\\.jar!)/$");
 
-    private final Class<?> type;
+    private final List<TestJvm> jvms;
     private final TestFramework framework;
     private final TestSelection selection;
     private final Predicate<String> application;
@@ -30,8 +30,9 @@ public final class TestProgram {
     private volatile boolean dockerHidden;
 
     /** @param application accepts the names of the user's own classes */
-    public TestProgram(Class<?> type, TestFramework framework, TestSelection selection, Predicate<String> application) {
-        this.type = type;
+    public TestProgram(
+            List<TestJvm> jvms, TestFramework framework, TestSelection selection, Predicate<String> application) {
+        this.jvms = List.copyOf(jvms);
         this.framework = framework;
         this.selection = selection;
         this.application = application;
@@ -58,7 +59,11 @@ public final class TestProgram {
     }
 
     public ClassLoader loader() {
-        return type.getClassLoader();
+        return jvms.get(0).type().getClassLoader();
+    }
+
+    public List<String> jvmNames() {
+        return jvms.stream().map(TestJvm::name).toList();
     }
 
     /** Sets whether the next executions run as on a machine without Docker. */
@@ -72,7 +77,7 @@ public final class TestProgram {
 
     /** Begins an execution, and returns its progress. */
     public TestProgress begin(LongSupplier step) {
-        progress = new TestProgress(step);
+        progress = new TestProgress(step, jvmNames());
         return progress;
     }
 
@@ -81,12 +86,14 @@ public final class TestProgram {
         return progress;
     }
 
-    /** Runs the tests on the calling thread. */
-    public void run() {
+    /** Runs the tests of the JVM with the given 0-based index, on the calling thread. */
+    public void run(int index, TestProgress receiver) {
+        TestJvm jvm = jvms.get(index);
+        jvm.properties().forEach(System::setProperty);
         if (selection.tests().equals(List.of(TestSelection.LIST))) {
-            framework.list(type, progress);
+            framework.list(jvm.type(), receiver);
         } else {
-            framework.run(type, selection, progress);
+            framework.run(jvm.type(), new TestSelection(jvm.type().getName(), selection.tests()), receiver);
         }
     }
 
@@ -119,15 +126,17 @@ public final class TestProgram {
         String resource = className.replace('.', '/') + ".class";
         String url = Objects.toString(loader().getResource(resource), "");
         String classPathEntry = url.substring(0, Math.max(0, url.length() - resource.length()));
-        boolean isInTestClass = (className + "$").startsWith(type.getName() + "$");
+        boolean isInTestClass = (className + "$").startsWith(selection.className() + "$");
         return isInTestClass || OF_TESTS.matcher(classPathEntry).find();
     }
 
     /** Returns the description of a test's failure. */
     public TestFailure failure(TestResult result) {
-        return result.uncontrolled() == null
-                ? TestFailure.of(result.thrown(), this::location)
-                : TestFailure.ofExcess(result.uncontrolled(), this::location);
+        if (result.uncontrolled() != null) {
+            return TestFailure.ofExcess(result.uncontrolled(), this::location);
+        }
+        TestFailure failure = TestFailure.of(result.thrown(), this::location);
+        return result.jvm().isEmpty() ? failure : failure.in(result.jvm());
     }
 
     /** Returns the invariant that a test's threads do not have the given problem. */

@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.jvm.thread.LeftoverWork;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -30,6 +32,7 @@ public final class TestProgress {
     private static final long BEFORE_FIRST_STEP = -1;
 
     private final LongSupplier step;
+    private final List<String> jvms;
     private final LeftoverWork leftovers = new LeftoverWork();
     private final Set<String> planned = new LinkedHashSet<>();
     private final Map<String, List<String>> tags = new HashMap<>();
@@ -40,6 +43,7 @@ public final class TestProgress {
     private final MarkedTests varying = new MarkedTests();
     private final MarkedTests changed = new MarkedTests();
     private BooleanSupplier hasRunChange = () -> false;
+    private BiConsumer<String, TestResult> onResult = (test, result) -> {};
     /** The step in which the last test ended. */
     private long lastEndStep;
 
@@ -70,8 +74,28 @@ public final class TestProgress {
 
     /** @param step returns the number of the current step */
     public TestProgress(LongSupplier step) {
+        this(step, List.of(TestNode.NAME));
+    }
+
+    TestProgress(LongSupplier step, List<String> jvms) {
         this.step = step;
+        this.jvms = jvms;
         lastEndStep = step.getAsLong();
+    }
+
+    /** Returns the names of the JVMs that run the tests. */
+    public List<String> jvms() {
+        return jvms;
+    }
+
+    /** Returns true for a {@link MultiJvmSpec}, whose tests depend on each other. */
+    public boolean isMultiJvm() {
+        return jvms.size() > 1;
+    }
+
+    /** Passes each later result to a listener, with the name of its test. */
+    synchronized void onResult(BiConsumer<String, TestResult> listener) {
+        onResult = listener;
     }
 
     // ---- called by frameworks ----
@@ -107,7 +131,20 @@ public final class TestProgress {
     }
 
     /** @param thrown the reason for a failure or a skip, or null */
-    public synchronized void finished(String test, TestResult.Status status, Throwable thrown) {
+    public void finished(String test, TestResult.Status status, Throwable thrown) {
+        finished(test, new TestResult(status, thrown, null));
+    }
+
+    /** Skips a test of a multi-JVM spec, whatever has happened since an earlier test failed. */
+    synchronized void skippedAfterFailure(String test) {
+        forgetIncidents();
+        denial = null;
+        if (!test.equals(FIXTURE)) {
+            finished(test, TestResult.Status.SKIPPED, null);
+        }
+    }
+
+    synchronized void finished(String test, TestResult ofFramework) {
         if (over) {
             return;
         }
@@ -117,10 +154,11 @@ public final class TestProgress {
         if (deadlock != null) {
             deadlocks.put(test, deadlock);
         }
-        if (mayHaveNeededDeniedCall(status, thrown)) {
+        if (mayHaveNeededDeniedCall(ofFramework.status(), ofFramework.thrown())) {
             refused(denial);
         }
-        results.merge(test, revised(status, thrown), TestProgress::moreSevere);
+        TestResult result = revised(ofFramework);
+        results.merge(test, result, TestProgress::moreSevere);
         if (hasWorkSinceLastTest()) {
             concurrent.add(test);
         }
@@ -129,15 +167,20 @@ public final class TestProgress {
         varying.endTest(test);
         lastEndStep = step.getAsLong();
         running = null;
+        forgetIncidents();
+        reported.add(test);
+        count++;
+        assert count == reported.size() : "each counted result must have a test";
+        leftovers.endTest();
+        onResult.accept(test, result);
+    }
+
+    private void forgetIncidents() {
         uncontrolled = null;
         fatal = null;
         race = null;
         deadlock = null;
         deniedNow = false;
-        reported.add(test);
-        count++;
-        assert count == reported.size() : "each counted result must have a test";
-        leftovers.endTest();
     }
 
     private boolean mayHaveNeededDeniedCall(TestResult.Status status, Throwable thrown) {
@@ -164,17 +207,17 @@ public final class TestProgress {
     }
 
     /** Returns the framework's result, unless the simulation detected a blocked call, a hang, an exit or a race. */
-    private TestResult revised(TestResult.Status status, Throwable thrown) {
+    private TestResult revised(TestResult ofFramework) {
         if (uncontrolled != null) {
             return new TestResult(
                     uncontrolled.exceedsLimit() ? TestResult.Status.FAILED : TestResult.Status.UNSUPPORTED,
                     uncontrolled.culprit(), uncontrolled);
         } else if (fatal != null) {
             return new TestResult(TestResult.Status.FAILED, fatal, null);
-        } else if (race != null && status == TestResult.Status.PASSED) {
+        } else if (race != null && ofFramework.status() == TestResult.Status.PASSED) {
             return new TestResult(TestResult.Status.FAILED, race, null);
         }
-        return new TestResult(status, thrown, null);
+        return ofFramework;
     }
 
     // ---- called by the simulation ----

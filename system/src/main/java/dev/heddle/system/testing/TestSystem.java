@@ -2,10 +2,10 @@ package dev.heddle.system.testing;
 
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
-import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.schedule.event.TimerKind;
 import dev.heddle.harness.support.library.SpecialCase;
+import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.harness.world.TargetSystem;
@@ -33,7 +33,6 @@ import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.system.container.DockerPresence;
 import dev.heddle.system.container.LocalServer;
-import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestFailure;
 import dev.heddle.system.suite.TestProgram;
 import dev.heddle.system.suite.TestProgress;
@@ -49,31 +48,32 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** A JVM whose main thread runs tests. Each execution has a new process, with new static fields. */
-final class TestSystem implements TargetSystem {
+/**
+ * The JVMs whose main threads run tests, with the limits for each test. Each execution has new processes, with new
+ * static fields.
+ */
+abstract sealed class TestSystem implements TargetSystem permits SingleJvmSystem, MultiJvmSystem {
     /** The simulated time after which a test counts as hanging. */
     private static final long PATIENCE_MINUTES = 10;
     private static final int MAX_REMEMBERED = 1_000;
 
-    private final TestProgram program;
-    private final String focus;
-    private final World world;
+    final TestProgram program;
+    final String focus;
+    final World world;
+    final SimulatedJvm jvm;
+    /** The progress of the current execution, or null between executions. */
+    TestProgress progress;
+
     private final BiConsumer<SimulatedProcess, TestProgram> plugin;
     private final StaticState initial = new StaticState(Region.ofBuild());
-    private final SimulatedJvm jvm;
 
     /** The exceptions recorded in this execution. */
     private final List<Throwable> thrown = new ArrayList<>();
     /** The names of the framework's own threads, which make no test concurrent. */
     private final Set<String> reporters = new HashSet<>();
-    private SimulatedProcess process;
-    private TestProgress progress;
-    private Thread main;
     private boolean over;
-    /** The tracker for threads started by the tests, or null if only one test's result is needed. */
-    private ThreadWatch watch;
-    /** The grace period for the remaining threads, or null until the tests have ended. */
-    private GracePeriod grace;
+    /** The node whose timer checks the time limit. */
+    private Node timekeeper;
 
     /** The number of results reported before the running test started. */
     private int finished;
@@ -84,6 +84,9 @@ final class TestSystem implements TargetSystem {
 
     /** True if the running test was interrupted, because it hangs. */
     private boolean interrupted;
+
+    /** The thread that runs the tests in a process. */
+    record TestThread(SimulatedProcess process, Thread thread) {}
 
     TestSystem(TestProgram program, String focus, World world, BiConsumer<SimulatedProcess, TestProgram> plugin) {
         this.plugin = plugin;
@@ -104,8 +107,34 @@ final class TestSystem implements TargetSystem {
         }
     }
 
+    /** Gives a new process its exit handler, and {@linkplain #startMain starts its main thread}. */
+    abstract void launch(SimulatedProcess process);
+
+    /** Returns the main threads that still run tests, beginning with the one that is furthest behind. */
+    abstract List<TestThread> waitingMains();
+
+    /** Called after a call that Heddle has blocked. */
+    void afterUncontrolledCall() {}
+
+    /** Returns the number of results that the frameworks have reported. Each of them resets the limits. */
+    int reportedResults() {
+        return progress.count();
+    }
+
     @Override
     public void start(Node node) {
+        boolean isFirst = node.index() == 0;
+        if (isFirst) {
+            beginExecution();
+        }
+        launch(startProcess(node));
+        if (isFirst) {
+            beginTest();
+            armTimeLimit();
+        }
+    }
+
+    private void beginExecution() {
         progress = program.begin(world.history()::steps);
         // Declare faults up front: a search would otherwise see a fault later than its replay does, and their verdicts
         // could differ.
@@ -114,9 +143,13 @@ final class TestSystem implements TargetSystem {
         }
         over = false;
         reporters.clear();
-        beginTest();
+        thrown.clear();
+    }
+
+    private SimulatedProcess startProcess(Node node) {
+        long seed = node.index() == 0 ? world.seed() : Mix64.mix(world.seed(), node.index());
         boolean byAllNodes = false;
-        process = jvm.start(node, initial.restarted(world::seed, byAllNodes));
+        SimulatedProcess process = jvm.start(node, initial.restarted(() -> seed, byAllNodes));
         process.runsAlone(Map.of());
         process.trackLeftovers(progress.leftovers());
         plugin.accept(process, program);
@@ -125,19 +158,12 @@ final class TestSystem implements TargetSystem {
         }
         process.onRefusal(behavior -> {
             progress.refused(behavior);
-            cancelGracePeriod();
+            afterUncontrolledCall();
         });
         process.onDenial(behavior -> {
             progress.denied(behavior);
-            cancelGracePeriod();
+            afterUncontrolledCall();
         });
-        grace = null;
-        boolean runsAllTests = focus.isEmpty();
-        if (runsAllTests || TestCheck.named(focus).isWarning()) {
-            watch = new ThreadWatch(program, process.threads(), this::note);
-            process.threads().listen(watch);
-        }
-        process.onExit(this::onExit);
         process.onCatch(world.log().notes().areWanted() ? this::noteFailure : null);
         if (TestProgram.isDefaultSchedule(world.seed())) {
             TestProgress current = progress;
@@ -146,51 +172,26 @@ final class TestSystem implements TargetSystem {
             program.isInCodeOfTest();
             process.onVariation(() -> current.varied(isByTest));
         }
-        thrown.clear();
         jvm.becomesConcurrent();
-        arm(TimerKind.MAIN.label(), world.nowNanos(), () -> process.run(node.endpoint(), this::runTests));
-        armTimeLimit();
+        return process;
     }
 
-    private void runTests() {
-        main = Thread.currentThread();
+    final void startMain(SimulatedProcess process, long delayNanos, Runnable main) {
+        Node node = process.node();
+        arm(node, TimerKind.MAIN.label(), world.nowNanos() + delayNanos, () -> process.run(node.endpoint(), main));
+    }
+
+    /** Runs the tests of a process on the calling thread. */
+    final void runTests(SimulatedProcess process, TestProgress receiver) {
         progress.leftovers().beginTests();
         try {
             LocalServer.offerConfigured(process);
-            program.run();
+            program.run(process.node().index(), receiver);
         } catch (ProcessEnded | HookError known) {
             throw known;
         } catch (Throwable failure) {
-            progress.finished(TestProgress.FIXTURE, TestResult.Status.FAILED, failure);
+            receiver.finished(TestProgress.FIXTURE, TestResult.Status.FAILED, failure);
         }
-        progress.ended(true);
-        over = true;
-        // A blocked call or an exceeded limit may have broken the threads of any test.
-        if (watch != null && !progress.hasUncontrolledResult()) {
-            grace = new GracePeriod(world.time(), world.history(), world::armed,
-                    TestCheck.named(focus).isAboutWaiting());
-        }
-    }
-
-    /** Stops checking threads after one of them has made a call that behaves differently without Heddle. */
-    private void cancelGracePeriod() {
-        if (grace != null && progress != null) {
-            progress.threadsChecked(Carrier.withoutEffect(() -> watch.reportDeaths()));
-        }
-    }
-
-    /** Lets the remaining threads continue, and checks them once they have ended or their time is up. */
-    private void advanceGracePeriod() {
-        if (progress.threads().isPresent()) {
-            return;
-        }
-        if (process.threads().isAnyAlive()) {
-            grace.chargeLastStep();
-            if (grace.allowsAnotherStep()) {
-                return;
-            }
-        }
-        progress.threadsChecked(grace.isInconclusive() ? watch.reportDeaths() : watch.reportDeathsAndWaits());
     }
 
     private void onCreated(Pending pending) {
@@ -219,15 +220,6 @@ final class TestSystem implements TargetSystem {
                 .anyMatch(SpecialCase.TEST_REPORTER::appliesTo));
     }
 
-    /** Fails the running test instead of ending the process, so that the other tests still run. */
-    private void onExit(int status, boolean orderly) {
-        FailedExit exit = new FailedExit(status, orderly);
-        progress.exits(exit);
-        cancelGracePeriod();
-        noteFailure(exit);
-        throw exit;
-    }
-
     private void onRace(DataRace race) {
         if (program.takesPartIn(race)) {
             world.port().remark(race.remark());
@@ -238,7 +230,7 @@ final class TestSystem implements TargetSystem {
     }
 
     /** Records an exception when it is first caught. A framework reports a failure much later, after cleaning up. */
-    private void noteFailure(Throwable failure) {
+    final void noteFailure(Throwable failure) {
         if (world.log().notes().areWanted() && thrown.stream().noneMatch(known -> known == failure)) {
             thrown.add(failure);
             thrown.subList(0, Math.max(0, thrown.size() - MAX_REMEMBERED)).clear();
@@ -246,19 +238,23 @@ final class TestSystem implements TargetSystem {
         }
     }
 
-    private void note(TestFailure failure) {
+    final void note(TestFailure failure) {
         world.log().notes().add(Note.Kind.FAILURE,
                 Clause.value(Carrier.withoutEffect(() -> failure.violation().kind())), "");
     }
 
-    /** Ends the execution before the framework has run all tests. */
-    private void endEarly() {
-        progress.ended(false);
+    /**
+     * Ends the tests.
+     *
+     * @param returned true if the framework has run all of them
+     */
+    void end(boolean returned) {
+        progress.ended(returned);
         over = true;
     }
 
     private void beginTest() {
-        finished = progress.count();
+        finished = reportedResults();
         sinceStep = world.history().steps();
         sinceNanos = world.nowNanos();
         interrupted = false;
@@ -269,17 +265,13 @@ final class TestSystem implements TargetSystem {
         if (progress == null) {
             return false;
         }
-        if (grace != null) {
-            advanceGracePeriod();
-            return progress.threads().isPresent();
-        }
         Deadlock deadlock = world.cluster().deadlock();
         if (deadlock != null) {
             progress.deadlocked(deadlock.description());
         }
-        if (finished != progress.count()) {
+        over |= progress.count() > 0 && progress.result(focus) != null;
+        if (finished != reportedResults()) {
             beginTest();
-            over |= progress.results().containsKey(focus);
         } else if (progress.leftovers().isRunning()) {
             // The steps of work that an earlier test has left behind do not count against this test's limit.
             sinceStep = Math.min(sinceStep + 1, world.history().steps());
@@ -288,7 +280,7 @@ final class TestSystem implements TargetSystem {
                     + (world.history().current() instanceof Pending last ? ", the last in " + last.receiver() : "");
             progress.refused(UncontrolledBehavior.overLimit(
                     what, "send fewer messages, or stop actors that keep each other busy", whereMainWaits(what)));
-            endEarly();
+            end(false);
         }
         return over;
     }
@@ -298,8 +290,16 @@ final class TestSystem implements TargetSystem {
     }
 
     private void armTimeLimit() {
-        arm(TimerKind.TIME_LIMIT.label(), sinceNanos + TimeUnit.MINUTES.toNanos(PATIENCE_MINUTES),
+        timekeeper = world.nodes().stream().filter(Node::up).findFirst().orElseThrow();
+        arm(timekeeper, TimerKind.TIME_LIMIT.label(), sinceNanos + TimeUnit.MINUTES.toNanos(PATIENCE_MINUTES),
                 this::checkTimeLimit);
+    }
+
+    /** Moves the time limit to another node, if its own is down. */
+    final void keepTimeLimit() {
+        if (!timekeeper.up()) {
+            armTimeLimit();
+        }
     }
 
     /** Interrupts a hanging test so that the next one can run. Ends the execution if that does not help. */
@@ -310,7 +310,7 @@ final class TestSystem implements TargetSystem {
         if (world.nowNanos() - sinceNanos < TimeUnit.MINUTES.toNanos(PATIENCE_MINUTES)) {
             armTimeLimit();
         } else if (interrupted) {
-            endEarly();
+            end(false);
         } else {
             Throwable where = whereMainWaits(
                     "the test hangs: it is still waiting after " + PATIENCE_MINUTES + " minutes of simulated time");
@@ -319,20 +319,20 @@ final class TestSystem implements TargetSystem {
             interrupted = true;
             sinceNanos = world.nowNanos();
             armTimeLimit();
-            process.run(process.node().endpoint(), main::interrupt);
+            waitingMains().forEach(main -> main.process.run(main.process.node().endpoint(), main.thread::interrupt));
         }
     }
 
     private Throwable whereMainWaits(String message) {
         Throwable where = new TimeoutException(message);
-        where.setStackTrace(Stream.of(main.getStackTrace())
+        where.setStackTrace(Stream.of(waitingMains().get(0).thread.getStackTrace())
                 .dropWhile(frame -> !frame.getClassName().equals(SimulatedThread.class.getName()))
                 .toArray(StackTraceElement[]::new));
         return where;
     }
 
-    private void arm(String name, long dueNanos, Runnable action) {
-        world.port().arm(new EnvironmentTimer(process.node(), name, dueNanos, action));
+    final void arm(Node node, String name, long dueNanos, Runnable action) {
+        world.port().arm(new EnvironmentTimer(node, name, dueNanos, action));
     }
 
     @Override
@@ -347,7 +347,6 @@ final class TestSystem implements TargetSystem {
 
     @Override
     public void stop(Node node) {
-        process = null;
         progress = null;
     }
 

@@ -4,7 +4,6 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
-import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestProgram;
@@ -30,7 +29,7 @@ public final class TestTarget implements Target {
 
     @Override
     public List<String> nodes() {
-        return List.of(TestNode.NAME);
+        return program.jvmNames();
     }
 
     @Override
@@ -49,6 +48,8 @@ public final class TestTarget implements Target {
 
     @Override
     public TargetSystem open(World world) {
-        return new TestSystem(program, focus, world, plugin);
+        return world.size() > 1
+                ? new MultiJvmSystem(program, focus, world, plugin)
+                : new SingleJvmSystem(program, focus, world, plugin);
     }
 }

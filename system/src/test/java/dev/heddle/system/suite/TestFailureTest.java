@@ -17,7 +17,7 @@ class TestFailureTest {
     private static final StackTraceElement TEST = frame("shop.CartTest", 21);
 
     private final TestProgram program =
-            new TestProgram(getClass(), null, TestSelection.parse("shop.CartTest"), name -> name.startsWith("shop."));
+            new TestProgram(List.of(), null, TestSelection.parse("shop.CartTest"), name -> name.startsWith("shop."));
 
     private static StackTraceElement frame(String className, int line) {
         return new StackTraceElement(className, "run", className.replaceFirst(".*\\.", "") + ".java", line);

@@ -14,7 +14,6 @@ import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
-import dev.heddle.harness.world.thread.TestNode;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.cluster.NodeAddresses;
@@ -71,7 +70,8 @@ public final class TestHost extends RemotingHost {
             // The simulated transport behaves like Artery, from which classic remoting differs if a connection fails.
             return null;
         }
-        if (needsRealArtery(settings)) {
+        // The conductor of a multi-JVM spec cuts and throttles links within Artery.
+        if (process.hasPeers() || needsRealArtery(settings)) {
             onRealArtery.add(starting);
             return null;
         }
@@ -95,7 +95,7 @@ public final class TestHost extends RemotingHost {
     }
 
     private Endpoint endpoint(String name) {
-        return port.endpoint(process.node(), TestNode.NAME + "/" + name);
+        return port.endpoint(process.node(), process.node().name() + "/" + name);
     }
 
     /** Returns the name of an actor. An anonymous classic actor is named after its class, as in {@code Rooms$a}. */

@@ -17,6 +17,10 @@ public enum SpecialCase {
             "org.spockframework.", "java.lang.invoke.", "java.lang.ClassLoader"),
     /** The classes that start threads only to report the results of tests. */
     TEST_REPORTER("org.scalatest.DispatchReporter", "org.scalatest.tools.SuiteSortingReporter"),
+    /** The superclass of the tests that need a conductor and several JVMs. */
+    MULTI_NODE_SPEC("akka.remote.testkit.MultiNodeSpec;", "org.apache.pekko.remote.testkit.MultiNodeSpec;"),
+    /** The conductor of a multi-JVM spec, which keeps the barriers. */
+    CONDUCTOR("akka.remote.testconductor.", "org.apache.pekko.remote.testconductor."),
     /** Heddle's classes that the engine and the code under test exchange. They must be defined only once. */
     SHARED_BY_HEDDLE("dev.heddle.api.", "dev.heddle.system.", "dev.heddle.harness.", "dev.heddle.jvm.",
             "dev.heddle.loading.", "dev.heddle.invariants.", "dev.heddle.junit.", "dev.heddle.lockstep.",
@@ -103,10 +107,10 @@ public enum SpecialCase {
     /** SLF4J, which keeps no application state in static fields, unless the classpath has a backend for it. */
     LOGGING_FACADE("org.slf4j."),
     /**
-     * The exceptions to {@link #STATICS_OF_ALL_PROCESSES}, whose state an application can change: Scala's generator can
-     * be seeded.
+     * The classes of a runtime or of the actor library whose state differs between processes. Scala's generator can be
+     * seeded, and the multi-node testkit reads from system properties which node it runs on.
      */
-    STATICS_OF_EACH_PROCESS("scala.util.Random$"),
+    STATICS_OF_EACH_PROCESS("scala.util.Random$", "akka.remote.testkit.", "org.apache.pekko.remote.testkit."),
     /** H2, whose databases live in static fields. All nodes share them if a scenario has an {@code H2Database}. */
     EMBEDDED_DATABASE("org.h2."),
     /** Classes whose instances never change, although some of their fields are not final. */

@@ -1,0 +1,144 @@
+package dev.heddle.system.testing;
+
+import dev.heddle.harness.support.random.Mix64;
+import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.log.Note;
+import dev.heddle.jvm.process.SimulatedProcess;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.Unsimulated;
+import dev.heddle.system.suite.MultiJvmResults;
+import dev.heddle.system.suite.MultiJvmSpec;
+import dev.heddle.system.suite.TestProgram;
+import dev.heddle.system.suite.TestProgress;
+import dev.heddle.system.suite.ThreadReport;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/**
+ * The JVMs of a {@link MultiJvmSpec}. They run on one machine, so they share its files. A JVM exits after its tests,
+ * or when its code says so, and then stays down.
+ */
+final class MultiJvmSystem extends TestSystem {
+    /** The longest time that a JVM needs to start. It shifts the periodic timers of the JVMs against each other. */
+    private static final long MAX_START_MICROS = 1_000_000;
+
+    private final List<Jvm> jvms = new ArrayList<>();
+    private MultiJvmResults results;
+
+    MultiJvmSystem(TestProgram program, String focus, World world, BiConsumer<SimulatedProcess, TestProgram> plugin) {
+        super(program, focus, world, plugin);
+        jvm.shareMachine();
+    }
+
+    @Override
+    void launch(SimulatedProcess process) {
+        if (process.node().index() == 0) {
+            jvms.clear();
+            results = new MultiJvmResults(progress);
+        }
+        Jvm launched = new Jvm(process);
+        jvms.add(launched);
+        process.onExit(launched::onExit);
+        long startMicros = Math.floorMod(Mix64.mix(process.statics().seed()), MAX_START_MICROS);
+        startMain(process, TimeUnit.MICROSECONDS.toNanos(startMicros), launched::runMain);
+    }
+
+    /** The life cycle of one JVM. */
+    private final class Jvm {
+        private final SimulatedProcess process;
+        private final Node node;
+        private final TestProgress own;
+        private Thread main;
+        private boolean isExiting;
+        private boolean isHalted;
+
+        Jvm(SimulatedProcess process) {
+            this.process = process;
+            node = process.node();
+            own = results.progressOf(node.name());
+        }
+
+        void runMain() {
+            main = Thread.currentThread();
+            runTests(process, own);
+            Unsimulated.run(() -> {
+                own.planned().forEach(test -> progress.listed(test, own.tags(test)));
+                results.returned(node.name());
+            });
+            exit(true);
+        }
+
+        void onExit(int status, boolean orderly) {
+            world.log().notes().add(Note.Kind.EVENT, Clause.of("exits with status %s", status), "");
+            Unsimulated.run(() -> results.exited(node.name(), status, orderly));
+            exit(orderly);
+            if (orderly) {
+                process.shutdownHooks().blockExiting(SimulatedThread.current());
+            }
+        }
+
+        /** @param orderly true to run the shutdown hooks first */
+        private void exit(boolean orderly) {
+            if (results.isComplete()) {
+                end(true);
+                return;
+            }
+            if (!orderly) {
+                halt();
+            } else if (!isExiting) {
+                arm(node, "shutdown-hooks", world.nowNanos(), () -> process.run(node.endpoint(), () -> {
+                    process.shutdownHooks().run();
+                    halt();
+                }));
+            }
+            isExiting = true;
+        }
+
+        private void halt() {
+            arm(node, "exit", world.nowNanos(), () -> {
+                isHalted = true;
+                world.operator().crash(node);
+                // The crash has cancelled the node's timers.
+                keepTimeLimit();
+            });
+        }
+    }
+
+    @Override
+    void end(boolean returned) {
+        results.abandon();
+        super.end(returned);
+        // The build ignores the threads of these JVMs, and a spec stops nodes abruptly on purpose.
+        progress.threadsChecked(new ThreadReport(List.of(), Map.of()));
+    }
+
+    @Override
+    List<TestThread> waitingMains() {
+        return jvms.stream().filter(one -> !one.isExiting).sorted(Comparator.comparing(one -> one.own.count()))
+                .map(one -> new TestThread(one.process, one.main)).toList();
+    }
+
+    @Override
+    int reportedResults() {
+        int results = 0;
+        for (Jvm one : jvms) {
+            results += one.own.count();
+        }
+        return results;
+    }
+
+    @Override
+    public void stop(Node node) {
+        jvm.tcp().crashed(node);
+        boolean endsExecution = !jvms.get(node.index()).isHalted;
+        if (endsExecution) {
+            super.stop(node);
+        }
+    }
+}
