@@ -1,13 +1,17 @@
 package dev.heddle.loading;
 
+import dev.heddle.harness.support.text.Excerpt;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An actor library that Heddle supports. Pekko has the same classes as Akka, in different packages. */
@@ -15,6 +19,7 @@ enum Library {
     AKKA("Akka", "akka/", "2.6.", "2.6.0 to 2.6.21", "2.6.21"),
     PEKKO("Pekko", "org/apache/pekko/", "1.", "1.0.3 to 1.7.1", "1.7.1");
 
+    private static final int NAMED_LINKS = 3;
     private static final Pattern VERSION = Pattern.compile("(?:akka|pekko)\\.version\\s*=\\s*\"([^\"]+)\"");
 
     /** The name shown in messages. */
@@ -97,11 +102,40 @@ enum Library {
         }
     }
 
+    /**
+     * Checks that Heddle's adapter links against a version that is newer than those that Heddle is tested with.
+     *
+     * @param aspects the dotted names of the aspects, through which most of the adapter is reached
+     * @param classFiles returns the bytes of a class by its internal name, or null
+     * @throws LoadingException if the library lacks a class, a method or a field that the adapter uses
+     */
+    void requireLinks(ClassPath classPath, List<String> aspects, Function<String, byte[]> classFiles) {
+        String version = version(classPath);
+        if (!isNewer(version)) {
+            return;
+        }
+        Set<String> packages = classPath.classNames().map(name -> packageOf(name.replace('.', '/')))
+                .filter(name -> name.startsWith(directory)).collect(Collectors.toSet());
+        List<String> roots = Stream.concat(aspects.stream(), Stream.of(adapter("ActorPlugin"), api("Actors")))
+                .map(name -> name.replace('.', '/')).toList();
+        List<String> missing = new AdapterLinks(classFiles, name -> name.matches("dev/heddle/(api/)?" + id() + "/.*"),
+                name -> packages.contains(packageOf(name))).missingFrom(roots);
+        if (!missing.isEmpty()) {
+            throw new LoadingException(title + " " + version + " is not supported, because Heddle needs "
+                    + Excerpt.ofList(missing, NAMED_LINKS) + "; use " + title + " " + supported);
+        }
+    }
+
+    private static String packageOf(String internalName) {
+        return internalName.substring(0, internalName.lastIndexOf('/') + 1);
+    }
+
     /** Returns a warning if the version on a classpath is newer than those that Heddle is tested with. */
     Optional<String> remark(ClassPath classPath) {
         String version = version(classPath);
         return Optional.of(title + " " + version + " is newer than " + newest + ", the latest version that Heddle is"
-                + " tested with; all intercepted methods were found").filter(remark -> isNewer(version));
+                + " tested with; it has all the methods that Heddle calls or intercepts")
+                .filter(remark -> isNewer(version));
     }
 
     private boolean isNewer(String version) {
@@ -121,6 +155,11 @@ enum Library {
     /** Returns the library's identifier in the names of Heddle's packages and resources. */
     String id() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the full name of a class in the root package of Heddle's adapter for this library. */
+    String adapter(String simpleName) {
+        return "dev.heddle." + id() + "." + simpleName;
     }
 
     /** Returns the full name of a class in Heddle's API for this library. */

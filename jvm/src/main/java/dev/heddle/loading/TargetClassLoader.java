@@ -80,9 +80,23 @@ final class TargetClassLoader extends ClassLoader implements RewriterOwner {
         scopes = new Scopes(classPath, library, purpose);
         code = new LoadedCode(classPath, scopes);
         classes = new TargetClasses(classPath, aspects, this::classBytes, scopes, cache);
-        classes.checkOnce(() -> aspects.joinPoints().requireAll(
-                classPath, name -> classes.find(name.replace('/', '.')).bytes(),
-                library == null ? "use another version of it" : "use " + library.title + " " + library.supported));
+        classes.checkOnce(() -> requireControllable(library, aspects));
+    }
+
+    /** @param library null for none */
+    private void requireControllable(Library library, Aspects aspects) {
+        aspects.joinPoints().requireAll(classPath, this::wovenBytes,
+                library == null ? "use another version of it" : "use " + library.title + " " + library.supported);
+        if (library != null) {
+            library.requireLinks(classPath, aspects.names(),
+                    name -> name.startsWith(library.directory) ? wovenBytes(name) : classBytes(name));
+        }
+    }
+
+    /** Returns a class of the classpath as it is defined, by its internal name, or null. */
+    private byte[] wovenBytes(String internalName) {
+        TargetClasses.Definition found = classes.find(internalName.replace('/', '.'));
+        return found == null ? null : found.bytes();
     }
 
     /**

@@ -215,7 +215,7 @@ public final class TargetClassPath implements AutoCloseable {
 
     /** Returns one of Heddle's adapter classes by its simple name, or empty if there is no actor library. */
     public Optional<Class<?>> adapter(String simpleName) {
-        return Optional.ofNullable(library).map(own -> load("dev.heddle." + own.id() + "." + simpleName));
+        return Optional.ofNullable(library).map(own -> load(own.adapter(simpleName)));
     }
 
     /** Returns the loader of the classes under test, for a thread's context or an actor system. */

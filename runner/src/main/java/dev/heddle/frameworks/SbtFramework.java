@@ -2,6 +2,7 @@ package dev.heddle.frameworks;
 
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.support.text.ScalaParts;
+import dev.heddle.system.suite.MultiJvmSpec;
 import dev.heddle.system.suite.TestFramework;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestResult.Status;
@@ -26,6 +27,7 @@ import sbt.testing.SuiteSelector;
 import sbt.testing.Task;
 import sbt.testing.TaskDef;
 import sbt.testing.TestSelector;
+import sbt.testing.TestWildcardSelector;
 
 /** A framework that implements sbt's test interface, such as ScalaTest or specs2. */
 final class SbtFramework implements TestFramework {
@@ -101,13 +103,19 @@ final class SbtFramework implements TestFramework {
         Framework framework = create();
         Selector[] selectors = selection.tests().isEmpty()
                 ? new Selector[] {new SuiteSelector()}
-                : selection.tests().stream().map(TestSelector::new).toArray(Selector[]::new);
+                : selection.tests().stream().map(test -> selector(type, test)).toArray(Selector[]::new);
         TaskDef suite = new TaskDef(type.getName(), fingerprint(framework, type).orElseThrow(), true, selectors);
         Runner runner = framework.runner(arguments(), new String[0], loader);
         selection.tests().forEach(progress::planned);
         startNext(progress);
         execute(runner.tasks(new TaskDef[] {suite}), progress);
         runner.done();
+    }
+
+    /** The node classes of a multi-JVM spec usually append their own names to those of the tests. */
+    private static Selector selector(Class<?> type, String test) {
+        return MultiJvmSpec.nameOf(type.getName()).isPresent() ? new TestWildcardSelector(test)
+                : new TestSelector(test);
     }
 
     /** Returns the argument by which the build extends ScalaTest's timeouts, if there is one. */

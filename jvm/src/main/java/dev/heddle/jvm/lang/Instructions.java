@@ -224,6 +224,14 @@ public final class Instructions {
         }
     }
 
+    /** Called at the start of each of the application's lambdas, which are the loop bodies of streams and of Scala. */
+    public static void enterLambda() {
+        Spinning spinning = Tracing.isRequested() ? Spinning.current() : null;
+        if (spinning != null) {
+            spinning.countComputing();
+        }
+    }
+
     private static void watchedRepeat() {
         if (ExecutionThreads.anyIsAborting()) {
             endIfAborted();

@@ -204,6 +204,9 @@ public final class ClassRewriter implements Opcodes {
             callAtStart(method, Handlers.Fixed.HANDLED, method.tryCatchBlocks.stream()
                     .filter(block -> !catchesErrors(block)).map(block -> block.handler).distinct().toList());
         }
+        if (scope == Scope.APPLICATION && detail == Detail.FULL && isLambda(method)) {
+            method.instructions.insert(call(Handlers.Fixed.ENTER_LAMBDA));
+        }
         if (scope.compareTo(Scope.FRAMEWORK) >= 0 && detail == Detail.FULL) {
             new LogPoints(handlers).mark(type, method);
         }
@@ -300,6 +303,11 @@ public final class ClassRewriter implements Opcodes {
             method.instructions.insertBefore(Code.instructionAt(handler),
                     Code.of(new InsnNode(DUP), Code.call(handlers.get(hook))));
         }
+    }
+
+    /** Returns true for the body of a lambda, as the compilers of Java, Kotlin and Scala name it. */
+    private static boolean isLambda(MethodNode method) {
+        return method.name.contains("lambda$") || method.name.contains("$anonfun$");
     }
 
     private static boolean catchesErrors(TryCatchBlockNode block) {

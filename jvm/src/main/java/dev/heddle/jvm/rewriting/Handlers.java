@@ -43,6 +43,7 @@ public final class Handlers {
         REQUIRE_ALIVE("requireAlive"),
         HANDLED("handled"),
         REPEAT("repeat"),
+        ENTER_LAMBDA("enterLambda"),
         POLL("poll"),
         PASS("pass"),
         ENTER_LOOP("enterLoop"),

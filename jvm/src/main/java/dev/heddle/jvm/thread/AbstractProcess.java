@@ -3,6 +3,7 @@ package dev.heddle.jvm.thread;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.world.Census;
+import dev.heddle.harness.world.delivery.ComputingCost;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.NodeClock;
@@ -129,6 +130,11 @@ public abstract class AbstractProcess {
     /** Returns true if an application thread is still running and would keep a JVM from exiting. */
     public boolean hasThreads() {
         return threads.live().anyMatch(threads::outlastsMain);
+    }
+
+    /** Records work of this process that takes no simulated time. */
+    public void computes(ComputingCost cost, int times) {
+        Unsimulated.run(() -> runtime.world.deviations().computes(node, cost, times));
     }
 
     public void trackLeftovers(LeftoverWork tracker) {

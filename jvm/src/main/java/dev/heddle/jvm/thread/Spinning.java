@@ -2,6 +2,7 @@ package dev.heddle.jvm.thread;
 
 import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.ComputingCost;
 import dev.heddle.jvm.spin.CaughtExceptions;
 import dev.heddle.jvm.spin.IdleDetector;
 import dev.heddle.jvm.spin.IterationBatch;
@@ -76,6 +77,9 @@ public final class Spinning {
     private static final int LIMIT_FACTOR = 6;
     /** The number of empty non-blocking selects after which a thread counts as waiting. */
     private static final int MAX_EMPTY_SELECTS = 10;
+    /** The number of iterations that are reported together as {@link ComputingCost}. */
+    private static final int ITERATIONS_PER_REPORT = 10_000;
+
     private final IdleDetector idle = new IdleDetector();
     private final LoopSampler sampler = new LoopSampler();
     private final SimulatedThread thread;
@@ -99,6 +103,7 @@ public final class Spinning {
     /** The length of the pauses while the thread takes turns with another, or else 0. */
     private long handoffNanos;
     private int emptySelects;
+    private int unreportedIterations;
     /** The cost of the slow operations in the current iteration. */
     private long slowNanos;
     private boolean pausing;
@@ -181,7 +186,8 @@ public final class Spinning {
     }
 
     private void updateTracing() {
-        tracing.request(idle.isProbing() || thread.membership.isLeftover());
+        tracing.request(idle.isProbing() || thread.membership.isLeftover()
+                || thread.process.runtime.world.deviations().watchesComputing());
     }
 
     public void recordLoopEntry() {
@@ -247,9 +253,21 @@ public final class Spinning {
 
     /** Records a loop iteration. Threads leaked by earlier tests are charged, so they cannot starve this test. */
     public void recordIteration() {
+        countComputing();
         if (thread.membership.isLeftover()) {
             spend(LEFTOVER_NANOS);
             payForSlowOperations();
+        }
+    }
+
+    /** Counts a loop iteration or a call to a lambda towards the estimated time of computing. */
+    public void countComputing() {
+        if (thread.process.runtime.world.deviations().watchesComputing()) {
+            unreportedIterations++;
+        }
+        if (unreportedIterations == ITERATIONS_PER_REPORT) {
+            unreportedIterations = 0;
+            thread.process.computes(ComputingCost.ITERATION, ITERATIONS_PER_REPORT);
         }
     }
 

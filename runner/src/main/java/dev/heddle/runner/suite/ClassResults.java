@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestSelection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,8 @@ final class ClassResults {
     private final SuiteOptions options;
     private final TestSignatures signatures;
     private final Map<String, TestTally> tallies = new LinkedHashMap<>();
+    /** For each test, the failures that need a longer delay than a busy machine gives. */
+    private final Map<String, TestTally> improbable = new HashMap<>();
     private final ThreadWarnings warnings = new ThreadWarnings();
     private final Set<Remark> remarks = ConcurrentHashMap.newKeySet();
     private Optional<SuiteExecution> defaultExecution = Optional.empty();
@@ -53,6 +56,18 @@ final class ClassResults {
     /** Returns a test's tally, and adds an empty one if there is none. Each test with a tally gets a verdict. */
     TestTally tally(String test) {
         return tallies.computeIfAbsent(test, this::newTally);
+    }
+
+    /** Counts a failure that needs a longer delay than a busy machine gives. The test's own tally has a pass for it. */
+    void addImprobable(String test, SuiteExecution failing, int number) {
+        improbable.computeIfAbsent(test, this::newTally).add(test, failing, number);
+    }
+
+    /** Returns a test's improbable failures, with the passes of its own tally. */
+    Optional<TestTally> improbable(String test) {
+        Optional<TestTally> failures = Optional.ofNullable(improbable.get(test));
+        failures.ifPresent(tally -> tally.takePassesOf(tally(test)));
+        return failures;
     }
 
     private TestTally newTally(String test) {

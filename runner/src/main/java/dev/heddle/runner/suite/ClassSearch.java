@@ -65,6 +65,11 @@ final class ClassSearch {
         return results.warnings();
     }
 
+    /** Returns the failures of a test that need a longer delay than a busy machine gives. */
+    synchronized Optional<TestTally> improbable(String test) {
+        return results.improbable(test);
+    }
+
     /**
      * Runs a schedule. Number 0 includes the regression schedules, and must finish before any other starts.
      * Thread-safe.

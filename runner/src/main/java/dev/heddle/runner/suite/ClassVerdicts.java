@@ -30,6 +30,9 @@ import java.util.function.BooleanSupplier;
 
 /** Turns the results of a class's schedules into verdicts. It explains each failure only once. */
 final class ClassVerdicts {
+    /** The type of the warning about a failure that needs a longer delay than a busy machine gives. */
+    private static final String LONG_DELAY = "long-delay";
+
     private final TestSelection selection;
     private final FailureFiles files;
     private final BooleanSupplier stopped;
@@ -42,6 +45,8 @@ final class ClassVerdicts {
     private final Map<String, String> overLimit = new HashMap<>();
     /** The explanations, keyed by test name and failure signature. */
     private final Map<List<String>, TestCounterexample> explained = new HashMap<>();
+    /** The explanations of the {@link #LONG_DELAY} warnings, by test name. */
+    private final Map<String, TestCounterexample> improbable = new HashMap<>();
     private TestExecutor executor;
     private boolean repeatable = true;
     private double secondsPerTest;
@@ -68,6 +73,8 @@ final class ClassVerdicts {
         executor = ofWorker;
         comparable.clear();
         Map<String, TestTally> tallies = search.tallies(executor);
+        tallies.forEach((test, tally) -> search.improbable(test)
+                .ifPresent(failures -> explainImprobable(test, failures, tally)));
         explainNewFailures(tallies);
         Interleaving byDefault = files.options().defaultSchedule(selection);
         DockerSkips skips = new DockerSkips(byDefault, tallies, search.remarks());
@@ -93,7 +100,7 @@ final class ClassVerdicts {
         });
         // Each test runs with the fixture, so rerunning any test without Heddle would also run the unsupported fixture.
         comparable.removeIf(test -> test.equals(TestProgress.FIXTURE) || ofFixture.rejection != null);
-        verdicts.replaceAll(verdict -> withWarnings(verdict, search.warnings()));
+        verdicts.replaceAll(verdict -> withWarnings(verdict, search));
         return new Result(skips.revise(verdicts, executor), comparable, overLimit, repeatable);
     }
 
@@ -115,6 +122,19 @@ final class ClassVerdicts {
         saved.forEach(pipeline::run);
     }
 
+    /** Explains an improbable failure of a test that has no other. If it shrinks to a probable one, the test fails. */
+    private void explainImprobable(String test, TestTally failures, TestTally ofTest) {
+        if (ofTest.hasFailed() || improbable.containsKey(test)) {
+            return;
+        }
+        TestCounterexample example = new TestCounterexample(executor, test, failures, files).asImprobable();
+        improbable.put(test, example);
+        new Pipeline(stopped, files.listener()::note).run(example);
+        if (example.canHappenInPractice()) {
+            ofTest.addShrunk(example.shortest().orElseThrow(), failures.firstFailed);
+        }
+    }
+
     /** Returns true if a failure is new, or if its test has passed for the first time since it was explained. */
     private boolean needsExplanation(String test, TestTally tally) {
         TestCounterexample earlier = explained.get(List.of(test, tally.signature));
@@ -124,15 +144,26 @@ final class ClassVerdicts {
         return tally.passing != null && !earlier.passesSomehow() && !stopped.getAsBoolean();
     }
 
-    /** Explains the thread problems of a test that has passed, and adds them to its verdict. */
-    private TestVerdict withWarnings(TestVerdict verdict, ThreadWarnings threads) {
+    /** Explains the thread problems of a test that has passed, and adds them and its improbable failure as warnings. */
+    private TestVerdict withWarnings(TestVerdict verdict, ClassSearch search) {
         if (!verdict.hasPassed()) {
             return verdict;
         }
-        Map<String, TestTally> byCheck = threads.of(verdict.test());
+        Map<String, TestTally> byCheck = search.warnings().of(verdict.test());
         explainNewFailures(byCheck);
-        return verdict.withWarnings(
-                byCheck.entrySet().stream().map(entry -> warning(entry.getKey(), entry.getValue())).toList());
+        List<Warning> warnings = new ArrayList<>();
+        search.improbable(verdict.test()).ifPresent(failures -> warnings.add(longDelay(verdict.test(), failures)));
+        byCheck.forEach((check, tally) -> warnings.add(warning(check, tally)));
+        return verdict.withWarnings(warnings);
+    }
+
+    private Warning longDelay(String test, TestTally failures) {
+        TestCounterexample example = Objects.requireNonNull(improbable.get(test));
+        List<String> details =
+                new ArrayList<>(example.shortest().orElse(failures.requireFailing()).failure(test).lines());
+        details.addAll(example.lines());
+        String message = "fails in " + schedules(failures) + ", but only with a longer delay than a busy machine gives";
+        return new Warning(LONG_DELAY, executions(failures), new Reason(message, details), example.saved());
     }
 
     private TestCounterexample exampleOf(String test, TestTally tally) {

@@ -115,7 +115,8 @@ final class ScheduleCounter {
     private void countTests(Counting counting, SuiteExecution execution) {
         boolean isTrusted = true;
         for (String test : execution.tests()) {
-            TestTally tally = results.tally(test);
+            // Each test gets a tally in the order in which it ran, even if its result does not count.
+            results.tally(test);
             boolean isUncontrolled = execution.uncontrolled(test) != null;
             boolean isUnsupported = isUncontrolled && !execution.failed(test);
             if (!isTrusted && !isUnsupported) {
@@ -128,9 +129,32 @@ final class ScheduleCounter {
             boolean isNew = counting.counted.add(test);
             // The result that retires a test counts even if an earlier execution of this schedule has had another.
             if (isNew || roster.retired().get(test) == execution) {
-                tally.add(test, execution, counting.number);
+                countResult(counting, test, execution);
             }
         }
+    }
+
+    /** Counts a failure as a pass with a warning, if it needs a longer delay than a busy machine gives. */
+    private void countResult(Counting counting, String test, SuiteExecution execution) {
+        Optional<SuiteExecution> inPractice = mayBeImprobable(test, execution)
+                ? counting.executor.passesWithin(execution.usualDelayNanos(), execution.interleaving(), test)
+                : Optional.empty();
+        results.tally(test).add(test, inPractice.orElse(execution), counting.number);
+        if (inPractice.isPresent()) {
+            results.addImprobable(test, execution, counting.number);
+        }
+    }
+
+    private boolean mayBeImprobable(String test, SuiteExecution execution) {
+        // A fixture that passes has no verdict, which could carry the warning.
+        if (!execution.failed(test) || test.equals(TestProgress.FIXTURE) || executions.isStopped()) {
+            return false;
+        }
+        // A data race is a defect whatever its probability, and a livelock takes too long to replay.
+        if (execution.failure(test).isRace() || execution.uncontrolled(test) != null) {
+            return false;
+        }
+        return !results.tally(test).hasFailedAs(execution);
     }
 
     private void countThreads(Counting counting, SuiteExecution execution) {

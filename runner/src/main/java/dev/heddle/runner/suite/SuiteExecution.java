@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.schedule.event.Preempt;
+import dev.heddle.harness.search.strategy.DelayLimit;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestFailure;
@@ -32,6 +33,15 @@ record SuiteExecution(
 
     SuiteExecution with(ClassChoicePoints other) {
         return new SuiteExecution(interleaving, progress, failures, steps, fingerprint, other, unreached, throttled);
+    }
+
+    SuiteExecution asThrottled() {
+        return new SuiteExecution(interleaving, progress, failures, steps, fingerprint, points, unreached, true);
+    }
+
+    /** Returns the longest delay that these tests have to expect on a busy machine, in nanoseconds. */
+    long usualDelayNanos() {
+        return DelayLimit.ofBusyMachine(progress.jvms().size());
     }
 
     /**

@@ -46,6 +46,10 @@ final class TestCounterexample implements Counterexample {
     private TestExecutor.@Nullable Recorded shortest;
     private boolean minimized;
     private Explanation explanation = Explanation.NONE;
+    /** True if the failure, as it was found, needs a longer delay than a busy machine gives. */
+    private boolean improbable;
+    /** The delay that the shortest execution needs, if it has been measured. */
+    private Optional<NeededDelay> delay = Optional.empty();
 
     /** A failing and a passing execution, either of which may be null. */
     private record Examples(@Nullable SuiteExecution failing, @Nullable SuiteExecution passing) {
@@ -70,6 +74,12 @@ final class TestCounterexample implements Counterexample {
         replays = new TestReplays(executor, test);
         examples = new Examples(tally.requireFailing(), tally.passing);
         schedule = files.saveSchedule(test, tally.requireFailing());
+    }
+
+    /** Marks the failure as one that needs a longer delay than a busy machine gives. Returns this object. */
+    TestCounterexample asImprobable() {
+        improbable = true;
+        return this;
     }
 
     @Override
@@ -126,7 +136,8 @@ final class TestCounterexample implements Counterexample {
     /** Excludes the class's other tests if possible. Returns false if the schedule should not be minimized. */
     private boolean isolate() {
         boolean canRunAlone = !test.equals(TestProgress.FIXTURE) && !examples.requireFailing().progress().isMultiJvm();
-        if (examples.passing != null && !tally.kept && canRunAlone) {
+        // The other tests may be the reason why a failure is improbable.
+        if (examples.passing != null && !tally.kept && canRunAlone && !improbable) {
             int executions =
                     plan.isTimed() ? Math.max(InterleavingPlan.EXECUTIONS, tally.executions) : plan.executions();
             Examples alone = search(alone(),
@@ -224,8 +235,34 @@ final class TestCounterexample implements Counterexample {
         Replays variants = passesSomehow() || tally.kept ? replays : replays.withoutVariants();
         explanation = Narrator.tell(variants, null, interleaving.schedule(test),
                 failing.failure(test).violation(), replays.passed(), executor::isStopped);
+        if (passesSomehow() && !TestCheck.named(test).isWarning() && !failing.failure(test).isRace()) {
+            describeDelay(failing);
+        }
         failing.failedBefore(test).ifPresent(
                 first -> remarks.add("The earlier test " + first + " failed too, and may have caused this failure."));
+    }
+
+    private void describeDelay(SuiteExecution shortened) {
+        long usualNanos = shortened.usualDelayNanos();
+        NeededDelay needed = delayOf(shortened);
+        if (needed.exceeds(usualNanos) && !improbable) {
+            // The minimizer counts deviations, and may have traded some of them for a longer delay.
+            needed = delayOf(tally.requireFailing());
+        }
+        if (!executor.isStopped()) {
+            delay = Optional.of(needed);
+            remarks.add(needed.sentence(usualNanos));
+        }
+    }
+
+    private NeededDelay delayOf(SuiteExecution failing) {
+        return NeededDelay.measure(limit -> executor.passesWithin(limit, failing.interleaving(), test).isEmpty(),
+                failing.usualDelayNanos());
+    }
+
+    /** Returns true if the shortest execution is known to need no longer delay than a busy machine gives. */
+    boolean canHappenInPractice() {
+        return delay.isPresent() && !delay.get().exceeds(tally.requireFailing().usualDelayNanos());
     }
 
     /** Replays a failing default schedule with the seed of the passing example. Returns true if the test passes. */

@@ -17,6 +17,7 @@ import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.schedule.event.SpuriousWakeup;
 import dev.heddle.harness.search.ExecutionProfiler;
 import dev.heddle.harness.search.strategy.ChoicePointsByTest;
+import dev.heddle.harness.search.strategy.DelayLimit;
 import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.harness.search.strategy.ThreadSearch;
 import dev.heddle.harness.search.watchdog.HangGuard;
@@ -187,6 +188,17 @@ final class TestExecutor implements AutoCloseable {
 
     SuiteExecution replay(Interleaving interleaving, String focus, StepListener listener) {
         return run(interleaving, focus, listener, new LoopThrottle(Mode.OFF), world -> () -> {});
+    }
+
+    /**
+     * Replays a failure with a {@link DelayLimit}. Returns the execution if the limit has made the test pass. It counts
+     * as {@linkplain SuiteExecution#throttled throttled}, because no schedule describes it.
+     */
+    Optional<SuiteExecution> passesWithin(long limitNanos, Interleaving failing, String test) {
+        DelayLimit limit = new DelayLimit(limitNanos);
+        SuiteExecution executed = run(failing.with(limit.shorten(failing.deviations())), test, StepListener.NONE,
+                new LoopThrottle(Mode.OFF), limit::start);
+        return limit.hasIntervened() && executed.passed(test) ? Optional.of(executed.asThrottled()) : Optional.empty();
     }
 
     /** Replays only the first steps of an execution. */

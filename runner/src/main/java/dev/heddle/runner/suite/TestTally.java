@@ -91,6 +91,19 @@ final class TestTally {
         addFailure(executed, isClearer ? Source.CLEARER_EXECUTION : Source.EXECUTION);
     }
 
+    /** Makes a tally of improbable failures refer to all executions of its test. */
+    void takePassesOf(TestTally all) {
+        executions = all.executions;
+        passing = all.passing;
+    }
+
+    /** Turns a pass into a failure, because an improbable failure has shrunk to one that needs only a short delay. */
+    void addShrunk(SuiteExecution executed, @Nullable Long execution) {
+        failures++;
+        firstFailed = execution;
+        addFailure(executed, Source.EXECUTION);
+    }
+
     private void addFailure(SuiteExecution executed, Source source) {
         String ofExecution = signatureOf.apply(executed);
         signatures.add(ofExecution);

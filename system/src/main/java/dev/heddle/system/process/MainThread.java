@@ -18,6 +18,7 @@ import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.tls.Certificates;
 import dev.heddle.system.definition.Definition;
+import dev.heddle.system.reflection.Internals;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -97,11 +98,6 @@ final class MainThread {
         return scenario.process(node.index()).program == null && node.version() != AppVersion.OLD;
     }
 
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-    private static <E extends Throwable> E unchecked(Throwable thrown) throws E {
-        throw (E) thrown;
-    }
-
     private void run() {
         begunNanos = port.nowNanos();
         Object started;
@@ -128,7 +124,7 @@ final class MainThread {
             if (host.mainOutlivesCluster() || host.isIdle()) {
                 host.restart();
             }
-            throw MainThread.<RuntimeException>unchecked(thrown);
+            throw Internals.rethrow(thrown);
         } finally {
             ended = true;
         }

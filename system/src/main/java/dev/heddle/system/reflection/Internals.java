@@ -54,6 +54,12 @@ public final class Internals {
         }
     }
 
+    /** Throws an exception, even a checked one. The return type lets the caller write {@code throw}. */
+    @SuppressWarnings("unchecked")
+    public static <E extends Throwable> RuntimeException rethrow(Throwable thrown) throws E {
+        throw (E) thrown;
+    }
+
     /** Calls a method, and rethrows its exceptions unchanged. */
     public static Object call(Method method, Object receiver, Object[] arguments) throws Throwable {
         try {

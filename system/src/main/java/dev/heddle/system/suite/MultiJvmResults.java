@@ -32,7 +32,7 @@ public final class MultiJvmResults {
     /** Returns the object to which the test framework in one JVM reports. */
     public TestProgress progressOf(String jvm) {
         TestProgress own = new TestProgress(() -> 0);
-        own.onResult((test, result) -> add(test, result.in(jvm)));
+        own.onResult((test, result) -> add(MultiJvmSpec.commonName(test), result.in(jvm)));
         return own;
     }
 
@@ -44,8 +44,9 @@ public final class MultiJvmResults {
         }
     }
 
-    /** Records that the framework has run all tests in a JVM. */
-    public void returned(String jvm) {
+    /** Records that the framework has run or listed all tests in a JVM. */
+    public void returned(String jvm, TestProgress own) {
+        own.planned().forEach(test -> combined.listed(MultiJvmSpec.commonName(test), own.tags(test)));
         running.remove(jvm);
         endFinishedTests();
     }

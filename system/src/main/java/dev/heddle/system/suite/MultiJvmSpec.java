@@ -24,6 +24,8 @@ import java.util.stream.IntStream;
 public record MultiJvmSpec(String name, List<String> nodeClasses) {
     private static final String MARKER = "MultiJvmNode";
     private static final Pattern NODE_CLASS = Pattern.compile("(.+)" + MARKER + "[1-9][0-9]?");
+    /** Matches the words that the usual base trait of a spec adds to the name of each test. */
+    private static final Pattern NODE_IN_NAME = Pattern.compile(" \\(on node '[^']*', class \\S+\\)");
     private static final int MAX_NUMBER = 99;
     private static final Pattern PROPERTY_OPTION = Pattern.compile("(?<!\\S)-D([^=\\s]+)=?(\\S*)");
 
@@ -35,6 +37,11 @@ public record MultiJvmSpec(String name, List<String> nodeClasses) {
     public static Optional<String> nameOf(String className) {
         Matcher nodeClass = NODE_CLASS.matcher(className);
         return nodeClass.matches() ? Optional.of(nodeClass.group(1)) : Optional.empty();
+    }
+
+    /** Returns the name that a test has in all JVMs, given its name in one of them. */
+    static String commonName(String test) {
+        return NODE_IN_NAME.matcher(test).replaceAll("");
     }
 
     /** Returns the spec with the given name, if a loader has its first node class. Loads no class. */

@@ -94,7 +94,7 @@ public final class TestProgress {
     }
 
     /** Passes each later result to a listener, with the name of its test. */
-    synchronized void onResult(BiConsumer<String, TestResult> listener) {
+    public synchronized void onResult(BiConsumer<String, TestResult> listener) {
         onResult = listener;
     }
 

@@ -6,7 +6,6 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.jvm.process.SimulatedProcess;
-import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.system.suite.MultiJvmResults;
 import dev.heddle.system.suite.MultiJvmSpec;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -67,10 +67,7 @@ final class MultiJvmSystem extends TestSystem {
         void runMain() {
             main = Thread.currentThread();
             runTests(process, own);
-            Unsimulated.run(() -> {
-                own.planned().forEach(test -> progress.listed(test, own.tags(test)));
-                results.returned(node.name());
-            });
+            Unsimulated.run(() -> results.returned(node.name(), own));
             exit(true);
         }
 
@@ -78,9 +75,8 @@ final class MultiJvmSystem extends TestSystem {
             world.log().notes().add(Note.Kind.EVENT, Clause.of("exits with status %s", status), "");
             Unsimulated.run(() -> results.exited(node.name(), status, orderly));
             exit(orderly);
-            if (orderly) {
-                process.shutdownHooks().blockExiting(SimulatedThread.current());
-            }
+            // The call never returns. If the conductor's actor went on, it would pass barriers for a node that is gone.
+            new Semaphore(0).acquireUninterruptibly();
         }
 
         /** @param orderly true to run the shutdown hooks first */
@@ -135,7 +131,7 @@ final class MultiJvmSystem extends TestSystem {
 
     @Override
     public void stop(Node node) {
-        jvm.tcp().crashed(node);
+        jvm.tcp().exited(node);
         boolean endsExecution = !jvms.get(node.index()).isHalted;
         if (endsExecution) {
             super.stop(node);

@@ -2,6 +2,7 @@ package dev.heddle.system.testing;
 
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.ComputingCost;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.suite.TestCheck;
@@ -31,6 +32,7 @@ final class SingleJvmSystem extends TestSystem {
             watch = new ThreadWatch(program, process.threads(), this::note);
             process.threads().listen(watch);
         }
+        progress.onResult((test, result) -> started.computes(ComputingCost.TEST, 1));
         process.onExit(this::onExit);
         startMain(process, 0, this::runMain);
     }

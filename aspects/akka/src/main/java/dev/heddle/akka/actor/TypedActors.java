@@ -4,7 +4,7 @@ import akka.actor.AbstractActor;
 import akka.actor.Actor;
 import akka.actor.Props;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.scaladsl.adapter.PropsAdapter;
 import dev.heddle.akka.internal.PersistentActors;
 import dev.heddle.system.reflection.Internals;
 import java.util.function.Supplier;
@@ -28,7 +28,8 @@ public final class TypedActors {
     }
 
     public static Props props(Supplier<Object> behavior) {
-        return Adapter.props(() -> (Behavior<?>) behavior.get());
+        // The Java API takes a different interface in Pekko 2.0.
+        return PropsAdapter.apply(() -> (Behavior<?>) behavior.get(), akka.actor.typed.Props.empty());
     }
 
     /**

@@ -1,7 +1,7 @@
 package dev.heddle.akka.cluster;
 
-import akka.actor.AbstractActor;
 import akka.actor.ExtendedActorSystem;
+import akka.actor.UntypedAbstractActor;
 import akka.cluster.ddata.DurableStore.DurableDataEnvelope;
 import akka.cluster.ddata.DurableStore.LoadAll$;
 import akka.cluster.ddata.DurableStore.LoadAllCompleted$;
@@ -16,7 +16,7 @@ import java.util.Map;
 import scala.collection.immutable.Map.Map1;
 
 /** A store that keeps the durable part of Akka's distributed data on the node's simulated disk instead of in files. */
-public final class SimulatedDurableStore extends AbstractActor {
+public final class SimulatedDurableStore extends UntypedAbstractActor {
     private final ExtendedActorSystem system = (ExtendedActorSystem) getContext().getSystem();
     private final Map<String, StoredObject> data;
 
@@ -33,11 +33,14 @@ public final class SimulatedDurableStore extends AbstractActor {
     }
 
     @Override
-    public Receive createReceive() {
-        return receiveBuilder()
-                .match(LoadAll$.class, request -> load())
-                .match(Store.class, this::store)
-                .build();
+    public void onReceive(Object request) {
+        if (request instanceof LoadAll$) {
+            load();
+        } else if (request instanceof Store store) {
+            store(store);
+        } else {
+            unhandled(request);
+        }
     }
 
     private void load() {

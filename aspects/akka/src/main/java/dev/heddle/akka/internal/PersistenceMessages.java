@@ -12,6 +12,9 @@ public final class PersistenceMessages {
             "SnapshotProtocol$LoadSnapshotFailed", "JournalProtocol$ReplayedMessage",
             "JournalProtocol$RecoverySuccess", "JournalProtocol$ReplayMessagesFailure");
 
+    private static final Set<String> BATCH_REQUESTS = Set.of(
+            PACKAGE + "JournalProtocol$ReplayMessagesWithBatching", PACKAGE + "JournalProtocol$ReplayMessagesCancel$");
+
     private enum Kind {
         OTHER, RECOVERY, WRITE_RESULT
     }
@@ -36,6 +39,14 @@ public final class PersistenceMessages {
     /** Returns true for a reply to a recovering actor. It arrives within the step that starts the actor. */
     public static boolean isRecoveryMessage(Object message) {
         return KINDS.get(message.getClass()) == Kind.RECOVERY;
+    }
+
+    /**
+     * Returns true for a request with which an actor of Pekko 2.0 asks for, or cancels, a replay in batches. The actor
+     * also accepts all events at once.
+     */
+    public static boolean controlsReplayBatches(Object message) {
+        return BATCH_REQUESTS.contains(message.getClass().getName());
     }
 
     /** Returns the highest sequence number if a message ends a recovery, or else 0. */

@@ -27,6 +27,7 @@ import com.typesafe.config.Config;
 import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.akka.internal.Conversions;
 import dev.heddle.akka.internal.Payloads;
+import dev.heddle.akka.internal.PersistenceMessages;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.schedule.event.TaskKind;
@@ -91,7 +92,7 @@ final class SimulatedJournal extends AddressRef {
                 entity(request.persistenceId()).events.headMap(last, true).clear();
                 return () -> request.persistentActor().tell(new DeleteMessagesSuccess(last), this);
             }, cause -> request.persistentActor().tell(new DeleteMessagesFailure(cause, last), this)), breaker());
-        } else {
+        } else if (!PersistenceMessages.controlsReplayBatches(message)) {
             throw DatabaseCalls.unknown("journal", message.getClass().getName());
         }
     }

@@ -123,12 +123,21 @@ final class SimulatedQueries implements Queries {
         return read(event).stream().map(one -> envelope(one, offset, event.millis())).toList();
     }
 
-    @SuppressWarnings("deprecation")
     private static EventEnvelope envelope(PersistentRepr event, Offset offset, long millis) {
         return StoredEvents.HAS_METADATA
                 ? new EventEnvelope(
                         offset, event.persistenceId(), event.sequenceNr(), event.payload(), millis, event.metadata())
-                : new EventEnvelope(offset, event.persistenceId(), event.sequenceNr(), event.payload());
+                : oldEnvelope(event, offset);
+    }
+
+    /** Calls the constructor of Akka 2.6.0, which Pekko 2.0 lacks. */
+    private static EventEnvelope oldEnvelope(PersistentRepr event, Offset offset) {
+        try {
+            return EventEnvelope.class.getConstructor(Offset.class, String.class, long.class, Object.class)
+                    .newInstance(offset, event.persistenceId(), event.sequenceNr(), event.payload());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot create an EventEnvelope", e);
+        }
     }
 
     /** Applies the event adapters of the journal that {@code write-plugin} names, or else of the default journal. */

@@ -18,6 +18,10 @@ final class RemotingSettings {
     /** The total backoff in units of the first one: Artery reconnects three times, doubling it each time. */
     private static final int BACKOFFS = 1 + 2 + 4;
 
+    /** The settings with which Pekko joins a cluster of its predecessor. */
+    private static final String PROTOCOL = "protocol-name";
+    private static final String ACCEPTED_PROTOCOLS = "accept-protocol-names";
+
     private final Config library;
     private final Config remote;
     private final boolean artery;
@@ -56,8 +60,20 @@ final class RemotingSettings {
     SystemAddress address(String systemName) {
         Config own = remote.getConfig(artery ? "artery.canonical" : "classic.netty.tcp");
         String host = own.getString("hostname");
-        return new SystemAddress(
-                "akka" + (artery ? "" : ".tcp"), systemName, host.startsWith("<") ? "" : host, own.getInt("port"));
+        String protocol = remote.hasPath(PROTOCOL) ? remote.getString(PROTOCOL) : "akka";
+        return new SystemAddress(scheme(protocol), systemName, host.startsWith("<") ? "" : host, own.getInt("port"));
+    }
+
+    /** Returns the URI schemes of the addresses that the system sends messages to. */
+    List<String> acceptedSchemes() {
+        // Classic remoting has a transport only for its own scheme.
+        return artery && remote.hasPath(ACCEPTED_PROTOCOLS)
+                ? remote.getStringList(ACCEPTED_PROTOCOLS)
+                : List.of(address("").protocol());
+    }
+
+    private String scheme(String protocol) {
+        return artery ? protocol : protocol + ".tcp";
     }
 
     /** Returns the settings that give an actor system an address. */

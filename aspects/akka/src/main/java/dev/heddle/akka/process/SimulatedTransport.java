@@ -42,6 +42,7 @@ import dev.heddle.system.journal.StoredObject;
 import java.net.BindException;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -65,6 +66,7 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
     private final RemotingSettings settings;
     private final ToLongFunction<ActorPath> frameBytes;
     private final int queueSize;
+    private final List<String> acceptedSchemes;
     /** The uids of the quarantined systems. The value is true if the system has left gracefully. */
     private final Map<Long, Boolean> quarantined = new HashMap<>();
     private final SendQueue outbound;
@@ -126,6 +128,7 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
         settings = new RemotingSettings(system.settings().config());
         frameBytes = settings.frameBytes();
         queueSize = settings.queueSize();
+        acceptedSchemes = settings.acceptedSchemes();
         outbound = new SendQueue(wire::later);
         order = new DeliveryOrder(wire::reordered);
     }
@@ -423,10 +426,10 @@ final class SimulatedTransport extends RemoteTransport implements RemoteSystem {
 
     @Override
     public Address localAddressForRemote(Address remote) {
-        if (!remote.protocol().equals(wire.address().protocol())) {
+        if (!acceptedSchemes.contains(remote.protocol())) {
             // Akka turns the exception into an empty actor reference, as it does for its own transports.
             throw new IllegalArgumentException("wrong protocol in " + remote + ", expected "
-                    + wire.address().protocol());
+                    + String.join(" or ", acceptedSchemes));
         }
         return own;
     }

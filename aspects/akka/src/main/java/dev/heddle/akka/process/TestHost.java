@@ -3,6 +3,7 @@ package dev.heddle.akka.process;
 import akka.actor.ActorCell;
 import akka.actor.ActorRefWithCell;
 import akka.actor.ActorSystem;
+import akka.actor.ActorSystemImpl;
 import akka.actor.Cell;
 import akka.actor.StopChild;
 import akka.dispatch.Dispatcher;
@@ -11,6 +12,7 @@ import akka.dispatch.sysmsg.Terminate;
 import dev.heddle.akka.actor.ActorIdentity;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.delivery.ComputingCost;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
@@ -59,6 +61,12 @@ public final class TestHost extends RemotingHost {
     @Override
     public boolean runsTests() {
         return true;
+    }
+
+    @Override
+    void created(ActorSystemImpl own) {
+        super.created(own);
+        process.computes(ComputingCost.ACTOR_SYSTEM, 1);
     }
 
     /** Returns null if the system keeps its real transport, which then runs on the simulated TCP. */

@@ -2,15 +2,18 @@ package dev.heddle.akka.shared;
 
 import akka.actor.Actor;
 import akka.actor.Props;
+import akka.actor.Props$;
 import dev.heddle.akka.actor.TypedActors;
 import dev.heddle.api.akka.ActorFactory;
 import dev.heddle.api.akka.NodeContext;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.system.reflection.Hooks;
+import dev.heddle.system.reflection.Internals;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
+import scala.reflect.ClassTag$;
 
 /**
  * The factory for a node's actor. Akka needs the actor's class before it creates the actor, so the class is
@@ -36,14 +39,22 @@ final class NodeActor {
             return TypedActors.props(this::create);
         }
         Class<Actor> actor = Actor.class.isAssignableFrom(type) ? (Class<Actor>) type : Actor.class;
-        return Props.create(actor, () -> {
-            Object created = factory.create(node);
-            if (created instanceof Actor own) {
-                return own;
-            }
-            throw HookError.wrong(hook(), "returned " + (created == null ? "null" : "a " + created.getClass().getName())
-                    + "; it must return a new actor, a Behavior or Props");
-        });
+        // The Java API takes a different interface in Pekko 2.0.
+        return Props$.MODULE$.apply(this::createClassic, ClassTag$.MODULE$.apply(actor));
+    }
+
+    private Actor createClassic() {
+        Object created;
+        try {
+            created = factory.create(node);
+        } catch (Exception e) {
+            throw Internals.rethrow(e);
+        }
+        if (created instanceof Actor own) {
+            return own;
+        }
+        throw HookError.wrong(hook(), "returned " + (created == null ? "null" : "a " + created.getClass().getName())
+                + "; it must return a new actor, a Behavior or Props");
     }
 
     private String hook() {

@@ -56,6 +56,9 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
     static final long DELAY_BUDGET_NANOS = 60_000_000;
     static final double DELAY_REFILL = 0.1;
 
+    /** The distance between the executions of a multi-JVM spec that interleave threads instead of stalling JVMs. */
+    private static final int INTERLEAVING_PERIOD = 5;
+
     /** The most preemptions in a round. */
     static final int MAX_PREEMPTIONS = 100;
 
@@ -165,6 +168,11 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
      */
     boolean goesBeyondKnownPoints() {
         return turn.algorithm() == Algorithm.POS && turn.number() >= SHALLOW_TURNS;
+    }
+
+    /** Returns true if a test with several JVMs runs under a {@link MachineLoad}. */
+    boolean loadsMachine() {
+        return number % INTERLEAVING_PERIOD != 0;
     }
 
     /** Returns true if the round has only one kind of fault. */

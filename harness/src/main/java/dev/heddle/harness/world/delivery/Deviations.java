@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,8 @@ public final class Deviations {
     private boolean choosesWakeups;
     private LoopThrottle throttle = new LoopThrottle(LoopThrottle.Mode.OFF);
 
+    private @Nullable ObjLongConsumer<Node> onComputing;
+
     /** The callbacks through which a search chooses deviations. */
     public interface Chooser {
         /** Returns the additional wait, in microseconds, of a step that has become ready or a timer that is armed. */
@@ -90,6 +93,24 @@ public final class Deviations {
         chooser = null;
         plannedWakeups.clear();
         choosesWakeups = false;
+        onComputing = null;
+    }
+
+    /** Reports the estimated time of all computing in this execution, in nanoseconds, with its node. */
+    public void onComputing(ObjLongConsumer<Node> listener) {
+        onComputing = listener;
+    }
+
+    /** Returns false if running code need not call {@link #computes}. */
+    public boolean watchesComputing() {
+        return onComputing != null;
+    }
+
+    /** Records work that takes no simulated time. */
+    public void computes(Node node, ComputingCost cost, int times) {
+        if (onComputing != null) {
+            onComputing.accept(node, cost.nanos() * times);
+        }
     }
 
     /** Lets a search choose the deviations for this execution. Must be called before the first step. */

@@ -146,6 +146,16 @@ public abstract sealed class Pending implements Action permits Message, Timer, T
         busyMicros = cause.busyMicros;
     }
 
+    /** Returns true if a deviation has made this event due later than the default schedule would. */
+    public final boolean isPostponed() {
+        return dueNanos > usualNanos;
+    }
+
+    /** Returns the time that has passed since this event was due in the default schedule, or 0. */
+    public final long overdueNanos(long nowNanos) {
+        return Math.max(0, nowNanos - usualNanos);
+    }
+
     /** Returns the time that a real machine needs for this step, if it is known to be long; otherwise 0. */
     protected int workMicros() {
         return 0;
