@@ -52,6 +52,8 @@
     <module>examples/web-shop</module>
     <module>examples/quotes</module>
     <module>examples/order-service</module>
+    <module>examples/pekko-migration/akka-version</module>
+    <module>examples/pekko-migration/pekko-version</module>
     <module>examples/existing-tests</module>
   </modules>
 

@@ -8,7 +8,7 @@ long             landing  static analysis, and the long tests, with the searches
 conformance      landing  the conformance suite, and Testcontainers
 end-to-end       landing  the command line on two JDKs, the scripts, and the quick rows of the scoreboard
 pages            landing  the documentation, and the report in a browser
-builds           landing  sbt and Gradle builds, among them Play and specs2
+builds           landing  sbt and Gradle builds, among them Play, specs2 and a multi-JVM spec
 correct-clusters landing  the default search of three correct clustered applications, with three seeds
 slow             nightly  the slowest long tests of the product
 saved-schedules  nightly  the product's tests with the tag nightly, which mostly explain saved schedules
@@ -31,7 +31,7 @@ speed            nightly  the CPU time of typical commands, against a fixed comm
 scoreboard-1     nightly  one half of the scoreboard
 scoreboard-2     nightly  the other half"
 
-LANDING_BUILDS=(gradle-guide sbt-guide sbt-play sbt-service sbt-specs2)
+LANDING_BUILDS=(gradle-guide sbt-guide sbt-multi-jvm sbt-play sbt-service sbt-specs2)
 
 # The job "speed" compares with this commit. Only a full hash can be fetched into a shallow clone.
 SPEED_BASELINE=d46b0db92f5b3e057a08f62804c6547f64d50f08

@@ -54,6 +54,10 @@
       <type>pom</type><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
+      <groupId>dev.heddle</groupId><artifactId>heddle-example-pekko-version</artifactId><version>${project.version}</version>
+      <type>pom</type><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
       <groupId>dev.heddle</groupId><artifactId>heddle-example-order-service</artifactId><version>${project.version}</version>
       <type>pom</type><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>

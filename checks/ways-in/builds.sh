@@ -149,6 +149,18 @@ check_sbt_play() {
     expect 0 "$search" 'no violation'
 }
 
+check_sbt_multi_jvm() {
+    local search="sbt 'heddleTest --seed 1 --executions 20'"
+    cp -R "$here/multi-jvm/." .
+    add_sbt_plugin
+    expect 1 "$search" 'flaky: shop.StockSpec#A stock must count what the shop has taken' 'in jvm3' \
+        'It needs a delay of' '4 tests, .*3 passed'
+    expect 1 "$(printed_sbt_command heddleTest)" 'fails in its saved schedule'
+    sed -i 's/runOn(outlet)(count() should be(9))/runOn(outlet)(awaitAssert(count() should be(9)))/' \
+        src/multi-jvm/scala/shop/StockSpec.scala
+    expect 0 "$search" '4 tests, .*: 4 passed'
+}
+
 check_sbt_specs2() {
     local search="sbt 'heddleTest --seed 1 --executions 30'"
     cp -R "$here/specs2/." .

@@ -73,7 +73,12 @@ public enum Fault {
     /** A node gets a new IP address after a restart. Needs {@link #CRASH} or {@link #SHUTDOWN}. */
     NEW_ADDRESS,
     /** For up to a minute, a node's DNS lookups fail, are slow, or return stale addresses. */
-    DNS;
+    DNS,
+    /**
+     * An {@link #UPGRADE} adds a node before it takes one away, as Kubernetes does: the last node starts only when the
+     * upgrade begins, with the new version. Give the scenario one node more than you have in production.
+     */
+    SURGE;
 
     /** Returns the faults that every distributed system should tolerate on the network that the user has chosen. */
     public static Fault[] common(Setup setup) {

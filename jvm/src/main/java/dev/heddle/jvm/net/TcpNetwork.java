@@ -99,19 +99,10 @@ public final class TcpNetwork implements Impairments.Sockets {
 
     /** Frees the ports of a node that has crashed, and resets its connections unless it has lost power. */
     public void crashed(Node node) {
-        release(node, node.hasLostPower() ? Connection::losePower : Connection::abort);
-    }
-
-    /** Frees the ports of a node whose process has exited, and closes its connections. */
-    public void exited(Node node) {
-        release(node, Connection::close);
-    }
-
-    private void release(Node node, Consumer<Connection> end) {
         listeners.removeIf(listener -> listener.node() == node);
         udp.crashed(node);
         List.copyOf(connections).stream().filter(open -> open.node() == node && !open.isOver())
-                .forEach(end);
+                .forEach(node.hasLostPower() ? Connection::losePower : Connection::abort);
     }
 
     public Hosts hosts() {

@@ -665,7 +665,9 @@ final class AnnotatedExecution implements StepListener {
 
     /** Returns the step in which a violation occurred. A test keeps running after it fails, to clean up. */
     int end(Violation violation) {
+        // The other JVMs of a multi-JVM spec may fail later, at the same line.
         return IntStream.range(0, size()).filter(step -> notes(step).stream().anyMatch(note -> fails(note, violation)))
+                .filter(step -> violation.nodes().isEmpty() || violation.nodes().contains(Event.nodeOf(owner(step))))
                 .max().orElse(size() - 1);
     }
 

@@ -78,7 +78,7 @@ public final class EmbeddedSuite {
             Class<?> type, List<String> tests, int executions, UnaryOperator<String> settings) {
         Build build = new Build(settings).ofSingle(type).withDefaultExecutions(executions);
         RunTask.EmbeddedTests task = new RunTask.EmbeddedTests(List.of(new TestSelection(type.getName(), tests)),
-                List.of(), type.desiredAssertionStatus(), Optional.empty());
+                List.of(), type.desiredAssertionStatus(), Optional.empty(), 1);
         return run(task, type, build, (className, verdicts) -> {}).suite().orElseThrow().verdicts();
     }
 
@@ -135,7 +135,7 @@ public final class EmbeddedSuite {
             Build build = new Build(settings);
             RunTask.EmbeddedTests task = new RunTask.EmbeddedTests(selected,
                     RunTask.Unrunnable.withoutClass(withoutClass), first.desiredAssertionStatus(),
-                    Optional.of(build.module()));
+                    Optional.of(build.module()), BuildProperties.fractionOfBuild(settings));
             return run(task, first, build,
                     (className, verdicts) -> Objects.requireNonNull(futures.get(className)).complete(verdicts));
         };

@@ -50,9 +50,10 @@ public sealed interface RunTask {
      *
      * @param assertions true if {@code assert} statements are enabled
      * @param module the number of the module whose summary gets the verdicts; empty to write no summary
+     * @param fractionOfBuild the part of the time that these tests get, from 0 to 1
      */
     record EmbeddedTests(List<TestSelection> classes, List<Unrunnable> unrunnable, boolean assertions,
-            Optional<Integer> module) implements RunTask {}
+            Optional<Integer> module, double fractionOfBuild) implements RunTask {}
 
     /**
      * The system under test.
@@ -96,7 +97,7 @@ public sealed interface RunTask {
     /**
      * The tests that a build tool has listed, each as {@code CLASS} or {@code CLASS#TEST}.
      *
-     * @param fractionOfBuild the part of the default budget that these tests get, from 0 to 1
+     * @param fractionOfBuild the part of the time that these tests get, from 0 to 1
      */
     record ByBuild(List<String> tests, List<Unrunnable> unrunnable, double fractionOfBuild) implements Selection {
 

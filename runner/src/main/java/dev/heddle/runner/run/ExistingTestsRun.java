@@ -89,7 +89,7 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
         directory.ifPresent(shared -> shared.begin(names));
 
         SuiteOptions options = options(new TestClasses(request.classPath(), task.assertions()), request.out());
-        SuiteRun run = suiteRun(options, policy);
+        SuiteRun run = suiteRun(options.with(options.plan().budget().forModule(task.fractionOfBuild())), policy);
         List<TestVerdict> verdicts = new ArrayList<>(run.run(classes, settings().jobs(), observer));
         verdicts.addAll(report(task.unrunnable(), policy));
         updateAccepted(options, verdicts, Objects.requireNonNull(request.out().toAbsolutePath().getParent()));

@@ -27,7 +27,8 @@ public final class BuildProperties {
      */
     private static final List<String> OTHERS = List.of(
             "arguments", "jvmArguments", "out", "reports", "scenarios", "schedules", "skip",
-            "command", "log", "module", "noStatus", "replay", "spanScaleFactor", "test", "testCommand", "version");
+            "command", "fractionOfBuild", "log", "module", "noStatus", "replay", "spanScaleFactor", "test",
+            "testCommand", "version");
 
     /** The Heddle environment variables that are not settings. */
     private static final List<String> OTHER_VARIABLES = List.of("HEDDLE_CACHE", "HEDDLE_JAVA_OPTIONS",
@@ -37,6 +38,16 @@ public final class BuildProperties {
     private record Assignment(String name, String text) {}
 
     private BuildProperties() {}
+
+    /**
+     * Returns the part of the time that the Gradle plugin has given to this JVM's tests, or else 1.
+     *
+     * @param properties returns the value of a property, or null
+     */
+    public static double fractionOfBuild(UnaryOperator<String> properties) {
+        String fraction = properties.apply("heddle.fractionOfBuild");
+        return fraction == null ? 1 : Double.parseDouble(fraction);
+    }
 
     /**
      * Returns the settings for the tests in this JVM. Properties and environment variables override

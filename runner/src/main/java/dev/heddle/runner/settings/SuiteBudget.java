@@ -42,8 +42,9 @@ public record SuiteBudget(int executions, long nanos, boolean isDefault) {
         return isDefault ? 100 : 1_000;
     }
 
-    /** Returns the budget of a module that has the given fraction of a build's tests. Only the default is divided. */
+    /** Returns the budget of a module that has the given fraction of a build's tests. */
     public SuiteBudget forModule(double fraction) {
-        return isDefault ? new SuiteBudget(executions, (long) (nanos * fraction), true) : this;
+        boolean isTimed = nanos != InterleavingPlan.UNTIMED;
+        return isTimed ? new SuiteBudget(executions, (long) (nanos * fraction), isDefault) : this;
     }
 }

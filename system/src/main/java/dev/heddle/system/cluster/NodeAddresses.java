@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  *
  * <p>A system keeps the address that it configures. It gets a different address if it configures no host, or if another
  * node has the same address, as happens if all nodes read the same file. It then takes the address of a seed node or,
- * if no seed is left for it, uses the name of its node as its host. The members of a cluster of identical nodes always
- * get their addresses in this way.
+ * if no seed is left for it, uses the name of its node as its host. The members of a cluster of identical nodes get
+ * their addresses in this way too, unless they have seed nodes and configure their own host name and a port.
  */
 public final class NodeAddresses {
 
@@ -60,7 +60,9 @@ public final class NodeAddresses {
         boolean expectsPeers = nodes.size() > 1 || !seeds.isEmpty();
         if (identical && clustered && canBeSeed && expectsPeers) {
             nodes.forEach(member -> assign(member, substitute(member, seeds, configured.withPort(PORT))));
-            return substitute(node, seeds, configured.withPort(PORT));
+            // Such a port may differ from the seed's by mistake, as it does if a new version has another default.
+            boolean isDeliberate = !seeds.isEmpty() && configured.host().equals(node.name()) && configured.port() != 0;
+            return isDeliberate ? bind(node, configured) : substitute(node, seeds, configured.withPort(PORT));
         }
         SystemAddress wanted = configured.port() == 0 ? configured.withPort(tcp.freePort()) : configured;
         int seed = seeds.indexOf(wanted);

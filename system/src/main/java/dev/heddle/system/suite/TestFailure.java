@@ -23,8 +23,10 @@ import java.util.stream.Stream;
  * @param location the innermost line of the user's code, or an empty string
  * @param stack the top of the stack trace, without Heddle's frames
  * @param causes the exception's causes, one per line, each with its source location
+ * @param jvms the JVM of a multi-JVM spec in which the test has failed; otherwise empty
  */
-public record TestFailure(String type, String message, String location, List<String> stack, List<String> causes) {
+public record TestFailure(
+        String type, String message, String location, List<String> stack, List<String> causes, List<String> jvms) {
     /** The id of the invariant that a failed test violates. */
     public static final String INVARIANT = "test-passes";
 
@@ -38,6 +40,11 @@ public record TestFailure(String type, String message, String location, List<Str
     public TestFailure {
         stack = List.copyOf(stack);
         causes = List.copyOf(causes);
+        jvms = List.copyOf(jvms);
+    }
+
+    private TestFailure(String type, String message, String location, List<String> stack, List<String> causes) {
+        this(type, message, location, stack, causes, List.of());
     }
 
     /**
@@ -122,7 +129,7 @@ public record TestFailure(String type, String message, String location, List<Str
     /** Returns this failure with a last line that names the JVM of a multi-JVM spec. */
     TestFailure in(String jvm) {
         return new TestFailure(type, message, location, stack,
-                Stream.concat(causes.stream(), Stream.of("in " + jvm)).toList());
+                Stream.concat(causes.stream(), Stream.of("in " + jvm)).toList(), List.of(jvm));
     }
 
     /** Returns the type and the message, followed by a line for each cause, or by the stacks of a race. */
@@ -138,7 +145,7 @@ public record TestFailure(String type, String message, String location, List<Str
     /** Returns the failure as a violation. Failures of the same type at the same line have the same signature. */
     public Violation violation() {
         String invariant = ThreadProblem.Type.of(type).isPresent() ? ThreadProblem.INVARIANT : INVARIANT;
-        return new Violation(invariant, List.of(), signature(),
+        return new Violation(invariant, jvms, signature(),
                 text(type, message) + at(isRace() ? "" : location)
                         + causes.stream().map(", "::concat).collect(Collectors.joining()))
                 .with(isRace() ? Evidence.NONE : evidence());

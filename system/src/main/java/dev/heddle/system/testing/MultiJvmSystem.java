@@ -131,7 +131,7 @@ final class MultiJvmSystem extends TestSystem {
 
     @Override
     public void stop(Node node) {
-        jvm.tcp().exited(node);
+        jvm.tcp().crashed(node);
         boolean endsExecution = !jvms.get(node.index()).isHalted;
         if (endsExecution) {
             super.stop(node);

@@ -10,6 +10,9 @@ import java.util.Objects;
 import org.gradle.api.Action;
 import org.gradle.api.GradleException;
 import org.gradle.api.Task;
+import org.gradle.api.execution.TaskExecutionGraph;
+import org.gradle.api.tasks.SourceSet;
+import org.gradle.api.tasks.SourceSetContainer;
 import org.gradle.api.tasks.TaskContainer;
 import org.gradle.api.tasks.TaskProvider;
 import org.gradle.api.tasks.testing.Test;
@@ -42,6 +45,25 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
         heddleTest.dependsOn(start).finalizedBy(end);
     }
 
+    /** Divides the time among the projects of this build. A project gets more if it has more test files. */
+    private static void shareTime(List<Test> heddleTests) {
+        double total = heddleTests.stream().mapToInt(WholeBuild::testFiles).sum();
+        // A project may have its tests elsewhere, so no share is zero.
+        heddleTests.forEach(task -> task.systemProperty(
+                "heddle.fractionOfBuild", Math.max(1, testFiles(task)) / Math.max(1, total)));
+    }
+
+    private static int testFiles(Test heddleTest) {
+        SourceSet tests = heddleTest.getProject().getExtensions().getByType(SourceSetContainer.class)
+                .getByName(SourceSet.TEST_SOURCE_SET_NAME);
+        return tests.getAllSource().minus(tests.getResources()).getFiles().size();
+    }
+
+    private static List<Test> heddleTestsIn(TaskExecutionGraph graph) {
+        return graph.getAllTasks().stream().filter(Test.class::isInstance).map(Test.class::cast)
+                .filter(task -> task.getName().equals(HeddleGradlePlugin.TASK)).toList();
+    }
+
     /** @param action receives the result directories of the projects whose tests this build runs */
     private static TaskProvider<Task> task(TaskContainer tasks, String name, Action<List<File>> action) {
         if (tasks.getNames().contains(name)) {
@@ -50,11 +72,9 @@ record WholeBuild(TaskProvider<Task> start, TaskProvider<Task> end) {
         return tasks.register(name, task -> {
             List<File> directories = new ArrayList<>();
             task.getProject().getGradle().getTaskGraph().whenReady(graph -> {
-                for (Task other : graph.getAllTasks()) {
-                    if (other instanceof Test test && test.getName().equals(HeddleGradlePlugin.TASK)) {
-                        directories.add(new File(test.getWorkingDir(), "build/heddle/test"));
-                    }
-                }
+                List<Test> heddleTests = heddleTestsIn(graph);
+                heddleTests.forEach(test -> directories.add(new File(test.getWorkingDir(), "build/heddle/test")));
+                shareTime(heddleTests);
             });
             task.doLast(running -> action.execute(directories));
         });

@@ -57,8 +57,15 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     @Inject
     private BuildPluginManager plugins;
 
+    private MultiJvmSpecs specs;
+
     /** Returns the goals that run the tests, by plugin key. */
     abstract Map<String, String> runners();
+
+    /** Returns the multi-JVM specs that this goal runs. */
+    MultiJvmSpecs multiJvmSpecs() {
+        return MultiJvmSpecs.none();
+    }
 
     @Override
     final List<Setting<?>> supportedSettings() {
@@ -75,6 +82,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
         deleteSummaries(goalName(), project());
         // Plugins such as JaCoCo's set their properties in the copy of the project that compiled the tests.
         project().getExecutionProject().getProperties().forEach(project().getProperties()::put);
+        specs = multiJvmSpecs();
         Optional<Path> schedule = schedule();
         List<RunResult> results = schedule.isPresent() ? replay(schedule.get()) : search();
         // A goal that is bound to a phase fails immediately, so that a module with a flaky test is not installed.
@@ -106,6 +114,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             String name = results.isEmpty() ? goalName() : numberedDirectory(i);
             runWithFallback(runners.get(i), name, runners.size() - i).ifPresent(results::add);
         }
+        runRemainingSpecs().ifPresent(results::add);
         return results;
     }
 
@@ -122,7 +131,17 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 return List.of(result.get());
             }
         }
-        return List.of();
+        return runRemainingSpecs().stream().toList();
+    }
+
+    /** Runs the multi-JVM specs of a module that has no other tests. */
+    private Optional<RunResult> runRemainingSpecs() throws IOException, MojoExecutionException {
+        if (!specs.areLeft()) {
+            return Optional.empty();
+        }
+        TestLaunch plain = new TestLaunch(System.getProperty("java.home"), base().toString(), List.of(),
+                System.getenv(), List.of(), List.of(), List.of());
+        return Optional.of(launch(plain, request(plain, classPath(), base().resolve(out()).resolve(goalName()), 1)));
     }
 
     /** Returns the index of the plugin execution whose directory contains the schedule, or 0 if there is none. */
@@ -155,7 +174,6 @@ abstract class ExistingTestsMojo extends HeddleMojo {
      */
     private Optional<RunResult> run(TestRunner runner, Path directory, int remaining)
             throws IOException, MojoExecutionException {
-        long startNanos = WallClock.nanos();
         getLog().info("discovering the tests and settings of " + runner.name() + " (dry run)");
         Path temporary = Files.createTempDirectory(Files.createDirectories(base().resolve(out())), "probe-");
         try {
@@ -166,20 +184,26 @@ abstract class ExistingTestsMojo extends HeddleMojo {
                 return Optional.empty();
             }
             TestLaunch launch = probed.get();
-            ForkedJvm.Host host =
-                    new ForkedJvm.Host(Path.of(launch.javaHome()), Path.of(launch.directory()), launch.environment());
-            RunResult result = jvm(host, launch.flags()).replayingWith(replayCommand() + "%s", base())
-                    .run(request(launch, classPath(launch, temporary), directory, remaining), getLog()::info);
-            if (result.isError() || result.isInterrupted()) {
-                throw new MojoExecutionException(result.verdict().reason());
-            }
-            long nanos = WallClock.nanos() - startNanos;
-            getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.testConclusion(), nanos / 1e9));
-            results().add(result, nanos);
-            return Optional.of(result);
+            return Optional.of(launch(launch, request(launch, classPath(launch, temporary), directory, remaining)));
         } finally {
             FileUtils.deleteDirectory(temporary.toFile());
         }
+    }
+
+    /** Runs a request in a JVM like the one of the build's tests, and records its result. */
+    private RunResult launch(TestLaunch launch, RunRequest request) throws IOException, MojoExecutionException {
+        long startNanos = WallClock.nanos();
+        ForkedJvm.Host host =
+                new ForkedJvm.Host(Path.of(launch.javaHome()), Path.of(launch.directory()), launch.environment());
+        RunResult result =
+                jvm(host, launch.flags()).replayingWith(replayCommand() + "%s", base()).run(request, getLog()::info);
+        if (result.isError() || result.isInterrupted()) {
+            throw new MojoExecutionException(result.verdict().reason());
+        }
+        long nanos = WallClock.nanos() - startNanos;
+        getLog().info(String.format(Locale.ROOT, "%s (%.0f s)", result.testConclusion(), nanos / 1e9));
+        results().add(result, nanos);
+        return result;
     }
 
     /** Returns the test classpath, which stands in for the module path of a project that has one. */
@@ -211,8 +235,10 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             own = own.without(Settings.BEGINS_AT, Settings.REAL, Settings.SHARD)
                     .with(Settings.SCHEDULE, shown.apply(schedule.get()));
         }
+        // A time that the user has set is already divided, with what earlier modules have left over.
+        double fraction = own.has(Settings.TIME) ? 1 : fractionOfBuild() / remaining;
         RunTask.Selection selection = new RunTask.ByBuild(
-                launch.tests(), RunTask.Unrunnable.withoutClass(launch.unsupported()), fractionOfBuild() / remaining);
+                specs.addTo(launch.tests()), RunTask.Unrunnable.withoutClass(launch.unsupported()), fraction);
         return new RunRequest(
                 new RunTask.Tests(selection, TestFilter.NONE, reports()), classPath, own, shown.apply(directory));
     }
@@ -280,7 +306,8 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     }
 
     private boolean hasTestClass(String name) {
-        return Files.exists(Path.of(project().getBuild().getTestOutputDirectory(), name.replace('.', '/') + ".class"));
+        Path testClasses = Path.of(project().getBuild().getTestOutputDirectory());
+        return specs.contains(name) || Files.exists(testClasses.resolve(name.replace('.', '/') + ".class"));
     }
 
     private void requirePassed(RunResult result) throws MojoFailureException {

@@ -1,5 +1,6 @@
 package dev.heddle.maven;
 
+import java.nio.file.Path;
 import java.util.Map;
 import org.apache.maven.plugins.annotations.Execute;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
@@ -17,5 +18,10 @@ final class TestMojo extends ExistingTestsMojo {
     @Override
     Map<String, String> runners() {
         return TestRunner.UNIT_TESTS;
+    }
+
+    @Override
+    MultiJvmSpecs multiJvmSpecs() {
+        return MultiJvmSpecs.in(Path.of(project().getBuild().getTestOutputDirectory()), session().getUserProperties());
     }
 }

@@ -24,7 +24,7 @@ object HeddlePlugin extends AutoPlugin {
   private val heddleJars = taskKey[Seq[File]]("Heddle's own classpath.")
   private val heddleService = taskKey[ServiceModule]("The project's application, without its scenarios.")
   private val heddleScenarios = taskKey[ScenarioModule]("The project's compiled scenarios.")
-  private val heddleTests = taskKey[TestModule]("The project's compiled tests.")
+  private val heddleTests = taskKey[Seq[TestModule]]("The project's compiled tests, and its multi-JVM specs.")
 
   private val projects = ScopeFilter(inAggregates(ThisProject))
   private val arguments = spaceDelimited("<argument>")
@@ -38,7 +38,7 @@ object HeddlePlugin extends AutoPlugin {
       val selection = TestArguments(arguments.parsed)
       // If the compilation fails, an earlier summary must not stand for this run.
       if (!selection.replays) baseDirectory.all(projects).value.foreach(TestModule.deleteSummary)
-      Def.task(TestModule.runAll(heddleTests.?.all(projects).value.flatten, selection))
+      Def.task(TestModule.runAll(heddleTests.?.all(projects).value.flatten.flatten, selection))
     }.evaluated,
     heddleFuzz := ScenarioModule.fuzz(heddleScenarios.?.all(projects).value.flatten, arguments.parsed),
     heddleReplay := ScenarioModule.replay(heddleScenarios.?.all(projects).value.flatten, arguments.parsed),
@@ -74,13 +74,18 @@ object HeddlePlugin extends AutoPlugin {
       scenarioJvm.value,
       (Heddle / products).value,
       (Test / dependencyClasspath).value.files),
-    heddleTests := TestModule(
+    heddleTests := ordinaryTests.value +: MultiJvmModule.of(jvm).value.toSeq
+  )
+
+  private def ordinaryTests = Def.task {
+    TestModule(
       Some((Test / forkOptions).value).filter(_ => (Test / fork).value).foldLeft(jvm.value)(_.withFork(_))
         .withOptions((Heddle / javaOptions).value),
       (Test / fullClasspath).value.files,
       TestModule.frameworks((Test / definedTests).value, (Test / loadedTestFrameworks).value),
-      (Test / test / testOptions).value)
-  )
+      (Test / test / testOptions).value,
+      TestModule.Out)
+  }
 
   /** Returns a JVM that resembles sbt's own, in which code runs unless it is forked. */
   private def jvm = Def.task {

@@ -4,32 +4,49 @@ import dev.heddle.harness.support.file.OutputFiles
 import dev.heddle.runner.request.RunTask
 import dev.heddle.runner.result.RunResult
 import dev.heddle.runner.settings.{SettingValues, Setting => HeddleSetting, Settings => HeddleSettings}
+import dev.heddle.system.suite.MultiJvmSpec
 import sbt._
 import scala.collection.JavaConverters._
 
-/** The test classes of a project, each with its framework, and the build's `testOptions`. */
+/**
+ * The test classes of a project, each with its framework, and the build's `testOptions`. The results go to the
+ * directory `out` of the project.
+ */
 private final case class TestModule(
-    jvm: HeddleJvm, classpath: Seq[File], tests: Map[String, TestFramework], own: Seq[TestOption]) {
+    jvm: HeddleJvm, classpath: Seq[File], tests: Map[String, TestFramework], own: Seq[TestOption], out: String) {
 
-  /** Runs the selected tests. */
-  def run(selection: TestArguments): Seq[RunResult] = {
+  /** Returns the classes that the build and the user have selected. */
+  def selected(selection: TestArguments): Seq[String] =
+    tests.keys.toSeq.sorted.filter(isEnabled).filter(test => selection.includes(TestModule.nameOf(test)))
+
+  /** Runs the selected tests. They share the time with the others of the build, which has `total` in all. */
+  def run(selection: TestArguments, total: Int): Seq[RunResult] = {
     val replayed = settings(selection.options ++ selection.ofFramework.filter(_.startsWith("-Dheddle.")))
       .find(HeddleSettings.SCHEDULE).map[File](jvm.directory.toPath.resolve(_).toFile)
-    val (classes, unsupported) = tests.keys.toSeq.sorted.filter(isEnabled).filter(selection.includes)
+    val (classes, unsupported) = selected(selection)
       .filter(test => !replayed.isPresent || isScheduleOf(test, replayed.get))
-      .partition(tests(_).implClassNames.exists(_.matches("(?i).*(scalatest|munit|junit|jupiter|specs2|testng).*")))
+      .partition(whyUnsupported(_).isEmpty)
     if (classes.nonEmpty && own.exists(_.isInstanceOf[Tests.Setup])) jvm.log.warn("heddleTest ignores Tests.Setup")
     val filters = classes.map(tests).distinct.map(framework => framework -> filtersOf(framework, selection)).toMap
     // Frameworks with different filters need separate runs. ScalaTest's timeout factor does not affect the others.
     val factors = filters.values.flatten.filter(_.startsWith(TestArguments.TimeoutFactor)).toSeq
     val byFilter = classes.groupBy(test => filters(tests(test)).diff(factors) ++ factors).toSeq.sortBy(_._2.head)
     val groups = if (byFilter.isEmpty && unsupported.nonEmpty) Seq((Nil, Nil)) else byFilter
-    val unrunnable = unsupported.map(new RunTask.Unrunnable(_, "", "uses a framework that Heddle cannot run"))
-    groups.zipWithIndex.map {
-      case ((options, group), 0) => run(group, unrunnable, options ++ selection.options, TestModule.Out)
-      case ((options, group), i) => run(group, Nil, options ++ selection.options, s"${TestModule.Out}-${i + 1}")
+    val unrunnable = unsupported.map(test => new RunTask.Unrunnable(test, "", whyUnsupported(test).mkString))
+    groups.zipWithIndex.map { case ((options, group), i) =>
+      val isFirst = i == 0
+      val listed = new RunTask.ByBuild(
+        group.asJava, (if (isFirst) unrunnable else Nil).asJava, TestModule.count(group).toDouble / total)
+      run(listed, options ++ selection.options, if (isFirst) out else s"$out-${i + 1}")
     }
   }
+
+  private def whyUnsupported(test: String): Option[String] =
+    if (!tests(test).implClassNames.exists(_.matches("(?i).*(scalatest|munit|junit|jupiter|specs2|testng).*")))
+      Some("uses a framework that Heddle cannot run")
+    else if (out == TestModule.MultiJvmOut && !MultiJvmSpec.nameOf(test).isPresent)
+      Some("is not named like a node; end its name with MultiJvmNode1, MultiJvmNode2 and so on")
+    else None
 
   private def isEnabled(test: String): Boolean = own.forall {
     case Tests.Filter(accepts) => accepts(test)
@@ -39,7 +56,7 @@ private final case class TestModule(
   }
 
   private def isScheduleOf(test: String, schedule: File): Boolean =
-    schedule.isFile && HeddleJvm.targetOf(schedule) == "test:" + test
+    schedule.isFile && HeddleJvm.targetOf(schedule) == "test:" + TestModule.nameOf(test)
 
   private def settings(options: Seq[String]): SettingValues = jvm.withProperties(options)
     .settings(TestArguments.withoutFilter(options), HeddleSettings.ofRun(HeddleSetting.Scope.EXISTING_TESTS))
@@ -52,16 +69,20 @@ private final case class TestModule(
     }
   }
 
-  private def run(
-      classes: Seq[String], unrunnable: Seq[RunTask.Unrunnable], options: Seq[String], out: String): RunResult = {
-    val selection = new RunTask.ByBuild(classes.asJava, unrunnable.asJava)
-    val task = new RunTask.Tests(selection, TestArguments.filter(options), jvm.path(out))
-    jvm.withProperties(options).run(task, classpath, settings(options), out)
+  private def run(listed: RunTask.ByBuild, options: Seq[String], directory: String): RunResult = {
+    val task = new RunTask.Tests(listed, TestArguments.filter(options), jvm.path(directory))
+    jvm.withProperties(options).run(task, classpath, settings(options), directory)
   }
 }
 
 private object TestModule {
-  private val Out = "target/heddle/test"
+  val Out = "target/heddle/test"
+  val MultiJvmOut = "target/heddle/test-multi-jvm"
+
+  /** Returns the name by which users select a class: that of its multi-JVM spec, or else its own. */
+  private def nameOf(test: String): String = MultiJvmSpec.nameOf(test).orElse(test)
+
+  private def count(tests: Seq[String]): Int = tests.map(nameOf).distinct.size
 
   def deleteSummary(project: File): Unit =
     ((project / Out).getParentFile * ("test" | "test-*")).get.foreach(out => OutputFiles.deleteSummaries(out.toPath))
@@ -78,8 +99,9 @@ private object TestModule {
 
   /** Runs one project at a time, as each uses all cores. */
   def runAll(modules: Seq[TestModule], selection: TestArguments): Unit = {
+    val total = modules.map(module => count(module.selected(selection))).sum
     // A project may have only filtered or skipped tests, if others run.
-    val results = modules.sortBy(_.jvm.project.project).flatMap(_.run(selection)).filterNot(_.checkedNoTest)
+    val results = modules.sortBy(_.jvm.project.project).flatMap(_.run(selection, total)).filterNot(_.checkedNoTest)
     if (results.isEmpty) HeddleJvm.fail("no test was checked; correct the class, the filters or the schedule's path")
     HeddleJvm.requirePass(results)
   }

@@ -10,12 +10,15 @@ import akka.dispatch.Dispatcher;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.dispatch.sysmsg.Terminate;
 import dev.heddle.akka.actor.ActorIdentity;
+import dev.heddle.akka.internal.Conversions;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.delivery.ComputingCost;
 import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
+import dev.heddle.jvm.process.SimulatedJvm;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.system.cluster.NodeAddresses;
@@ -35,6 +38,8 @@ public final class TestHost extends RemotingHost {
     private static final Pattern DIRECTORIES = Pattern.compile("/(user/|system/(Materializers/[^/]+/)?)?");
 
     private final TestProgram program;
+    /** The addresses of the actor systems in all JVMs of the execution. */
+    private final NodeAddresses addresses;
 
     /** The actor systems that have not terminated. */
     private final List<NamedSystem> systems = new ArrayList<>();
@@ -53,7 +58,11 @@ public final class TestHost extends RemotingHost {
 
     public TestHost(SimulatedProcess process, TestProgram program) {
         super(process, null, message -> List.of());
-        NodeAddresses addresses = new NodeAddresses(List.of(process.node()), false, process.jvm().tcp());
+        SimulatedJvm jvm = process.jvm();
+        List<Node> nodes = jvm.world().nodes();
+        addresses =
+                jvm.process(nodes.get(0)).singleton(NodeAddresses.class,
+                        () -> new NodeAddresses(nodes, false, jvm.tcp()));
         wire = new NodeWire(process, addresses, texts(), node -> wire);
         this.program = program;
     }
@@ -67,6 +76,9 @@ public final class TestHost extends RemotingHost {
     void created(ActorSystemImpl own) {
         super.created(own);
         process.computes(ComputingCost.ACTOR_SYSTEM, 1);
+        if (process.hasPeers() && own.provider().getDefaultAddress().hasGlobalScope()) {
+            addresses.bind(process.node(), Conversions.shared(own.provider().getDefaultAddress()));
+        }
     }
 
     /** Returns null if the system keeps its real transport, which then runs on the simulated TCP. */
@@ -157,7 +169,11 @@ public final class TestHost extends RemotingHost {
 
     @Override
     public String nameOf(String address, String path) {
-        return path.startsWith("/temp/") ? "ask" : name(path);
+        String inJvm = path.startsWith("/temp/") ? "ask" : name(path);
+        if (!process.hasPeers() || !address.contains("@")) {
+            return inJvm;
+        }
+        return addresses.nameAt(address) + (path.length() > 1 ? "/" + inJvm : "");
     }
 
     @Override

@@ -88,7 +88,8 @@ public final class Faults {
             NetworkFault.HALF_OPEN,
             NetworkFault.HTTP_ERROR,
             NewAddress.KIND,
-            DnsFaults.KIND);
+            DnsFaults.KIND,
+            Surge.KIND);
 
     private static final Vocabulary INTERVENTIONS = new Vocabulary(Stream.concat(
             Stream.of(Command.VERB, Load.VERB, BeginRecovery.VERB, NextRound.VERB, End.VERB, Hold.VERB, Preempt.VERB,

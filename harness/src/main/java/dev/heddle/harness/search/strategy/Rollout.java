@@ -3,6 +3,7 @@ package dev.heddle.harness.search.strategy;
 import dev.heddle.harness.inject.Move;
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.fault.Shutdown.Upgrade;
+import dev.heddle.harness.inject.fault.Surge;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The source of upgrades, which replace the nodes one at a time in random order. Like an orchestrator, it proceeds only
- * when all running nodes are serving again. Some rollouts are rolled back, midway or after the last node.
+ * when all running nodes are serving again. Some rollouts are rolled back, midway or after the last node. With a
+ * {@link Surge}, the first step adds a node.
  */
 final class Rollout implements PerturbationSource {
     private final FuzzSettings settings;
@@ -69,7 +71,7 @@ final class Rollout implements PerturbationSource {
                 // An earlier round already upgraded all nodes.
                 move = Upgrade.BACK;
             }
-            return allServe(world.nodes()) && move.count(world) > 0 ? List.of(step(world)) : List.of();
+            return allServe(world.nodes()) && move.count(world) > 0 ? nextActions(world) : List.of();
         });
     }
 
@@ -77,6 +79,15 @@ final class Rollout implements PerturbationSource {
         return nodes.stream().filter(node -> node.up() && node.deployed() != AppVersion.ONLY).allMatch(
                 node -> node.version() == node.deployed() &&
                         node.handle() instanceof NodeProcess process && process.isServing());
+    }
+
+    private List<Action> nextActions(World world) {
+        List<Action> surge = settings.enables(Surge.MOVE.name()) ? Surge.begin(world) : List.of();
+        if (surge.isEmpty()) {
+            return List.of(step(world));
+        }
+        world.history().choseFault(Surge.MOVE.name());
+        return surge;
     }
 
     private @Nullable Action step(World world) {

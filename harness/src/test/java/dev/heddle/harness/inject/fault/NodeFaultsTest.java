@@ -210,7 +210,7 @@ class NodeFaultsTest {
         assertEquals(
                 List.of("crash", "partition", "sever", "reset", "exception", "storage", "skew",
                         "service", "delay", "pause", "shutdown", "slow-service", "outage", "scale-out", "upgrade",
-                        "too-many-connections", "hang", "half-open", "http-error", "new-address", "dns"),
+                        "too-many-connections", "hang", "half-open", "http-error", "new-address", "dns", "surge"),
                 Faults.ids(Faults.all(NetworkKind.FIFO)));
     }
 
@@ -226,7 +226,7 @@ class NodeFaultsTest {
                         "slow-peer", "trickle-reply", "outage", "scale-out", "upgrade", "roll-back",
                         "too-many-connections",
                         "hang", "stall-reply", "lose-connect", "lose-close", "black-hole", "forget-idle",
-                        "error-before", "error-after", "new-address", "dns"),
+                        "error-before", "error-after", "new-address", "dns", "surge"),
                 MoveNames.all());
         assertEquals("partition", PartitionFault.KIND.id());
     }

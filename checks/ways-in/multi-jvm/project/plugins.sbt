@@ -1,0 +1,1 @@
+addSbtPlugin("com.github.sbt" % "sbt-multi-jvm" % "0.6.0")
