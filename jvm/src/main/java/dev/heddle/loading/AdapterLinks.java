@@ -93,12 +93,22 @@ final class AdapterLinks {
     }
 
     private void checkMember(String owner, String name, String descriptor) {
-        if (!isRequired.test(owner) || find(owner).isEmpty()) {
+        // A class of the adapter may inherit the member from the library.
+        boolean isChecked = isRequired.test(owner) || (isAdapter.test(owner) && hasAllSupertypes(owner));
+        if (!isChecked || find(owner).isEmpty()) {
             return;
         }
         if (hierarchy(owner).stream().noneMatch(type -> declares(type, name, descriptor))) {
             missing.add(dotted(owner) + "." + name);
         }
+    }
+
+    private boolean hasAllSupertypes(String name) {
+        return hierarchy(name).stream().flatMap(AdapterLinks::supertypes).allMatch(parent -> find(parent).isPresent());
+    }
+
+    private static Stream<String> supertypes(ClassNode type) {
+        return Stream.concat(Stream.ofNullable(type.superName), type.interfaces.stream());
     }
 
     private static boolean declares(ClassNode type, String name, String descriptor) {
@@ -133,8 +143,7 @@ final class AdapterLinks {
         List<ClassNode> types = new ArrayList<>();
         find(name).ifPresent(type -> {
             types.add(type);
-            Stream.concat(Stream.ofNullable(type.superName), type.interfaces.stream())
-                    .forEach(parent -> types.addAll(hierarchy(parent)));
+            supertypes(type).forEach(parent -> types.addAll(hierarchy(parent)));
         });
         return types;
     }

@@ -286,6 +286,10 @@ final class ClassVerdicts {
             details.add("deadlock: " + deadlock.words(ShortForms::name));
         }
         details.addAll(example.lines());
+        List<String> others = tally.signatures.stream().filter(other -> !other.equals(tally.signature)).toList();
+        if (!others.isEmpty()) {
+            details.add("In other schedules, it fails with " + String.join("; ", others) + ".");
+        }
         UncontrolledBehavior excess = failing.excess(test);
         if (excess != null) {
             details.add("fix: " + excess.remedy());

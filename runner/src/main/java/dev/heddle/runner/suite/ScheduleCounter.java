@@ -154,7 +154,7 @@ final class ScheduleCounter {
         if (execution.failure(test).isRace() || execution.uncontrolled(test) != null) {
             return false;
         }
-        return !results.tally(test).hasFailedAs(execution);
+        return execution.isConcurrent(test) && !results.tally(test).hasFailedAs(execution);
     }
 
     private void countThreads(Counting counting, SuiteExecution execution) {

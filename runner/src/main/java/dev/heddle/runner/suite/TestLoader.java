@@ -18,6 +18,7 @@ import dev.heddle.system.suite.TestJvm;
 import dev.heddle.system.suite.TestProgram;
 import dev.heddle.system.suite.TestSelection;
 import dev.heddle.system.testing.TestTarget;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ final class TestLoader implements AutoCloseable {
     private List<TestJvm> jvms(String name) {
         Optional<MultiJvmSpec> spec = MultiJvmSpec.find(name, classes.loader());
         if (spec.isEmpty()) {
-            return List.of(new TestJvm(TestNode.NAME, testClass(name), Map.of()));
+            return List.of(new TestJvm(TestNode.NAME, testClass(name), Collections.emptySortedMap()));
         }
         List<String> types = spec.get().nodeClasses();
         return IntStream.range(0, types.size()).mapToObj(index -> new TestJvm(TestNode.name(index, types.size()),

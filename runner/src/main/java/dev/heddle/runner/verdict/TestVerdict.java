@@ -33,7 +33,7 @@ public record TestVerdict(
     }
 
     /**
-     * A thread that died or stayed blocked, although its test passed.
+     * A problem of a test that has passed: a thread that died or stayed blocked, or an improbable failure.
      *
      * @param type a stable value such as {@code thread-died}
      */

@@ -6,6 +6,8 @@ import dev.heddle.system.suite.TestSelection;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.runner.RunWith;
 import org.junit.runners.Suite;
 
@@ -15,6 +17,15 @@ class TestDiscoveryTest {
     public static class All {}
 
     public static class Member {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Handover", "Hando*", "HandoverMultiJvmNode2", "dev.heddle.awkward.HandoverMultiJvmNode1"})
+    void theNodeClassesOfASpecAreOneClass(String name) {
+        List<Path> classPath = TestClasses.of(getClass()).path();
+
+        assertEquals(List.of(TestSelection.parse("dev.heddle.awkward.Handover")),
+                new TestDiscovery(classPath, classPath.subList(0, 1)).find(List.of(name), List.of()));
+    }
 
     @Test
     void aSuiteThatABuildSelectsStandsForItsMembers() {

@@ -128,6 +128,46 @@ class WholeBuildTest {
     }
 
     @Test
+    void theJvmsOfASpecGiveEachTestOneVerdict() {
+        Map<String, TestVerdict> verdicts = run("Handover", UNTIMED);
+
+        TestVerdict flaky = verdicts.remove(FLAKY);
+        assertEquals(Status.FLAKY, flaky.status());
+        assertEquals(List.of("AssertionFailedError: expected: <true> but was: <false>", "in jvm2"),
+                flaky.details().subList(0, 2));
+        assertEquals(Set.of("hasItsOwnProperties", "goesOnAfterTheFirstJvmHasExited"), verdicts.keySet());
+        verdicts.values().forEach(verdict -> assertEquals(Status.PASSED, verdict.status(), verdict::toString));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"afterALongLoop", "afterALongStream"})
+    void aFailureThatNeedsALongDelayIsAWarning(String test) {
+        TestVerdict verdict =
+                run("Computing#" + test, new InterleavingPlan(1, null, 3, InterleavingPlan.UNTIMED)).get(test);
+
+        assertEquals(Status.PASSED, verdict.status(), verdict::toString);
+        TestVerdict.Warning warning = verdict.warnings().get(0);
+        assertEquals("long-delay", warning.type());
+        assertTrue(warning.reason().details()
+                .contains("It needs a delay of 200 to 500 ms; a busy machine gives up to 100 ms."), warning::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"afterAShortLoop", "afterASleep"})
+    void aFlakyTestSaysHowLongADelayItNeeds(String test) {
+        TestVerdict verdict = run("Computing#" + test, UNTIMED).get(test);
+
+        assertEquals(Status.FLAKY, verdict.status());
+        assertTrue(verdict.details().contains("It needs a delay of 2 to 5 ms."), verdict.details()::toString);
+    }
+
+    @Test
+    void theModulesOfABuildShareTheTimeThatTheUserHasSet() {
+        assertEquals(TIMED.budget().nanos() / 4, TIMED.budget().forModule(0.25).nanos());
+        assertEquals(UNTIMED.budget(), UNTIMED.budget().forModule(0.25));
+    }
+
+    @Test
     void aFlakyTestStopsAtItsFirstFailure() {
         TestVerdict.Executions executions = run("Mixed", TIMED).get(FLAKY).executions();
 

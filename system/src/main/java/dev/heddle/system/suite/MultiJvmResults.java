@@ -77,6 +77,12 @@ public final class MultiJvmResults {
         endFinishedTests();
     }
 
+    /** Returns true if a test has failed in some JVM, even one that the others have not finished. */
+    public boolean hasFailure() {
+        return hasFailed || open.values().stream().flatMap(List::stream)
+                .anyMatch(result -> result.status() == TestResult.Status.FAILED);
+    }
+
     /** Returns true if all JVMs have run their tests or have exited. */
     public boolean isComplete() {
         return running.isEmpty();

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,7 +71,7 @@ public record MultiJvmSpec(String name, List<String> nodeClasses) {
      *
      * @param index the 0-based position in {@link #nodeClasses}
      */
-    public Map<String, String> properties(int index, ClassLoader loader) {
+    public SortedMap<String, String> properties(int index, ClassLoader loader) {
         SortedMap<String, String> properties = new TreeMap<>();
         properties.put("multinode.max-nodes", Integer.toString(nodeClasses.size()));
         properties.put("multinode.index", Integer.toString(index));

@@ -1,12 +1,14 @@
 package dev.heddle.system.suite;
 
 import java.util.Map;
+import java.util.SortedMap;
 
 /**
  * One of the JVMs in which a {@link TestProgram} runs.
  *
  * @param name the name of its node
  * @param type the test class that it runs
- * @param properties the system properties that it has in addition to those of the build
+ * @param properties the system properties that it has in addition to those of the build. The test thread iterates over
+ *     them, and the random order of {@code Map.of} would count as the test's use of chance.
  */
-public record TestJvm(String name, Class<?> type, Map<String, String> properties) {}
+public record TestJvm(String name, Class<?> type, SortedMap<String, String> properties) {}

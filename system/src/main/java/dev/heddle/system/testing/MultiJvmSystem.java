@@ -121,6 +121,11 @@ final class MultiJvmSystem extends TestSystem {
     }
 
     @Override
+    boolean hasFailedElsewhere() {
+        return results.hasFailure();
+    }
+
+    @Override
     int reportedResults() {
         int results = 0;
         for (Jvm one : jvms) {

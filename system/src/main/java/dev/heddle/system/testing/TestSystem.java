@@ -116,6 +116,11 @@ abstract sealed class TestSystem implements TargetSystem permits SingleJvmSystem
     /** Called after a call that Heddle has blocked. */
     void afterUncontrolledCall() {}
 
+    /** Returns true if the running test has failed in one JVM. Its other JVMs may then wait for that one in vain. */
+    boolean hasFailedElsewhere() {
+        return false;
+    }
+
     /** Returns the number of results that the frameworks have reported. Each of them resets the limits. */
     int reportedResults() {
         return progress.count();
@@ -309,7 +314,7 @@ abstract sealed class TestSystem implements TargetSystem permits SingleJvmSystem
         }
         if (world.nowNanos() - sinceNanos < TimeUnit.MINUTES.toNanos(PATIENCE_MINUTES)) {
             armTimeLimit();
-        } else if (interrupted) {
+        } else if (interrupted || hasFailedElsewhere()) {
             end(false);
         } else {
             Throwable where = whereMainWaits(

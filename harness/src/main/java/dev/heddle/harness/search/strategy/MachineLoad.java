@@ -1,8 +1,10 @@
 package dev.heddle.harness.search.strategy;
 
+import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.support.random.LogUniform;
 import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.random.Rng;
+import dev.heddle.harness.world.Preemptions;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Deviations;
 import dev.heddle.harness.world.delivery.Endpoint;
@@ -10,23 +12,26 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Packet;
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.delivery.Timer;
+import dev.heddle.harness.world.thread.Granularity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stalls of a machine on which several JVMs compete for the processors. A stall holds up one actor or thread, one
  * JVM, or some of a JVM's connections. It postpones each of their steps to its end, so a schedule records it as
- * ordinary {@link Deviations}.
+ * ordinary {@link Deviations}. It may also begin in the middle of a step, such as between two sends.
  *
  * <p>Nearly all steps of a cluster are heartbeats and their transport, whose order no test observes. So a stall begins
  * at a step of a test's own thread, or at a kind of step that its receiver has not taken lately.
  */
-final class MachineLoad implements Deviations.Chooser {
+final class MachineLoad implements Deviations.Chooser, Preemptions.Preemptor {
     /** The longest stall: a garbage collection or a burst of class loading in a JVM that has a fraction of a core. */
     static final long MAX_STALL_NANOS = 500_000_000;
 
@@ -53,7 +58,8 @@ final class MachineLoad implements Deviations.Chooser {
 
     private record Stall(Predicate<Pending> holdsUp, long endNanos) {}
 
-    private record Kind(Endpoint receiver, String label) {}
+    /** @param location the source location of an operation within the step, or an empty string for its beginning */
+    private record Kind(Endpoint owner, String label, String location) {}
 
     /** A count in which earlier occurrences fade. */
     private static final class Frequency {
@@ -87,10 +93,29 @@ final class MachineLoad implements Deviations.Chooser {
         stalls.removeIf(stall -> stall.endNanos <= nowNanos);
         long endNanos = endOfStalls(pending);
         if (endNanos == nowNanos && rng.chance(rate * novelty(pending))) {
-            beginStall(pending);
+            tryBeginStall(victims(pending.receiver()));
             endNanos = endOfStalls(pending);
         }
         return (int) TimeUnit.NANOSECONDS.toMicros(endNanos - nowNanos);
+    }
+
+    @Override
+    public boolean preempts(Preemptions.Reached operation, BooleanSupplier canStop) {
+        Endpoint owner = operation.owner();
+        String location = operation.site().location();
+        int occurrence = owner.count(location);
+        if (!Granularity.SYNCHRONIZATION.includes(operation.site())) {
+            return false;
+        }
+        followTests();
+        if (!rng.chance(rate * novelty(owner, world.port().handled(), location))) {
+            return false;
+        }
+        boolean isStalled = canStop.getAsBoolean() && tryBeginStall(step -> step.receiver() == owner);
+        if (isStalled) {
+            world.deviations().add(new Preempt(owner.name(), location, occurrence));
+        }
+        return isStalled;
     }
 
     private void followTests() {
@@ -119,18 +144,25 @@ final class MachineLoad implements Deviations.Chooser {
         if (receiver == receiver.requireNode().endpoint() && step.label().equals(Deviations.RESUME)) {
             return 1;
         }
-        double count = frequencies.computeIfAbsent(new Kind(receiver, step.label()), any -> new Frequency())
-                .add(world.nowNanos());
+        return novelty(receiver, step, "");
+    }
+
+    private double novelty(Endpoint owner, @Nullable Pending step, String location) {
+        Kind kind = new Kind(owner, step == null ? "" : step.label(), location);
+        double count = frequencies.computeIfAbsent(kind, any -> new Frequency()).add(world.nowNanos());
         return 1 / (count * count);
     }
 
-    private void beginStall(Pending step) {
+    /** Begins a stall of random length. Returns false if the spec has had enough delays lately. */
+    private boolean tryBeginStall(Predicate<Pending> victims) {
         long nowNanos = world.nowNanos();
         long nanos = (long) (rng.nextDouble() * longestNanos);
-        if (budget.allows(nowNanos, nanos)) {
-            budget.spend(nowNanos, nowNanos + nanos);
-            stalls.add(new Stall(victims(step.receiver()), nowNanos + nanos));
+        if (!budget.allows(nowNanos, nanos)) {
+            return false;
         }
+        budget.spend(nowNanos, nowNanos + nanos);
+        stalls.add(new Stall(victims, nowNanos + nanos));
+        return true;
     }
 
     /** Draws the steps that a stall holds up. Half of the stalls affect only the actor or thread itself. */

@@ -69,7 +69,9 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
     /** Starts the search before any code runs. Returns the action to run before each step. */
     public static Runnable start(World world, Profile profile, long seed, ChoicePointsByTest pointsByTest) {
         if (world.size() > 1 && profile.loadsMachine()) {
-            world.deviations().search(new MachineLoad(world, seed, pointsByTest::runningTest));
+            MachineLoad load = new MachineLoad(world, seed, pointsByTest::runningTest);
+            world.deviations().search(load);
+            world.preemptions().search(load);
             return () -> {};
         }
         ThreadSearch search = new ThreadSearch(world, profile, seed, pointsByTest);

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.heddle.harness.inject.command.CommandMove;
 import dev.heddle.harness.inject.command.Workload;
 import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.inject.fault.Surge;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.toy.Bench;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.host.NodeProcess;
 import java.time.Duration;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,6 +50,27 @@ class RolloutTest {
             assertTrue(bench.follow("crash " + node) && bench.follow("recover " + node));
         }
         return times.get(1) - times.get(0);
+    }
+
+    @Test
+    void aSurgeAddsANodeWithTheNewVersionBeforeAnyShutsDown() {
+        Bench bench = new Bench(3, NetworkKind.FIFO, Timing.SIMULATED);
+        bench.world.nodes().forEach(node -> node.deploy(AppVersion.OLD));
+        Surge.MOVE.beforeBoot(bench.world, new Rng(1)).forEach(bench::apply);
+        assertTrue(bench.follow("boot n1") && bench.follow("boot n2"));
+        bench.world.nodes().stream().limit(2).forEach(node -> node.handle((NodeProcess) () -> {}));
+        FuzzSettings settings =
+                new FuzzSettings(Workload.NONE, 0, 0, Set.of(Faults.named("upgrade"), Surge.KIND), Map.of());
+        Agenda agenda = new Agenda(bench.world, Long.MAX_VALUE);
+
+        new Rollout(settings, new FaultSelector(settings, Profile.PLAIN), new CommandMove(Workload.NONE, 0), new Rng(1))
+                .plan(bench.world, agenda);
+        bench.apply(agenda.next());
+        bench.apply(agenda.next());
+
+        assertTrue(bench.world.nodes().stream().allMatch(Node::up));
+        assertEquals(List.of(AppVersion.OLD, AppVersion.OLD, AppVersion.NEW),
+                bench.world.nodes().stream().map(Node::version).toList());
     }
 
     @ParameterizedTest

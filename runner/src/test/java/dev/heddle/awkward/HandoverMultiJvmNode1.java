@@ -1,0 +1,3 @@
+package dev.heddle.awkward;
+
+public class HandoverMultiJvmNode1 extends Handover {}
