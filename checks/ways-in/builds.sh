@@ -165,8 +165,8 @@ check_sbt_specs2() {
     local search="sbt 'heddleTest --seed 1 --executions 30'"
     cp -R "$here/specs2/." .
     add_sbt_plugin
-    expect 1 "$search" 'flaky: CounterSpec#counts in the background' '2 tests, .*1 passed'
+    expect 1 "$search" 'flaky: CounterSpec#counts in the background' '3 tests, .*2 passed'
     expect 1 "$(printed_sbt_command heddleTest)" 'fails in its saved schedule'
     sed -i '/val sent/a Await.ready(sent, 1.minute)' src/test/scala/CounterSpec.scala
-    expect 0 "$search" '2 tests, .*: 2 passed'
+    expect 0 "$search" '3 tests, .*: 3 passed'
 }

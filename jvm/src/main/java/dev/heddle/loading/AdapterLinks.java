@@ -27,8 +27,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Finds the classes, methods and fields that Heddle's adapter uses and that a version of the actor library lacks. The
- * JVM links lazily, so it would report each of them only when a search gets there.
+ * A check for the classes, methods and fields that Heddle's adapter uses and that a version of the actor library lacks.
+ * The JVM links lazily, so it would report each of them only when a search gets there.
  */
 final class AdapterLinks {
     private final Function<String, byte[]> classFiles;
@@ -98,7 +98,9 @@ final class AdapterLinks {
         if (!isChecked || find(owner).isEmpty()) {
             return;
         }
-        if (hierarchy(owner).stream().noneMatch(type -> declares(type, name, descriptor))) {
+        // A constructor is not inherited.
+        Stream<ClassNode> candidates = name.equals("<init>") ? find(owner).stream() : hierarchy(owner).stream();
+        if (candidates.noneMatch(type -> declares(type, name, descriptor))) {
             missing.add(dotted(owner) + "." + name);
         }
     }

@@ -134,7 +134,7 @@ enum Library {
     Optional<String> remark(ClassPath classPath) {
         String version = version(classPath);
         return Optional.of(title + " " + version + " is newer than " + newest + ", the latest version that Heddle is"
-                + " tested with; it has all the methods that Heddle calls or intercepts")
+                + " tested with; the link check found no missing method")
                 .filter(remark -> isNewer(version));
     }
 

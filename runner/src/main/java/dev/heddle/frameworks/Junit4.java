@@ -29,7 +29,7 @@ final class Junit4 implements TestFramework {
         if (runner != null) {
             // Skip suites, which only list other classes, and ScalaTest, which runs through sbt's test interface.
             String name = runner.value().getName();
-            return !name.equals("org.junit.runners.Suite") && !name.startsWith("org.scalatest");
+            return !name.equals("org.junit.runners.Suite") && !isForScalaTest(name, type);
         }
         for (Class<?> declaring = type; declaring != null; declaring = declaring.getSuperclass()) {
             if (declaring.getName().equals("junit.framework.TestCase")
@@ -38,6 +38,18 @@ final class Junit4 implements TestFramework {
             }
         }
         return false;
+    }
+
+    /** A ScalaTest suite can name the runner of specs2 by mistake, because sbt ignores the annotation. */
+    private static boolean isForScalaTest(String runner, Class<?> type) {
+        if (!runner.startsWith("org.specs2.")) {
+            return runner.startsWith("org.scalatest");
+        }
+        try {
+            return Class.forName("org.scalatest.Suite", false, type.getClassLoader()).isAssignableFrom(type);
+        } catch (ClassNotFoundException absent) {
+            return false;
+        }
     }
 
     /** Returns the annotation that names a class's runner, or null. Ignores the runner that started Heddle. */

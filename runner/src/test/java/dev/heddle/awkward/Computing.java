@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that expect a thread to have run, after work that takes no simulated time. */
 public class Computing {
-    private static final int MANY = 60_000_000;
+    private static final int MANY = 120_000_000;
+    private static final int FEW = 3_000_000;
 
     private final AtomicBoolean hasRun = new AtomicBoolean();
 
@@ -31,15 +32,15 @@ public class Computing {
     }
 
     @Test
-    void afterALongStream() {
+    void afterAShortStream() {
         startThread();
-        assertTrue(LongStream.range(0, MANY).map(i -> i * i).sum() != 0 && hasRun.get());
+        assertTrue(LongStream.range(0, FEW).map(i -> i * i).sum() != 0 && hasRun.get());
     }
 
     @Test
     void afterAShortLoop() {
         startThread();
-        assertTrue(sumOfSquares(MANY / 100) != 0 && hasRun.get());
+        assertTrue(sumOfSquares(FEW) != 0 && hasRun.get());
     }
 
     @Test

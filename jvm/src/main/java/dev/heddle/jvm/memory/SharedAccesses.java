@@ -19,6 +19,7 @@ import dev.heddle.jvm.rewriting.Handlers;
 import dev.heddle.jvm.rewriting.JdkPoints;
 import dev.heddle.jvm.rewriting.JdkRewriter;
 import dev.heddle.jvm.stack.Frames;
+import dev.heddle.jvm.thread.AbstractProcess;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.jvm.thread.ThreadRuntime;
@@ -311,7 +312,8 @@ public final class SharedAccesses implements ThreadRuntime.Listener {
     private void noteBranch(boolean[] flags, int probe) {
         boolean runsApplication = world.cluster().ranApplication() || port.handled() instanceof WorkerPool.Submitted;
         if (runsApplication && isNoted(SimulatedThread.current())) {
-            Unsimulated.run(() -> notes.branch(flags, probe, Frames::locationOfBranch));
+            AbstractProcess process = SimulatedThread.current().process();
+            Unsimulated.run(() -> notes.branch(flags, probe, () -> Frames.locationOfBranch(process::isApplication)));
         }
     }
 

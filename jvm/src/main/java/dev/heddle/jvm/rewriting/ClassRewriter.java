@@ -307,7 +307,8 @@ public final class ClassRewriter implements Opcodes {
 
     /** Returns true for the body of a lambda, as the compilers of Java, Kotlin and Scala name it. */
     private static boolean isLambda(MethodNode method) {
-        return method.name.contains("lambda$") || method.name.contains("$anonfun$");
+        boolean onlyUnboxes = method.name.endsWith("$adapted");
+        return !onlyUnboxes && (method.name.contains("lambda$") || method.name.contains("$anonfun$"));
     }
 
     private static boolean catchesErrors(TryCatchBlockNode block) {

@@ -176,9 +176,13 @@ public final class Frames {
     /**
      * Returns the line of the branch being recorded, or an empty string if the branch is in a constructor, a getter
      * or a method such as {@code equals}.
+     *
+     * @param isApplication tells the application's classes in a library's package, such as that library's own tests
      */
-    public static String locationOfBranch() {
-        return WALKER.walk(frames -> frames.filter(frame -> ApplicationCode.contains(frame.getClassName())).findFirst())
+    public static String locationOfBranch(Predicate<String> isApplication) {
+        Predicate<String> isOwn =
+                name -> ApplicationCode.isLibrary(name) ? isApplication.test(name) : ApplicationCode.contains(name);
+        return WALKER.walk(frames -> frames.filter(frame -> isOwn.test(frame.getClassName())).findFirst())
                 .filter(frame -> frame.getFileName() != null && frame.getLineNumber() > 0 && !isBoilerplate(frame))
                 .map(frame -> frame.getFileName() + ":" + frame.getLineNumber()).orElse("");
     }

@@ -9,15 +9,16 @@ import java.util.concurrent.TimeUnit;
  * @param nanos the real time that all classes share, or {@link InterleavingPlan#UNTIMED}
  * @param isDefault true if the user has set no limit. The time then begins once each test has run, and does not apply
  *     to a second schedule, so that no test is inconclusive merely because the machine is slow.
+ * @param guaranteedSchedules the number of schedules that a class gets even if the time is over
  */
-public record SuiteBudget(int executions, long nanos, boolean isDefault) {
+public record SuiteBudget(int executions, long nanos, boolean isDefault, int guaranteedSchedules) {
     /** Five minutes. The limit on schedules lets a small suite end sooner. */
-    public static final SuiteBudget DEFAULT = new SuiteBudget(500, TimeUnit.MINUTES.toNanos(5), true);
+    public static final SuiteBudget DEFAULT = new SuiteBudget(500, TimeUnit.MINUTES.toNanos(5), true, 2);
 
     private static final int ONLY_REPLAYS = 0;
 
     static SuiteBudget of(int executions, long nanos) {
-        return new SuiteBudget(executions, nanos, false);
+        return new SuiteBudget(executions, nanos, false, 1);
     }
 
     static SuiteBudget of(SettingValues values) {
@@ -32,19 +33,17 @@ public record SuiteBudget(int executions, long nanos, boolean isDefault) {
         return of(executions, nanos);
     }
 
-    /** Returns the number of schedules that a class gets even if the time is over. */
-    public int guaranteedSchedules() {
-        return isDefault ? 2 : 1;
-    }
-
     /** Returns the number of schedules in a row, all seen before, after which a timed search of a class ends. */
     public int maxRepetitions() {
         return isDefault ? 100 : 1_000;
     }
 
-    /** Returns the budget of a module that has the given fraction of a build's tests. */
+    /**
+     * Returns the budget of a module that has the given fraction of a build's tests. Its share of the time may be too
+     * small for a second schedule, although the whole is not.
+     */
     public SuiteBudget forModule(double fraction) {
-        boolean isTimed = nanos != InterleavingPlan.UNTIMED;
-        return isTimed ? new SuiteBudget(executions, (long) (nanos * fraction), isDefault) : this;
+        boolean isShared = nanos != InterleavingPlan.UNTIMED && fraction < 1;
+        return isShared ? new SuiteBudget(executions, (long) (nanos * fraction), isDefault, 2) : this;
     }
 }

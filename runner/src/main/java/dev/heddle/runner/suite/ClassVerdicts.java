@@ -25,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -131,7 +132,7 @@ final class ClassVerdicts {
         improbable.put(test, example);
         new Pipeline(stopped, files.listener()::note).run(example);
         if (example.canHappenInPractice()) {
-            ofTest.addShrunk(example.shortest().orElseThrow(), failures.firstFailed);
+            ofTest.addMinimized(example.shortest().orElseThrow(), failures.firstFailed);
         }
     }
 
@@ -162,7 +163,9 @@ final class ClassVerdicts {
         List<String> details =
                 new ArrayList<>(example.shortest().orElse(failures.requireFailing()).failure(test).lines());
         details.addAll(example.lines());
-        String message = "fails in " + schedules(failures) + ", but only with a longer delay than a busy machine gives";
+        otherFailures(failures).ifPresent(details::add);
+        String message =
+                "fails in " + schedules(failures) + ", but only with a longer delay than is expected on a busy machine";
         return new Warning(LONG_DELAY, executions(failures), new Reason(message, details), example.saved());
     }
 
@@ -286,10 +289,7 @@ final class ClassVerdicts {
             details.add("deadlock: " + deadlock.words(ShortForms::name));
         }
         details.addAll(example.lines());
-        List<String> others = tally.signatures.stream().filter(other -> !other.equals(tally.signature)).toList();
-        if (!others.isEmpty()) {
-            details.add("In other schedules, it fails with " + String.join("; ", others) + ".");
-        }
+        otherFailures(tally).ifPresent(details::add);
         UncontrolledBehavior excess = failing.excess(test);
         if (excess != null) {
             details.add("fix: " + excess.remedy());
@@ -300,6 +300,13 @@ final class ClassVerdicts {
         }
         details.addAll(new Caveats(Set.copyOf(failing.progress().remarks())).ofFailure());
         return details;
+    }
+
+    /** Names the failures of a test that differ from the one that is explained. */
+    private static Optional<String> otherFailures(TestTally tally) {
+        return tally.signatures.stream().filter(other -> !other.equals(tally.signature))
+                .reduce((first, second) -> first + "; " + second)
+                .map(others -> "In other schedules, it fails with " + others + ".");
     }
 
     /**

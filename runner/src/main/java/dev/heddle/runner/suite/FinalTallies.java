@@ -113,7 +113,8 @@ final class FinalTallies {
         if (roster.isCutShort() && options.plan().executions() > 1) {
             results.tallies().values().stream().filter(tally -> tally.executions == 1)
                     .forEach(tally -> tally.whyOneSchedule =
-                            Optional.of("another test of the spec cannot finish under Heddle; exclude that test"));
+                            Optional.of("its spec has a test that cannot finish under Heddle: "
+                                    + String.join(", ", roster.retired().keySet()) + "; exclude that test"));
         }
         for (String test : roster.busy()) {
             if (results.tally(test).executions == 1 && options.plan().executions() > 1) {

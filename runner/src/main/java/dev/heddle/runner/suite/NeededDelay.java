@@ -21,12 +21,12 @@ record NeededDelay(long aboveNanos, long upToNanos) {
      * Finds the range by bisection.
      *
      * @param failsWithin replays the failure with a limit in nanoseconds, and returns true if it stays
-     * @param usualNanos the limit that is tried first, so that the range lies on one side of it
+     * @param maxNanos the limit that is tried first, so that the range lies on one side of it
      */
-    static NeededDelay measure(LongPredicate failsWithin, long usualNanos) {
+    static NeededDelay measure(LongPredicate failsWithin, long maxNanos) {
         int passes = 0;
         int fails = LIMITS_NANOS.size();
-        for (int next = LIMITS_NANOS.indexOf(usualNanos); next > passes; next = (passes + fails) / 2) {
+        for (int next = LIMITS_NANOS.indexOf(maxNanos); next > passes; next = (passes + fails) / 2) {
             if (failsWithin.test(LIMITS_NANOS.get(next))) {
                 fails = next;
             } else {
@@ -42,14 +42,15 @@ record NeededDelay(long aboveNanos, long upToNanos) {
     }
 
     /** Returns the sentence for an explanation, given the longest delay of a busy machine. */
-    String sentence(long usualNanos) {
+    String sentence(long maxNanos) {
         if (aboveNanos == 0) {
             return "It needs a delay of at most " + millis(upToNanos) + " ms.";
         }
         String range = upToNanos == Long.MAX_VALUE
                 ? "more than " + millis(aboveNanos)
                 : millis(aboveNanos) + " to " + millis(upToNanos);
-        String judgement = exceeds(usualNanos) ? "; a busy machine gives up to " + millis(usualNanos) + " ms." : ".";
+        String judgement =
+                exceeds(maxNanos) ? "; delays on a busy machine are at most " + millis(maxNanos) + " ms." : ".";
         return "It needs a delay of " + range + " ms" + judgement;
     }
 

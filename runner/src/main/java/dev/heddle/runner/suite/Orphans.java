@@ -15,7 +15,7 @@ final class Orphans {
     static List<Remark> withoutClass(SuiteOptions options) {
         try (PlainClassLoader loader = new PlainClassLoader(options.classes().path())) {
             return options.kept().stream().map(SuiteOptions::subject).map(TestSelection::className)
-                    .filter(name -> loader.getResource(name.replace('.', '/') + ".class") == null).map(Orphans::remark)
+                    .filter(name -> !TestDiscovery.exists(name, loader)).map(Orphans::remark)
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

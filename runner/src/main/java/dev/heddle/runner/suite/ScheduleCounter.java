@@ -137,8 +137,10 @@ final class ScheduleCounter {
     /** Counts a failure as a pass with a warning, if it needs a longer delay than a busy machine gives. */
     private void countResult(Counting counting, String test, SuiteExecution execution) {
         Optional<SuiteExecution> inPractice = mayBeImprobable(test, execution)
-                ? counting.executor.passesWithin(execution.usualDelayNanos(), execution.interleaving(), test)
+                ? counting.executor.passesWithin(execution.maxDelayNanos(), execution.interleaving(), test)
                 : Optional.empty();
+        // The limit proves nothing if the failure does not repeat without it.
+        inPractice = inPractice.filter(any -> counting.executor.replay(execution.interleaving(), test).failed(test));
         results.tally(test).add(test, inPractice.orElse(execution), counting.number);
         if (inPractice.isPresent()) {
             results.addImprobable(test, execution, counting.number);

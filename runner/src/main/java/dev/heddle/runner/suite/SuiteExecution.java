@@ -40,7 +40,7 @@ record SuiteExecution(
     }
 
     /** Returns the longest delay that these tests have to expect on a busy machine, in nanoseconds. */
-    long usualDelayNanos() {
+    long maxDelayNanos() {
         return DelayLimit.ofBusyMachine(progress.jvms().size());
     }
 

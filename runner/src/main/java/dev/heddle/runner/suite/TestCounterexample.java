@@ -225,7 +225,8 @@ final class TestCounterexample implements Counterexample {
 
     private void narrate(SuiteExecution failing) {
         Interleaving interleaving = failing.interleaving();
-        if (passesWithOtherSeed(interleaving)) {
+        boolean dependsOnSeed = passesWithOtherSeed(interleaving);
+        if (dependsOnSeed) {
             remarks.add("It passes in the same schedule with another seed: the result depends on random numbers, or"
                     + " on hash iteration order.");
         }
@@ -235,7 +236,8 @@ final class TestCounterexample implements Counterexample {
         Replays variants = passesSomehow() || tally.kept ? replays : replays.withoutVariants();
         explanation = Narrator.tell(variants, null, interleaving.schedule(test),
                 failing.failure(test).violation(), replays.passed(), executor::isStopped);
-        if (passesSomehow() && !TestCheck.named(test).isWarning() && !failing.failure(test).isRace()) {
+        boolean dependsOnTiming = passesSomehow() && !dependsOnSeed && failing.isConcurrent(test);
+        if (dependsOnTiming && !TestCheck.named(test).isWarning() && !failing.failure(test).isRace()) {
             describeDelay(failing);
         }
         failing.failedBefore(test).ifPresent(
@@ -243,26 +245,26 @@ final class TestCounterexample implements Counterexample {
     }
 
     private void describeDelay(SuiteExecution shortened) {
-        long usualNanos = shortened.usualDelayNanos();
+        long maxNanos = shortened.maxDelayNanos();
         NeededDelay needed = delayOf(shortened);
-        if (needed.exceeds(usualNanos) && !improbable) {
+        if (needed.exceeds(maxNanos) && !improbable) {
             // The minimizer counts deviations, and may have traded some of them for a longer delay.
             needed = delayOf(tally.requireFailing());
         }
         if (!executor.isStopped()) {
             delay = Optional.of(needed);
-            remarks.add(needed.sentence(usualNanos));
+            remarks.add(needed.sentence(maxNanos));
         }
     }
 
     private NeededDelay delayOf(SuiteExecution failing) {
         return NeededDelay.measure(limit -> executor.passesWithin(limit, failing.interleaving(), test).isEmpty(),
-                failing.usualDelayNanos());
+                failing.maxDelayNanos());
     }
 
     /** Returns true if the shortest execution is known to need no longer delay than a busy machine gives. */
     boolean canHappenInPractice() {
-        return delay.isPresent() && !delay.get().exceeds(tally.requireFailing().usualDelayNanos());
+        return delay.isPresent() && !delay.get().exceeds(tally.requireFailing().maxDelayNanos());
     }
 
     /** Replays a failing default schedule with the seed of the passing example. Returns true if the test passes. */

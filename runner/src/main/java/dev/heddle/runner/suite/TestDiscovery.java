@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -71,6 +72,7 @@ public final class TestDiscovery {
                     found.merge(type, new TestSelection(type, wanted.tests()), TestDiscovery::union);
                 }
             }
+            requireOwnNames(found.keySet(), loader);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
@@ -87,6 +89,7 @@ public final class TestDiscovery {
                     .map(one -> new TestSelection(specOrClass(one.className(), loader), one.tests()))
                     .filter(one -> !isBaseOfNodeClasses(one.className(), loader))
                     .forEach(one -> found.merge(one.className(), one, TestDiscovery::union));
+            requireOwnNames(found.keySet(), loader);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -120,9 +123,27 @@ public final class TestDiscovery {
                 .orElse(className);
     }
 
+    /** @throws UsageException if a multi-JVM spec would hide an ordinary test class */
+    private static void requireOwnNames(Set<String> names, ClassLoader loader) {
+        names.forEach(name -> MultiJvmSpec.find(name, loader).ifPresent(spec -> requireOwnName(spec, loader)));
+    }
+
+    private static void requireOwnName(MultiJvmSpec spec, ClassLoader loader) {
+        try {
+            Class<?> namesake = loader.loadClass(spec.name());
+            if (hasTests(namesake) && !namesake.isAssignableFrom(loader.loadClass(spec.nodeClasses().get(0)))) {
+                throw new UsageException(spec.name() + " is both a test class and the name of the multi-JVM spec "
+                        + spec.nodeClasses().get(0) + "; rename one of them");
+            }
+        } catch (ClassNotFoundException | LinkageError noNamesake) {
+            // A node class that cannot be loaded is reported when it runs.
+        }
+    }
+
     /** Returns true for a class with the tests of a multi-JVM spec that has another name. It cannot run by itself. */
     private static boolean isBaseOfNodeClasses(String className, ClassLoader loader) {
-        if (MultiJvmSpec.find(className, loader).isPresent()) {
+        // A node class whose name Heddle does not understand must fail, and not vanish.
+        if (className.matches(".*MultiJvm(?!Spec)\\w+") || MultiJvmSpec.find(className, loader).isPresent()) {
             return false;
         }
         try {
@@ -144,7 +165,8 @@ public final class TestDiscovery {
         return TargetClassPath.classNames(entry).stream().filter(candidate.asMatchPredicate());
     }
 
-    private static boolean exists(String className, ClassLoader loader) {
+    /** Returns true if a loader has a class, or a multi-JVM spec, with the given name. */
+    static boolean exists(String className, ClassLoader loader) {
         return loader.getResource(className.replace('.', '/') + ".class") != null
                 || MultiJvmSpec.find(className, loader).isPresent();
     }
@@ -161,8 +183,8 @@ public final class TestDiscovery {
             return withTests;
         }
         if (!matching.isEmpty() && isBaseOfNodeClasses(matching.get(0), loader)) {
-            throw new UsageException(matching.get(0) + " needs several JVMs; name one of its subclasses, such as"
-                    + " ExampleMultiJvmNode1");
+            throw new UsageException(matching.get(0) + " needs several JVMs; run a subclass whose name ends in"
+                    + " MultiJvmNode1");
         }
         if (!matching.isEmpty()) {
             throw noTests(matching.get(0));

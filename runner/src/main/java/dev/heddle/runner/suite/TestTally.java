@@ -98,7 +98,7 @@ final class TestTally {
     }
 
     /** Turns a pass into a failure, because an improbable failure has shrunk to one that needs only a short delay. */
-    void addShrunk(SuiteExecution executed, @Nullable Long execution) {
+    void addMinimized(SuiteExecution executed, @Nullable Long execution) {
         failures++;
         firstFailed = execution;
         addFailure(executed, Source.EXECUTION);

@@ -1,7 +1,9 @@
 package dev.heddle.runner.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.heddle.runner.UsageException;
 import dev.heddle.system.suite.TestSelection;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +19,21 @@ class TestDiscoveryTest {
     public static class All {}
 
     public static class Member {}
+
+    static class Namesake {
+        @Test
+        void passes() {}
+    }
+
+    static class NamesakeMultiJvmNode1 {}
+
+    @Test
+    void aSpecCannotHideATestClassOfItsName() {
+        List<Path> classPath = TestClasses.of(getClass()).path();
+        TestDiscovery discovery = new TestDiscovery(classPath, classPath);
+
+        assertThrows(UsageException.class, () -> discovery.resolve(List.of(Namesake.class.getName())));
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"Handover", "Hando*", "HandoverMultiJvmNode2", "dev.heddle.awkward.HandoverMultiJvmNode1"})

@@ -139,9 +139,9 @@ class WholeBuildTest {
         verdicts.values().forEach(verdict -> assertEquals(Status.PASSED, verdict.status(), verdict::toString));
     }
 
-    @ParameterizedTest
-    @CsvSource({"afterALongLoop", "afterALongStream"})
-    void aFailureThatNeedsALongDelayIsAWarning(String test) {
+    @Test
+    void aFailureThatNeedsALongDelayIsAWarning() {
+        String test = "afterALongLoop";
         TestVerdict verdict =
                 run("Computing#" + test, new InterleavingPlan(1, null, 3, InterleavingPlan.UNTIMED)).get(test);
 
@@ -149,11 +149,12 @@ class WholeBuildTest {
         TestVerdict.Warning warning = verdict.warnings().get(0);
         assertEquals("long-delay", warning.type());
         assertTrue(warning.reason().details()
-                .contains("It needs a delay of 200 to 500 ms; a busy machine gives up to 100 ms."), warning::toString);
+                .contains("It needs a delay of 100 to 200 ms; delays on a busy machine are at most 100 ms."),
+                warning::toString);
     }
 
     @ParameterizedTest
-    @CsvSource({"afterAShortLoop", "afterASleep"})
+    @CsvSource({"afterAShortLoop", "afterAShortStream", "afterASleep"})
     void aFlakyTestSaysHowLongADelayItNeeds(String test) {
         TestVerdict verdict = run("Computing#" + test, UNTIMED).get(test);
 
@@ -164,6 +165,8 @@ class WholeBuildTest {
     @Test
     void theModulesOfABuildShareTheTimeThatTheUserHasSet() {
         assertEquals(TIMED.budget().nanos() / 4, TIMED.budget().forModule(0.25).nanos());
+        assertEquals(2, TIMED.budget().forModule(0.25).guaranteedSchedules());
+        assertEquals(TIMED.budget(), TIMED.budget().forModule(1));
         assertEquals(UNTIMED.budget(), UNTIMED.budget().forModule(0.25));
     }
 

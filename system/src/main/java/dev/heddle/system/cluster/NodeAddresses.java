@@ -60,7 +60,7 @@ public final class NodeAddresses {
         boolean expectsPeers = nodes.size() > 1 || !seeds.isEmpty();
         if (identical && clustered && canBeSeed && expectsPeers) {
             nodes.forEach(member -> assign(member, substitute(member, seeds, configured.withPort(PORT))));
-            // Such a port may differ from the seed's by mistake, as it does if a new version has another default.
+            // Keep an explicit host and port, so that a port that differs from the seed's is exposed.
             boolean isDeliberate = !seeds.isEmpty() && configured.host().equals(node.name()) && configured.port() != 0;
             return isDeliberate ? bind(node, configured) : substitute(node, seeds, configured.withPort(PORT));
         }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Combines the results that the JVMs of a {@link MultiJvmSpec} report into one result for each test.
  *
  * <p>A test ends when each JVM has finished it or has exited. It fails if it has failed in any JVM. The tests after a
- * failure count as skipped, because they are steps of one story, and the JVMs no longer agree on their barriers.
+ * failure count as skipped, because each depends on the earlier ones, and the JVMs disagree on their barriers.
  */
 public final class MultiJvmResults {
     private final TestProgress combined;
@@ -77,10 +77,10 @@ public final class MultiJvmResults {
         endFinishedTests();
     }
 
-    /** Returns true if a test has failed in some JVM, even one that the others have not finished. */
+    /** Returns true if a test has failed in some JVM, and not only because that JVM has waited for the others. */
     public boolean hasFailure() {
         return hasFailed || open.values().stream().flatMap(List::stream)
-                .anyMatch(result -> result.status() == TestResult.Status.FAILED);
+                .anyMatch(result -> result.status() == TestResult.Status.FAILED && !isWaitingForOthers(result));
     }
 
     /** Returns true if all JVMs have run their tests or have exited. */

@@ -8,7 +8,7 @@ import java.util.SortedMap;
  *
  * @param name the name of its node
  * @param type the test class that it runs
- * @param properties the system properties that it has in addition to those of the build. The test thread iterates over
- *     them, and the random order of {@code Map.of} would count as the test's use of chance.
+ * @param properties the system properties that it has in addition to those of the build. They are sorted, because
+ *     iterating over {@code Map.of} would count as a test's use of randomness.
  */
 public record TestJvm(String name, Class<?> type, SortedMap<String, String> properties) {}

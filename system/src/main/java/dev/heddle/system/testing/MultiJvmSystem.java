@@ -116,7 +116,8 @@ final class MultiJvmSystem extends TestSystem {
 
     @Override
     List<TestThread> waitingMains() {
-        return jvms.stream().filter(one -> !one.isExiting).sorted(Comparator.comparing(one -> one.own.count()))
+        return jvms.stream().filter(one -> one.main != null && !one.isExiting)
+                .sorted(Comparator.comparing(one -> one.own.count()))
                 .map(one -> new TestThread(one.process, one.main)).toList();
     }
 

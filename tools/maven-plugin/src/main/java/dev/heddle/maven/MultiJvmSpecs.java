@@ -53,11 +53,13 @@ final class MultiJvmSpecs {
         Stream<String> excluded =
                 patterns.stream().filter(pattern -> pattern.startsWith("!")).map(pattern -> pattern.substring(1));
         boolean isIncluded = included.isEmpty() || included.stream().anyMatch(pattern -> matches(pattern, spec));
-        return isIncluded && excluded.noneMatch(pattern -> matches(pattern, spec));
+        // The tests of a spec depend on each other, so a pattern for some of them leaves all of them in.
+        return isIncluded && excluded.noneMatch(pattern -> !pattern.contains("#") && matches(pattern, spec));
     }
 
     private static boolean matches(String pattern, String spec) {
-        String className = TestSelection.parse(pattern).className();
+        String className = TestSelection.parse(pattern).className().replaceAll("^\\*\\*/|\\.(java|class)$", "")
+                .replace("**/", "*").replace('/', '.');
         String name = MultiJvmSpec.nameOf(className).orElse(className);
         return spec.matches("(.*\\.)?" + Pattern.quote(name).replace("*", "\\E.*\\Q"));
     }

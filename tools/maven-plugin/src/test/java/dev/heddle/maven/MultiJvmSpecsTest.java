@@ -32,6 +32,9 @@ class MultiJvmSpecsTest {
             *                 | [shop.Join, shop.Leave]
             Jo*               | [shop.Join]
             JoinMultiJvmNode2 | [shop.Join]
+            **/Join*          | [shop.Join]
+            shop/Join         | [shop.Join]
+            !Join#one         | [shop.Join, shop.Leave]
             !Join             | [shop.Leave]
             CartTest          | []
             """)

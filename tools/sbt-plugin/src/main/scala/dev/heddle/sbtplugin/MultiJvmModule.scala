@@ -18,7 +18,7 @@ private object MultiJvmModule {
     val frameworks = TestModule.frameworks(tests, (Test / loadedTestFrameworks).value)
     val extra = (MultiJvm / extraOptions).?.value.getOrElse((_: String) => Nil)
     // Memory limits are meant for one node, and Heddle's JVM holds all of them.
-    val common = (MultiJvm / jvmOptions).?.value.getOrElse(Nil).filter(_.matches("-D.*|--add-.*|--enable-.*|-ea"))
+    val common = (MultiJvm / jvmOptions).?.value.getOrElse(Nil).filterNot(_.matches("-Xm.*|-Xss.*|-XX:.*"))
     val arguments = (MultiJvm / scalatestOptions).?.value.getOrElse(Nil)
     val own = (MultiJvm / testOptions).?.value.getOrElse(Nil).filterNot(_.isInstanceOf[Tests.Argument])
     val classpath = (MultiJvm / fullClasspath).?.value.getOrElse(Nil).files

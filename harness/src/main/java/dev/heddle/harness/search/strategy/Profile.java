@@ -56,7 +56,7 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
     static final long DELAY_BUDGET_NANOS = 60_000_000;
     static final double DELAY_REFILL = 0.1;
 
-    /** The distance between the executions of a multi-JVM spec that interleave threads instead of stalling JVMs. */
+    /** One in this many executions of a multi-JVM spec interleaves threads instead of stalling JVMs. */
     private static final int INTERLEAVING_PERIOD = 5;
 
     /** The most preemptions in a round. */

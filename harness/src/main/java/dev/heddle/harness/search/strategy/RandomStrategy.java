@@ -138,7 +138,7 @@ public final class RandomStrategy implements Strategy {
         // The debugger starts strategies in the middle of an execution.
         if (first && world.deliveries() == 0) {
             Stream.of(moves).map(Mix.Weighted::move).filter(selection::includes)
-                    .forEach(move -> atOnce.addAll(move.beforeBoot(world, rng)));
+                    .flatMap(move -> move.beforeBoot(world, rng).stream()).distinct().forEach(atOnce::add);
         }
     }
 

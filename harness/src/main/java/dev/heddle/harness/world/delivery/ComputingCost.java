@@ -2,11 +2,12 @@ package dev.heddle.harness.world.delivery;
 
 /**
  * The time that some kinds of work take on a real JVM. They take no simulated time, so these estimates serve only to
- * tell how long a delay a failure needs. They are lower bounds: the work inside a call to the JDK is not counted.
+ * tell how long a delay a failure needs. They are low, and omit the work inside a call to the JDK, because an estimate
+ * that is too high turns a flaky test into a warning.
  */
 public enum ComputingCost {
     /** An iteration of a loop in the application or a library, or a call to one of the application's lambdas. */
-    ITERATION(5),
+    ITERATION(1),
     /** The work of a test framework between two tests. */
     TEST(2_000_000),
     /** The start of an actor system in a warm JVM. */
