@@ -325,7 +325,8 @@ final class ClassVerdicts {
             return Status.KNOWN;
         }
         boolean wasSearched = tally.executions > 0;
-        boolean isFlaky = wasSearched ? tally.failures < tally.executions : passes;
+        boolean isFlaky = wasSearched && hasFailedByDefault(tally) ? tally.failures < tally.executions
+                : passes || tally.failures < tally.executions;
         return isFlaky ? Status.FLAKY : Status.FAILED;
     }
 
@@ -341,7 +342,15 @@ final class ClassVerdicts {
         if (tally.failures < tally.executions) {
             return Quantity.of(tally.failures) + " of " + Quantity.of(tally.executions, "schedule");
         }
-        return tally.executions == 1 ? "the default schedule" : "all " + Quantity.of(tally.executions, "schedule");
+        if (tally.executions > 1) {
+            return "all " + Quantity.of(tally.executions, "schedule");
+        }
+        return hasFailedByDefault(tally) ? "the default schedule" : "the only schedule that reached it";
+    }
+
+    /** Returns false if a test has failed only in other schedules. The default schedule may have skipped it. */
+    private static boolean hasFailedByDefault(TestTally tally) {
+        return tally.firstFailed == null || tally.firstFailed == 0;
     }
 
     private TestVerdict of(String test, Status status, TestTally tally, String message, List<String> details) {

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -119,8 +120,8 @@ public final class TestDiscovery {
 
     /** Returns the name of the multi-JVM spec that a node class belongs to, or else the name of the class. */
     private static String specOrClass(String className, ClassLoader loader) {
-        return MultiJvmSpec.nameOf(className).filter(name -> MultiJvmSpec.find(name, loader).isPresent())
-                .orElse(className);
+        return MultiJvmSpec.nameOf(className).flatMap(name -> MultiJvmSpec.find(name, loader))
+                .filter(spec -> spec.nodeClasses().contains(className)).map(MultiJvmSpec::name).orElse(className);
     }
 
     /** @throws UsageException if a multi-JVM spec would hide an ordinary test class */
@@ -142,8 +143,8 @@ public final class TestDiscovery {
 
     /** Returns true for a class with the tests of a multi-JVM spec that has another name. It cannot run by itself. */
     private static boolean isBaseOfNodeClasses(String className, ClassLoader loader) {
-        // A node class whose name Heddle does not understand must fail, and not vanish.
-        if (className.matches(".*MultiJvm(?!Spec)\\w+") || MultiJvmSpec.find(className, loader).isPresent()) {
+        // A node class without a spec must fail, and not vanish.
+        if (MultiJvmSpec.nameOf(className).isPresent() || MultiJvmSpec.find(className, loader).isPresent()) {
             return false;
         }
         try {
@@ -173,10 +174,10 @@ public final class TestDiscovery {
 
     private List<String> classes(String name, List<String> candidates, ClassLoader loader, TestFramework frameworks) {
         boolean exact = exists(name, loader);
-        List<String> matching =
-                exact ? members(specOrClass(name, loader), loader).toList()
-                        : candidates.stream().filter(pattern(MultiJvmSpec.nameOf(name).orElse(name)).asMatchPredicate())
-                                .toList();
+        Predicate<String> isWanted = pattern(name).asMatchPredicate();
+        List<String> matching = exact
+                ? members(specOrClass(name, loader), loader).toList()
+                : candidates.stream().filter(type -> namesOf(type, loader).anyMatch(isWanted)).toList();
         boolean isNamed = !name.contains("*");
         List<String> withTests = matching.stream().filter(type -> hasTests(type, loader, frameworks, isNamed)).toList();
         if (!withTests.isEmpty() || !isNamed) {
@@ -192,6 +193,12 @@ public final class TestDiscovery {
         List<String> known = candidates.stream()
                 .map(type -> name.contains(".") ? type : type.substring(type.lastIndexOf('.') + 1)).toList();
         throw new UsageException("cannot find class '" + name + "' on the classpath" + Similarity.hint(name, known));
+    }
+
+    /** Returns the names that select a class or a spec: its own, and those of its node classes. */
+    private static Stream<String> namesOf(String name, ClassLoader loader) {
+        return Stream.concat(
+                Stream.of(name), MultiJvmSpec.find(name, loader).stream().flatMap(spec -> spec.nodeClasses().stream()));
     }
 
     /**

@@ -3,36 +3,50 @@ package dev.heddle.system.suite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Modifier;
+import java.net.JarURLConnection;
+import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The test classes {@code NAMEMultiJvmNode1}, {@code NAMEMultiJvmNode2} and so on, which run at the same time, each in
- * its own JVM. The names and the system properties are those of
+ * The test class {@code NAMEMultiJvmNode1} and the others that begin with {@code NAMEMultiJvm}, which run at the same
+ * time, each in its own JVM. The names, their order and the system properties are those of
  * <a href="https://github.com/sbt/sbt-multi-jvm">sbt-multi-jvm</a>.
  *
  * @param name the part of the class names before {@code MultiJvm}, with the package
- * @param nodeClasses the names of the classes, in the order of their numbers
+ * @param nodeClasses the names of the classes, in alphabetical order
  */
 public record MultiJvmSpec(String name, List<String> nodeClasses) {
-    private static final String MARKER = "MultiJvmNode";
-    private static final Pattern NODE_CLASS = Pattern.compile("(.+)" + MARKER + "[1-9][0-9]?");
+    private static final String MARKER = "MultiJvm";
+    private static final String FIRST_NODE = MARKER + "Node1";
+    private static final String CLASS_FILE = ".class";
+    private static final Pattern NODE_CLASS = Pattern.compile("(.*[^.])" + MARKER + "(?!\\w*Tests?$)\\w+");
     /** Matches the words that the usual base trait of a spec adds to the name of each test. */
     private static final Pattern NODE_IN_NAME = Pattern.compile(" \\(on node '[^']*', class \\S+\\)");
-    private static final int MAX_NUMBER = 99;
     private static final Pattern PROPERTY_OPTION = Pattern.compile("(?<!\\S)-D([^=\\s]+)=?(\\S*)");
 
     public MultiJvmSpec {
         nodeClasses = List.copyOf(nodeClasses);
     }
 
-    /** Returns the name of the spec that a node class belongs to, or empty for any other class. */
+    /** Returns the name of the class that each spec must have. */
+    public static String firstNodeOf(String name) {
+        return name + FIRST_NODE;
+    }
+
+    /** Returns the name of the spec that a class would belong to, if it is named like a node class. */
     public static Optional<String> nameOf(String className) {
         Matcher nodeClass = NODE_CLASS.matcher(className);
         return nodeClass.matches() ? Optional.of(nodeClass.group(1)) : Optional.empty();
@@ -43,17 +57,48 @@ public record MultiJvmSpec(String name, List<String> nodeClasses) {
         return NODE_IN_NAME.matcher(test).replaceAll("");
     }
 
-    /** Returns the spec with the given name, if a loader has its first node class. Loads no class. */
+    /** Returns the spec with the given name, if a loader has its first node class. Initializes no class. */
     public static Optional<MultiJvmSpec> find(String name, ClassLoader loader) {
-        if (!exists(name + MARKER + 1, loader)) {
+        URL firstNode = loader.getResource(resource(firstNodeOf(name), CLASS_FILE));
+        if (firstNode == null) {
             return Optional.empty();
         }
-        return Optional.of(new MultiJvmSpec(name, IntStream.rangeClosed(1, MAX_NUMBER)
-                .mapToObj(number -> name + MARKER + number).filter(type -> exists(type, loader)).toList()));
+        String packagePrefix = name.substring(0, name.lastIndexOf('.') + 1);
+        return Optional.of(new MultiJvmSpec(name, filesBeside(firstNode).stream()
+                .filter(file -> file.endsWith(CLASS_FILE)).map(file -> packagePrefix + file.replace(CLASS_FILE, ""))
+                .filter(type -> nameOf(type).equals(Optional.of(name)))
+                .filter(type -> type.equals(firstNodeOf(name)) || canBeCreated(type, loader)).sorted().toList()));
     }
 
-    private static boolean exists(String className, ClassLoader loader) {
-        return loader.getResource(resource(className, ".class")) != null;
+    /** Returns the names of the files in the directory of a resource, which may be in a jar. */
+    private static List<String> filesBeside(URL resource) {
+        try {
+            if (!(resource.openConnection() instanceof JarURLConnection inJar)) {
+                return filesBeside(Path.of(resource.toURI()));
+            }
+            try (FileSystem jar = FileSystems.newFileSystem(Path.of(inJar.getJarFileURL().toURI()))) {
+                return filesBeside(jar.getPath("/", inJar.getEntryName()));
+            }
+        } catch (IOException | URISyntaxException e) {
+            throw new IllegalStateException("cannot list the classes beside " + resource, e);
+        }
+    }
+
+    private static List<String> filesBeside(Path file) throws IOException {
+        try (Stream<Path> files = Files.list(file.resolveSibling(""))) {
+            return files.map(one -> one.getFileName().toString()).toList();
+        }
+    }
+
+    /** Returns false for a base class or a Scala object, which may be named like a node class. */
+    private static boolean canBeCreated(String className, ClassLoader loader) {
+        try {
+            Class<?> type = Class.forName(className, false, loader);
+            return !Modifier.isAbstract(type.getModifiers())
+                    && Stream.of(type.getDeclaredConstructors()).anyMatch(one -> one.getParameterCount() == 0);
+        } catch (ClassNotFoundException | LinkageError reportedWhenItRuns) {
+            return true;
+        }
     }
 
     /** Returns the name of the resource with the JVM options of a node class, which lies beside the class file. */

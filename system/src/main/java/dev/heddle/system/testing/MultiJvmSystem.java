@@ -1,6 +1,5 @@
 package dev.heddle.system.testing;
 
-import dev.heddle.harness.support.random.Mix64;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Node;
@@ -17,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
@@ -25,8 +23,11 @@ import java.util.function.BiConsumer;
  * or when its code says so, and then stays down.
  */
 final class MultiJvmSystem extends TestSystem {
-    /** The longest time that a JVM needs to start. It shifts the periodic timers of the JVMs against each other. */
-    private static final long MAX_START_MICROS = 1_000_000;
+    /**
+     * The head start of the first JVM, which has the conductor. The others then connect together. A real JVM is slow at
+     * first, so a spec may go on before all have connected, and still pass.
+     */
+    private static final long HEAD_START_NANOS = 100_000_000;
 
     private final List<Jvm> jvms = new ArrayList<>();
     private MultiJvmResults results;
@@ -45,8 +46,7 @@ final class MultiJvmSystem extends TestSystem {
         Jvm launched = new Jvm(process);
         jvms.add(launched);
         process.onExit(launched::onExit);
-        long startMicros = Math.floorMod(Mix64.mix(process.statics().seed()), MAX_START_MICROS);
-        startMain(process, TimeUnit.MICROSECONDS.toNanos(startMicros), launched::runMain);
+        startMain(process, process.node().index() == 0 ? 0 : HEAD_START_NANOS, launched::runMain);
     }
 
     /** The life cycle of one JVM. */

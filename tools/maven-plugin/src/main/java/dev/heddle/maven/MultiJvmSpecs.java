@@ -39,7 +39,8 @@ final class MultiJvmSpecs {
         }
         List<String> patterns = List.of(given.getProperty("test", "*").split(" *, *"));
         return new MultiJvmSpecs(TargetClassPath.classNames(testClasses).stream()
-                .flatMap(name -> MultiJvmSpec.nameOf(name).stream()).distinct()
+                .flatMap(type -> MultiJvmSpec.nameOf(type).filter(spec -> type.equals(MultiJvmSpec.firstNodeOf(spec)))
+                        .stream())
                 .filter(spec -> isSelected(spec, patterns)).toList());
     }
 

@@ -17,7 +17,14 @@ private final case class TestModule(
 
   /** Returns the classes that the build and the user have selected. */
   def selected(selection: TestArguments): Seq[String] =
-    tests.keys.toSeq.sorted.filter(isEnabled).filter(test => selection.includes(TestModule.nameOf(test)))
+    tests.keys.toSeq.sorted.filter(isEnabled).filter(test => selection.includes(test) || selection.includes(nameOf(test)))
+
+  /** Returns the name by which users select a class: that of its multi-JVM spec, or else its own. */
+  private def nameOf(test: String): String =
+    MultiJvmSpec.nameOf(test).filter(spec => tests.contains(MultiJvmSpec.firstNodeOf(spec))).orElse(test)
+
+  /** Returns the number of classes, in which a multi-JVM spec counts once. */
+  def count(classes: Seq[String]): Int = classes.map(nameOf).distinct.size
 
   /** Runs the selected tests. They share the time with the others of the build, which has `total` in all. */
   def run(selection: TestArguments, total: Int): Seq[RunResult] = {
@@ -36,7 +43,7 @@ private final case class TestModule(
     groups.zipWithIndex.map { case ((options, group), i) =>
       val isFirst = i == 0
       val listed = new RunTask.ByBuild(
-        group.asJava, (if (isFirst) unrunnable else Nil).asJava, TestModule.count(group).toDouble / total)
+        group.asJava, (if (isFirst) unrunnable else Nil).asJava, count(group).toDouble / total)
       run(listed, options ++ selection.options, if (isFirst) out else s"$out-${i + 1}")
     }
   }
@@ -44,8 +51,8 @@ private final case class TestModule(
   private def whyUnsupported(test: String): Option[String] =
     if (!tests(test).implClassNames.exists(_.matches("(?i).*(scalatest|munit|junit|jupiter|specs2|testng).*")))
       Some("uses a framework that Heddle cannot run")
-    else if (out == TestModule.MultiJvmOut && !MultiJvmSpec.nameOf(test).isPresent)
-      Some("is not named like a node; end its name with MultiJvmNode1, MultiJvmNode2 and so on")
+    else if (out == TestModule.MultiJvmOut && nameOf(test) == test)
+      Some("belongs to no spec; end the name of one of the spec's classes with MultiJvmNode1")
     else None
 
   private def isEnabled(test: String): Boolean = own.forall {
@@ -56,7 +63,7 @@ private final case class TestModule(
   }
 
   private def isScheduleOf(test: String, schedule: File): Boolean =
-    schedule.isFile && HeddleJvm.targetOf(schedule) == "test:" + TestModule.nameOf(test)
+    schedule.isFile && HeddleJvm.targetOf(schedule) == "test:" + nameOf(test)
 
   private def settings(options: Seq[String]): SettingValues = jvm.withProperties(options)
     .settings(TestArguments.withoutFilter(options), HeddleSettings.ofRun(HeddleSetting.Scope.EXISTING_TESTS))
@@ -79,11 +86,6 @@ private object TestModule {
   val Out = "target/heddle/test"
   val MultiJvmOut = "target/heddle/test-multi-jvm"
 
-  /** Returns the name by which users select a class: that of its multi-JVM spec, or else its own. */
-  private def nameOf(test: String): String = MultiJvmSpec.nameOf(test).orElse(test)
-
-  private def count(tests: Seq[String]): Int = tests.map(nameOf).distinct.size
-
   def deleteSummary(project: File): Unit =
     ((project / Out).getParentFile * ("test" | "test-*")).get.foreach(out => OutputFiles.deleteSummaries(out.toPath))
 
@@ -99,7 +101,7 @@ private object TestModule {
 
   /** Runs one project at a time, as each uses all cores. */
   def runAll(modules: Seq[TestModule], selection: TestArguments): Unit = {
-    val total = modules.map(module => count(module.selected(selection))).sum
+    val total = modules.map(module => module.count(module.selected(selection))).sum
     // A project may have only filtered or skipped tests, if others run.
     val results = modules.sortBy(_.jvm.project.project).flatMap(_.run(selection, total)).filterNot(_.checkedNoTest)
     if (results.isEmpty) HeddleJvm.fail("no test was checked; correct the class, the filters or the schedule's path")
