@@ -39,14 +39,25 @@ final class MultiJvmSystem extends TestSystem {
 
     @Override
     void launch(SimulatedProcess process) {
-        if (process.node().index() == 0) {
+        boolean isFirst = process.node().index() == 0;
+        if (isFirst) {
             jvms.clear();
             results = new MultiJvmResults(progress);
         }
         Jvm launched = new Jvm(process);
         jvms.add(launched);
         process.onExit(launched::onExit);
-        startMain(process, process.node().index() == 0 ? 0 : HEAD_START_NANOS, launched::runMain);
+        if (isFirst) {
+            startMain(process, 0, () -> {
+                Unsimulated.run(this::startOthers);
+                launched.runMain();
+            });
+        }
+    }
+
+    /** Runs in the first step, because a replay cannot postpone a timer that was armed before its schedule began. */
+    private void startOthers() {
+        jvms.stream().skip(1).forEach(other -> startMain(other.process, HEAD_START_NANOS, other::runMain));
     }
 
     /** The life cycle of one JVM. */
