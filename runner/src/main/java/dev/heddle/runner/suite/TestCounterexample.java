@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class TestCounterexample implements Counterexample {
     /** The length of the explained part of a livelock, as a multiple of a passing execution. */
     private static final int LIVELOCK_FACTOR = 4;
+    /** The number of schedules in which to look for a pass of a multi-JVM spec. Each runs the whole spec. */
+    private static final int SCHEDULES_OF_SPEC = 5;
 
     private final TestExecutor executor;
     private final String test;
@@ -129,7 +131,9 @@ final class TestCounterexample implements Counterexample {
             // Run this test alone if possible, because the rest of a large class would take most of the time.
             TestSelection alone = alone();
             boolean failsAlone = failsAlike(executor.replay(Interleaving.fixed(alone, plan), test));
-            examples = search(failsAlone ? alone : all, TestTally.FEWEST_SCHEDULES, examples);
+            boolean isSpec = examples.requireFailing().progress().isMultiJvm();
+            examples =
+                    search(failsAlone ? alone : all, isSpec ? SCHEDULES_OF_SPEC : TestTally.FEWEST_SCHEDULES, examples);
         }
     }
 

@@ -18,7 +18,9 @@ import dev.heddle.harness.schedule.event.SpuriousWakeup;
 import dev.heddle.harness.search.ExecutionProfiler;
 import dev.heddle.harness.search.strategy.ChoicePointsByTest;
 import dev.heddle.harness.search.strategy.DelayLimit;
+import dev.heddle.harness.search.strategy.MachineLoad;
 import dev.heddle.harness.search.strategy.NumberedExecution;
+import dev.heddle.harness.search.strategy.Profile;
 import dev.heddle.harness.search.strategy.ThreadSearch;
 import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.search.watchdog.Watchdog;
@@ -140,8 +142,12 @@ final class TestExecutor implements AutoCloseable {
         return run(interleaving, focus, StepListener.NONE, throttle, world -> {
             shared.addAll(points.shared());
             world.deviations().allowSpuriousWakeups(spuriousWakeups);
-            return ThreadSearch.start(world, execution.profile(0), execution.rng().nextLong(),
-                    new ChoicePointsByTest(points.of(fixed.selection()), runningTest));
+            Profile profile = execution.profile(0);
+            long seed = execution.rng().nextLong();
+            ChoicePointsByTest pointsByTest = new ChoicePointsByTest(points.of(fixed.selection()), runningTest);
+            return world.size() > 1
+                    ? MachineLoad.start(world, profile, seed, pointsByTest)
+                    : ThreadSearch.start(world, profile, seed, pointsByTest);
         }).with(points);
     }
 

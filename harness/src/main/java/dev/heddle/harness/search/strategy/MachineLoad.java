@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Nearly all steps of a cluster are heartbeats and their transport, whose order no test observes. So a stall begins
  * at a step of a test's own thread, or at a kind of step that its receiver has not taken lately.
  */
-final class MachineLoad implements Deviations.Chooser, Preemptions.Preemptor {
+public final class MachineLoad implements Deviations.Chooser, Preemptions.Preemptor {
     /** The longest stall: a garbage collection or a burst of class loading in a JVM that has a fraction of a core. */
     static final long MAX_STALL_NANOS = 500_000_000;
 
@@ -80,6 +80,22 @@ final class MachineLoad implements Deviations.Chooser, Preemptions.Preemptor {
         this.world = world;
         this.seed = seed;
         this.runningTest = runningTest;
+    }
+
+    /**
+     * Starts the search of a multi-JVM spec before any code runs. Its races need longer delays than those of a
+     * {@link ThreadSearch}, so only some executions have that instead.
+     *
+     * @return the action to run before each step
+     */
+    public static Runnable start(World world, Profile profile, long seed, ChoicePointsByTest pointsByTest) {
+        if (!profile.loadsMachine()) {
+            return ThreadSearch.start(world, profile, seed, pointsByTest);
+        }
+        MachineLoad load = new MachineLoad(world, seed, pointsByTest::runningTest);
+        world.deviations().search(load);
+        world.preemptions().search(load);
+        return () -> {};
     }
 
     @Override

@@ -30,8 +30,7 @@ import org.jspecify.annotations.Nullable;
  * and shared accesses, and records the choices as {@link Deviations} from the default schedule.
  *
  * <p>The delays are typical of a busy machine. Each is at most {@link SimulatedTime#STALL_NANOS}, and their sum is
- * limited, so that they do not use up a test's timeouts. The algorithms' guarantees hold within these limits. The races
- * between several JVMs need longer delays, so most of their executions have a {@link MachineLoad} instead.
+ * limited, so that they do not use up a test's timeouts. The algorithms' guarantees hold within these limits.
  */
 public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preemptor {
     private final World world;
@@ -68,12 +67,6 @@ public final class ThreadSearch implements Deviations.Chooser, Preemptions.Preem
 
     /** Starts the search before any code runs. Returns the action to run before each step. */
     public static Runnable start(World world, Profile profile, long seed, ChoicePointsByTest pointsByTest) {
-        if (world.size() > 1 && profile.loadsMachine()) {
-            MachineLoad load = new MachineLoad(world, seed, pointsByTest::runningTest);
-            world.deviations().search(load);
-            world.preemptions().search(load);
-            return () -> {};
-        }
         ThreadSearch search = new ThreadSearch(world, profile, seed, pointsByTest);
         world.deviations().search(search);
         world.preemptions().search(search);
