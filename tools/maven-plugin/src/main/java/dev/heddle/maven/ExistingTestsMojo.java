@@ -158,6 +158,11 @@ abstract class ExistingTestsMojo extends HeddleMojo {
     /** Runs a plugin execution's tests. If an old Surefire finds none, tries a version that supports JUnit 5. */
     private Optional<RunResult> runWithFallback(TestRunner runner, String directoryName, int remaining)
             throws IOException, MojoExecutionException {
+        boolean selectsSpecs = specs.areLeft() && session().getUserProperties().containsKey("test");
+        if (selectsSpecs && runner.createsSelectedClasses(project())) {
+            // A node class fails if it is created outside of its spec.
+            return Optional.empty();
+        }
         Path directory = base().resolve(out()).resolve(directoryName);
         Optional<RunResult> result = run(runner, directory, remaining);
         Optional<TestRunner> recent = runner.forJunit5(project());

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.artifact.versioning.ComparableVersion;
 import org.apache.maven.execution.MavenSession;
@@ -90,6 +91,13 @@ record TestRunner(Plugin plugin, String version, String goal, String id) {
         boolean missesTests = !version.equals(RECENT_SUREFIRE) && lacksPlatform(plugin)
                 && libraries(project).contains("junit-jupiter-api");
         return missesTests ? Optional.of(new TestRunner(plugin, RECENT_SUREFIRE, goal, id)) : Optional.empty();
+    }
+
+    /** Returns true for an old Surefire without a framework. It creates each class that {@code -Dtest} selects. */
+    boolean createsSelectedClasses(MavenProject project) {
+        Set<String> libraries = libraries(project);
+        return lacksPlatform(plugin)
+                && Stream.of("junit", "junit-jupiter-api", "testng").noneMatch(libraries::contains);
     }
 
     private static Set<String> libraries(MavenProject project) {
