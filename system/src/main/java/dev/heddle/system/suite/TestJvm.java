@@ -1,6 +1,5 @@
 package dev.heddle.system.suite;
 
-import java.util.Map;
 import java.util.SortedMap;
 
 /**
