@@ -1,13 +1,10 @@
 package dev.heddle.maven;
 
-import dev.heddle.loading.TargetClassPath;
-import dev.heddle.system.suite.MultiJvmSpec;
-import dev.heddle.system.suite.TestSelection;
+import dev.heddle.runner.request.SpecNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,10 +35,8 @@ final class MultiJvmSpecs {
             return none();
         }
         List<String> patterns = List.of(given.getProperty("test", "*").split(" *, *"));
-        return new MultiJvmSpecs(TargetClassPath.classNames(testClasses).stream()
-                .flatMap(type -> MultiJvmSpec.nameOf(type).filter(spec -> type.equals(MultiJvmSpec.firstNodeOf(spec)))
-                        .stream())
-                .filter(spec -> isSelected(spec, patterns)).toList());
+        return new MultiJvmSpecs(
+                SpecNames.in(testClasses).stream().filter(spec -> isSelected(spec, patterns)).toList());
     }
 
     boolean contains(String spec) {
@@ -59,9 +54,8 @@ final class MultiJvmSpecs {
     }
 
     private static boolean matches(String pattern, String spec) {
-        String className = TestSelection.parse(pattern).className().replaceAll("^\\*\\*/|\\.(java|class)$", "")
-                .replace("**/", "*").replace('/', '.');
-        String name = MultiJvmSpec.nameOf(className).orElse(className);
+        String name = SpecNames.of(
+                pattern.replaceAll("^\\*\\*/|\\.(java|class)$", "").replace("**/", "*").replace('/', '.'));
         return spec.matches("(.*\\.)?" + Pattern.quote(name).replace("*", "\\E.*\\Q"));
     }
 
@@ -73,11 +67,7 @@ final class MultiJvmSpecs {
     /** Returns the tests of a plugin execution. Only the first call includes the specs, each under its own name. */
     List<String> addTo(List<String> ofPlugin) {
         List<String> tests = new ArrayList<>(ofPlugin);
-        tests.removeIf(test -> {
-            String className = TestSelection.parse(test).className();
-            Optional<String> ofNodeClass = MultiJvmSpec.nameOf(className);
-            return selected.contains(ofNodeClass.orElse(className));
-        });
+        tests.removeIf(test -> selected.contains(SpecNames.of(test)));
         if (!areTaken) {
             tests.addAll(selected);
         }
