@@ -54,7 +54,7 @@ public final class Internals {
         }
     }
 
-    /** Throws an exception, even a checked one. The return type lets the caller write {@code throw}. */
+    /** Throws an exception, even a checked one. The return type lets a caller use it in a throw statement. */
     @SuppressWarnings("unchecked")
     public static <E extends Throwable> RuntimeException rethrow(Throwable thrown) throws E {
         throw (E) thrown;
