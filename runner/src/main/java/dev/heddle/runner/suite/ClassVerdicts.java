@@ -325,8 +325,8 @@ final class ClassVerdicts {
             return Status.KNOWN;
         }
         boolean wasSearched = tally.executions > 0;
-        boolean isFlaky = wasSearched && hasFailedByDefault(tally) ? tally.failures < tally.executions
-                : passes || tally.failures < tally.executions;
+        boolean failsByDefault = wasSearched && hasFailedByDefault(tally);
+        boolean isFlaky = tally.failures < tally.executions || (passes && !failsByDefault);
         return isFlaky ? Status.FLAKY : Status.FAILED;
     }
 
