@@ -4,25 +4,36 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.Heddle;
+import dev.heddle.api.fuzz.Fuzzer;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.function.Executable;
 
 @Tag("long")
 class MigrationTest {
     @Test
     void theMovePassesWithTheRightSettings() {
-        Heddle.settings().executions(4).set("trials", 0).fuzz(() -> MigrationScenario.move(""));
+        brief().fuzz(() -> MigrationScenario.move(""));
     }
 
     /** Heddle's own transport, which is faster, shows both mistakes too. */
-    @ParameterizedTest
-    @ValueSource(strings = {MigrationScenario.DEFAULT_PROTOCOL, MigrationScenario.DEFAULT_PORT})
-    void aNodeStaysOutsideWithADefaultOfPekko(String setting) {
-        String message = assertThrows(AssertionError.class, () -> Heddle.settings().executions(4).set("trials", 0)
-                .minimizeTime(Duration.ofSeconds(5)).fuzz(() -> MigrationScenario.move(setting))).getMessage();
+    @Test
+    void aNodeStaysOutsideWithPekkosProtocolName() {
+        assertSplits(() -> brief().fuzz(() -> MigrationScenario.move(MigrationScenario.DEFAULT_PROTOCOL)));
+    }
+
+    @Test
+    void aNodeStaysOutsideWithPekkosPort() {
+        assertSplits(() -> brief().fuzz(() -> MigrationScenario.move(MigrationScenario.DEFAULT_PORT)));
+    }
+
+    private static Fuzzer brief() {
+        return Heddle.settings().executions(4).set("trials", 0).minimizeTime(Duration.ofSeconds(5));
+    }
+
+    private static void assertSplits(Executable search) {
+        String message = assertThrows(AssertionError.class, search).getMessage();
 
         assertTrue(message.startsWith("reunited violated"), message);
     }
