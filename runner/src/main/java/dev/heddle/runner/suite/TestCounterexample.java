@@ -131,9 +131,10 @@ final class TestCounterexample implements Counterexample {
             // Run this test alone if possible, because the rest of a large class would take most of the time.
             TestSelection alone = alone();
             boolean failsAlone = failsAlike(executor.replay(Interleaving.fixed(alone, plan), test));
+            TestSelection selection = failsAlone ? alone : all;
             boolean isSpec = examples.requireFailing().progress().isMultiJvm();
-            examples =
-                    search(failsAlone ? alone : all, isSpec ? SCHEDULES_OF_SPEC : TestTally.FEWEST_SCHEDULES, examples);
+            int schedules = isSpec ? SCHEDULES_OF_SPEC : TestTally.FEWEST_SCHEDULES;
+            examples = search(selection, schedules, examples);
         }
     }
 
