@@ -528,6 +528,7 @@
         <module>checks/scoreboard</module>
         <module>checks/cluster-defects</module>
         <module>checks/correct-clusters</module>
+        <module>checks/pekko-guarantees</module>
         <module>checks/mutants</module>
         <module>checks/consensus</module>
       </modules>
