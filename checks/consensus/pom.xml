@@ -13,6 +13,7 @@
   <name>Heddle: example consensus libraries</name>
 
   <properties>
+    <ratis.version>3.3.0</ratis.version>
     <errorprone.options>-XepDisableAllWarnings</errorprone.options>
   </properties>
 
@@ -46,6 +47,21 @@
       <artifactId>jraft-core</artifactId>
       <version>1.4.1</version>
     </dependency>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-server</artifactId>
+      <version>${ratis.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-netty</artifactId>
+      <version>${ratis.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-metrics-default</artifactId>
+      <version>${ratis.version}</version>
+    </dependency>
   </dependencies>
 
   <build>
@@ -63,7 +79,19 @@
             <configuration>
               <outputDirectory>${project.build.directory}/sofa-jraft</outputDirectory>
               <includeScope>runtime</includeScope>
-              <excludeGroupIds>dev.heddle,io.microraft,org.jgroups</excludeGroupIds>
+              <excludeGroupIds>dev.heddle,io.microraft,org.jgroups,org.apache.ratis</excludeGroupIds>
+            </configuration>
+          </execution>
+          <execution>
+            <id>ratis</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/ratis</outputDirectory>
+              <includeScope>runtime</includeScope>
+              <includeGroupIds>org.apache.ratis,org.slf4j</includeGroupIds>
             </configuration>
           </execution>
           <execution>

@@ -12,6 +12,7 @@ import dev.heddle.api.Result;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
 import dev.heddle.examples.consensus.MicroRaftTransport.Member;
+import io.microraft.MembershipChangeMode;
 import io.microraft.Ordered;
 import io.microraft.QueryPolicy;
 import io.microraft.RaftConfig;
@@ -38,6 +39,8 @@ public final class MicroRaftList {
     private final RaftReporter raft = new RaftReporter();
     private List<RaftEndpoint> members;
     private int learners;
+    /** The number of members that are not in the initial group. */
+    private int spares;
     private int commitsPerSnapshot;
 
     Scenario scenario(Setup setup) {
@@ -48,7 +51,12 @@ public final class MicroRaftList {
         if (setup.option("operator", "yes|no", "snapshots and transfers of leadership", "no").equals("yes")) {
             workload.operator("snapshot", "transfer");
         }
-        return Scenario.processes(size, i -> start(new Member("n" + i)))
+        if (setup.option("replace", "yes|no", "a new member takes the place of n1", "no").equals("yes")) {
+            // A removed member terminates, and must not return under its old name.
+            workload.operator("add-learner", "promote", "remove-member");
+            spares = 1;
+        }
+        return Scenario.processes(size + spares, i -> start(new Member("n" + i)))
                 .workload(workload.recoversWithin(Duration.ofSeconds(30)))
                 .check(raft.invariants(Duration.ofSeconds(30)))
                 .tolerates(CRASH, OUTAGE, PARTITION, PAUSE);
@@ -65,6 +73,10 @@ public final class MicroRaftList {
                     if (report.getRole() == RaftRole.LEADER) {
                         raft.leads(report.getTerm().getTerm());
                     }
+                    if (report.getRole() == RaftRole.LEADER && spares > 0) {
+                        raft.hasMembers(report.getEffectiveMembers().getMembers().stream()
+                                .map(member -> member.getId().toString()).toList());
+                    }
                 });
         Optional<RestoredRaftState> restored = store.restore();
         restored.ifPresentOrElse(builder::setRestoredState, () -> builder.setLocalEndpoint(self)
@@ -75,8 +87,13 @@ public final class MicroRaftList {
         workload.serve(operation -> perform(node, operation));
     }
 
-    private static Result perform(RaftNode node, Operation operation) throws Exception {
+    private Result perform(RaftNode node, Operation operation) throws Exception {
+        Member spare = new Member("n" + (members.size() + 1));
+        long version = node.getCommittedMembers().getLogIndex();
         Future<?> done = switch (operation.type()) {
+            case "add-learner" -> node.changeMembership(spare, MembershipChangeMode.ADD_LEARNER, version);
+            case "promote" -> node.changeMembership(spare, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER, version);
+            case "remove-member" -> node.changeMembership(members.get(0), MembershipChangeMode.REMOVE_MEMBER, version);
             case "append" -> node.replicate(operation.value());
             case "transfer" -> node.transferLeadership(new Member(operation.member()));
             case "snapshot" -> node.takeSnapshot();

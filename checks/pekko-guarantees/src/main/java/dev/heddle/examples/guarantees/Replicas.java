@@ -2,6 +2,7 @@ package dev.heddle.examples.guarantees;
 
 import dev.heddle.api.ClientWorkload;
 import dev.heddle.api.Scenario;
+import dev.heddle.api.Setup;
 import dev.heddle.examples.guarantees.Wire.Add;
 import dev.heddle.examples.guarantees.Wire.Added;
 import dev.heddle.examples.guarantees.Wire.Numbers;
@@ -37,26 +38,32 @@ public final class Replicas extends ReplicatedEventSourcedBehavior<Request, Adde
     private static final Set<ReplicaId> ALL =
             Set.copyOf(Clusters.HOSTS.stream().map(ReplicaId::new).toList());
 
-    private Replicas(ReplicationContext context) {
+    private final RetentionCriteria retention;
+
+    private Replicas(ReplicationContext context, RetentionCriteria retention) {
         super(context, Optional.of(
                 SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(5), 0.1)));
+        this.retention = retention;
     }
 
-    static Scenario scenario() {
-        return Clusters.serving(ClientWorkload.set(), Replicas::start);
+    static Scenario scenario(Setup setup) {
+        int period = Integer.parseInt(setup.option("snapshot-every", "N", "the events between snapshots", "5"));
+        return Clusters.serving(ClientWorkload.set(),
+                system -> start(system, RetentionCriteria.snapshotEvery(period, 2)));
     }
 
-    private static ActorRef<Request> start(ActorSystem<?> system) {
+    private static ActorRef<Request> start(ActorSystem<?> system, RetentionCriteria retention) {
         ReplicatedSharding<Request> sharding = ReplicatedShardingExtension.get(system)
                 .init(ReplicatedEntityProvider.create(Request.class, "Replicas", ALL,
                         (key, replica) -> ReplicatedEntity.create(replica, Entity.of(key,
-                                entity -> create(ReplicationId.fromString(entity.getEntityId()))))));
+                                entity -> create(ReplicationId.fromString(entity.getEntityId()), retention)))));
         ReplicaId own = new ReplicaId(Clusters.hostOf(system));
         return Clusters.front(system, request -> sharding.getEntityRefsFor("only").get(own).tell(request));
     }
 
-    private static Behavior<Request> create(ReplicationId id) {
-        return ReplicatedEventSourcing.commonJournalConfig(id, ALL, JdbcReadJournal.Identifier(), Replicas::new);
+    private static Behavior<Request> create(ReplicationId id, RetentionCriteria retention) {
+        return ReplicatedEventSourcing.commonJournalConfig(id, ALL, JdbcReadJournal.Identifier(),
+                context -> new Replicas(context, retention));
     }
 
     @Override
@@ -87,6 +94,6 @@ public final class Replicas extends ReplicatedEventSourcedBehavior<Request, Adde
 
     @Override
     public RetentionCriteria retentionCriteria() {
-        return RetentionCriteria.snapshotEvery(5, 2);
+        return retention;
     }
 }
