@@ -3,6 +3,6 @@
  * nothing about actors.
  *
  * <p>The intercepted calls are in {@code lang}, {@code concurrent}, {@code io} and {@code machine}. They depend on the
- * model in the other packages, and never the other way round. docs/ARCHITECTURE.md lists all packages in order.
+ * model in the other packages, and never the other way round. {@code DependencyTest} lists all packages in order.
  */
 package dev.heddle.jvm;

@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,6 +44,7 @@ final class LoadedCode implements CodeUnderTest {
     private final Set<String> libraries = new ConcurrentSkipListSet<>();
     /** The libraries that earlier scenarios have loaded. Their use by the current scenario may go unnoticed. */
     private final Set<String> inherited = new ConcurrentSkipListSet<>();
+    private final Set<String> libraryClasses = ConcurrentHashMap.newKeySet();
     private final Map<Path, String> jarNames = new ConcurrentHashMap<>();
     private final Queue<LoadedCode> programs = new ConcurrentLinkedQueue<>();
     private String scenario = "";
@@ -71,7 +73,10 @@ final class LoadedCode implements CodeUnderTest {
             // The first lookup hashes an object, which must not happen within an execution.
             BranchProbes.of(type);
             application.add(type);
-        } else if (scope == Scope.LIBRARY && ApplicationCode.contains(type.getName())
+            return;
+        }
+        libraryClasses.add(type.getName());
+        if (scope == Scope.LIBRARY && ApplicationCode.contains(type.getName())
                 && !SpecialCase.INFRASTRUCTURE.appliesTo(type.getName())) {
             libraries.add(libraryOf(type, source));
         }
@@ -113,8 +118,46 @@ final class LoadedCode implements CodeUnderTest {
     }
 
     @Override
-    public int branches() {
-        return flags().mapToInt(LoadedCode::count).sum();
+    public Set<String> reached() {
+        Set<String> names = new HashSet<>();
+        withPrograms().forEach(code -> names.addAll(code.libraryClasses));
+        forEachBranch((type, branch) -> {
+            if (BranchProbes.of(type)[branch]) {
+                names.add(nameOf(type, branch));
+            }
+        });
+        return names;
+    }
+
+    @Override
+    public int countReached() {
+        return flags().mapToInt(LoadedCode::count).sum()
+                + withPrograms().mapToInt(code -> code.libraryClasses.size()).sum();
+    }
+
+    @Override
+    public void markReached(Set<String> names) {
+        if (names.isEmpty()) {
+            return;
+        }
+        forEachBranch((type, branch) -> {
+            if (names.contains(nameOf(type, branch))) {
+                BranchProbes.of(type)[branch] = true;
+            }
+        });
+    }
+
+    private void forEachBranch(ObjIntConsumer<Class<?>> action) {
+        withPrograms().flatMap(code -> code.application.stream()).forEach(type -> {
+            boolean[] flags = BranchProbes.of(type);
+            for (int branch = 0; flags != null && branch < flags.length; branch++) {
+                action.accept(type, branch);
+            }
+        });
+    }
+
+    private static String nameOf(Class<?> type, int branch) {
+        return type.getName() + "#" + branch;
     }
 
     private static int count(boolean[] flags) {

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A minimizer for the schedules of scenarios. It runs a {@link LocalSearch} on a thread of its own, so that the caller
  * can detect a candidate that hangs. The result has been run only once, so the caller must verify it.
+ *
+ * <p>It removes rounds, nodes and events, makes faults milder, and then tries new times and interleavings. A candidate
+ * must violate the same property, and an exception must also have the same class and source location.
  */
 public final class Minimizer {
     private final Supplier<? extends Experiment> experiments;

@@ -15,9 +15,10 @@ import java.util.Map;
  * @param identifiers further names that distinguish one bug from another, but select no steps
  * @param differences a sentence for each reference, which says how the outcome differs from it
  * @param proof the texts of the few operations of a workload that show the violation, by their numbers
+ * @param hasKindFromLog true if the violation's kind is only an error that the system has logged
  */
 public record Evidence(List<String> values, List<String> subjects, int operation, List<String> identifiers,
-        List<String> differences, Map<Integer, String> proof) {
+        List<String> differences, Map<Integer, String> proof, boolean hasKindFromLog) {
     public static final Evidence NONE = new Evidence(List.of(), List.of(), -1);
 
     public Evidence {
@@ -28,7 +29,7 @@ public record Evidence(List<String> values, List<String> subjects, int operation
     }
 
     public Evidence(List<String> values, List<String> subjects, int operation) {
-        this(values, subjects, operation, List.of(), List.of(), Map.of());
+        this(values, subjects, operation, List.of(), List.of(), Map.of(), false);
     }
 
     /**
@@ -37,13 +38,17 @@ public record Evidence(List<String> values, List<String> subjects, int operation
      * @param places the tables, reads and other sources that differ
      */
     public static Evidence ofDifferences(List<String> places, List<String> sentences) {
-        return new Evidence(places, List.of(), -1, List.of(), sentences, Map.of());
+        return new Evidence(places, List.of(), -1, List.of(), sentences, Map.of(), false);
     }
 
     /** Returns the evidence of some operations that cannot have happened together. */
     public static Evidence ofOperations(List<String> values, Map<Integer, String> proof) {
         int last = proof.keySet().stream().max(Integer::compare).orElse(-1);
-        return new Evidence(values, List.of(), last, List.of(), List.of(), proof);
+        return new Evidence(values, List.of(), last, List.of(), List.of(), proof, false);
+    }
+
+    Evidence withKindFromLog() {
+        return new Evidence(values, subjects, operation, identifiers, differences, proof, true);
     }
 
     /** Returns the values and subjects of a description. */

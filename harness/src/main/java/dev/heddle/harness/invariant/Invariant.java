@@ -17,6 +17,15 @@ public interface Invariant {
     }
 
     /**
+     * Returns true if a violation means that the system's state is wrong, so that later violations would only repeat
+     * it. Returns false for an incident that a system may survive, such as an exception. Its monitor must then go on
+     * working after a violation.
+     */
+    default boolean spoilsExecution() {
+        return true;
+    }
+
+    /**
      * Returns true for a reachability goal, which at least one execution should satisfy. Its monitor counts as
      * {@linkplain Monitor#judged checked} once the goal is reached.
      */

@@ -62,7 +62,8 @@ public record LoggedError(String node, long nanos, String text) {
     private Violation addTo(Violation violation, String kind, String verb) {
         String detail = violation.detail() + "; " + node + " " + verb + " \"" + quote() + '"';
         return new Violation(violation.invariant(), violation.nodes(), kind,
-                violation.withWords(detail, violation.advice()).description());
+                violation.withWords(detail, violation.advice()).description())
+                .with(violation.evidence().withKindFromLog());
     }
 
     /** Of the frequent kinds, it takes the first in the alphabet, so that small differences in counts do not matter. */

@@ -28,6 +28,8 @@ public final class Monitors {
     private int seenClientEvents;
     /** True if a state check was skipped because a thread was preempted. */
     private boolean statesUnchecked;
+    /** The signatures of the violations that are not reported after a step. */
+    private volatile List<String> passed = List.of();
 
     /** The way in which a round ended. */
     public enum RoundEnd {
@@ -46,6 +48,15 @@ public final class Monitors {
         views = new MonitorView[invariants.size()];
         needsEveryStep = new boolean[invariants.size()];
         goals = IntStream.range(0, invariants.size()).<Goal>mapToObj(MonitorGoal::new).toList();
+    }
+
+    /** Ignores the violations with the given signatures, if a step causes them. */
+    public void goPast(List<String> signatures) {
+        passed = List.copyOf(signatures);
+    }
+
+    public List<String> passed() {
+        return passed;
     }
 
     /** Replaces all monitors with new ones for the next execution. */
@@ -105,7 +116,7 @@ public final class Monitors {
         int end = eventful ? monitors.length : endOfEveryStep;
         for (int i = 0; i < end; i++) {
             Violation violation = afterStep(i, acted, eventful);
-            if (violation != null) {
+            if (violation != null && !isPassed(violation)) {
                 return advised(i, violation);
             }
         }
@@ -122,11 +133,15 @@ public final class Monitors {
                 continue;
             }
             Violation violation = afterStep(i, acted, true);
-            if (violation != null) {
+            if (violation != null && !isPassed(violation)) {
                 return advised(i, violation);
             }
         }
         return null;
+    }
+
+    private boolean isPassed(Violation violation) {
+        return passed.stream().anyMatch(violation::sameSignature);
     }
 
     private Violation advised(int monitor, Violation violation) {

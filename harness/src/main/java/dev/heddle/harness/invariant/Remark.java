@@ -48,6 +48,8 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         KNOWN_DEFECT,
         /** The execution had fewer faults than usual, to avoid a known defect. The text is empty. */
         CAUTIOUS,
+        /** The execution has left out faults that earlier failures need. The text is empty. */
+        STEERED,
         /** The name of a slow timer that had yet to fire when the execution ended. */
         TIMER_ARMED,
         /** The name of a slow timer that has fired. */

@@ -96,7 +96,7 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
     public Violation identifiedBy(List<String> identifiers) {
         Evidence old = evidence();
         return with(new Evidence(old.values(), old.subjects(), old.operation(), identifiers, old.differences(),
-                old.proof()));
+                old.proof(), old.hasKindFromLog()));
     }
 
     /** Returns a copy with different wording for the same facts. */

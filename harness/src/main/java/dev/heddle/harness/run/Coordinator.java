@@ -108,6 +108,22 @@ public final class Coordinator implements AutoCloseable {
         cancellation = condition;
     }
 
+    /** Lets the following executions go on after a step whose violation has one of the given signatures. */
+    public void goPast(List<String> signatures) {
+        monitors.goPast(signatures);
+    }
+
+    /** Returns the signatures that were last given to {@link #goPast}. */
+    public List<String> passedViolations() {
+        return monitors.passed();
+    }
+
+    /** Returns true if a violation {@linkplain Invariant#spoilsExecution spoils} the rest of its execution. */
+    public boolean isSpoiledBy(Violation violation) {
+        return invariants.stream().filter(invariant -> invariant.id().equals(violation.invariant()))
+                .allMatch(Invariant::spoilsExecution);
+    }
+
     /** Sets the listener for the failed starts of each execution without a violation. It may throw a HookError. */
     public void onFailedStart(Consumer<StartFailure> listener) {
         onFailedStart = listener;

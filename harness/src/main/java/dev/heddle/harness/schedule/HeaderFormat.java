@@ -17,7 +17,7 @@ final class HeaderFormat {
     private static final List<String> REQUIRED = List.of("target", "nodes", "network", "seed");
     private static final List<String> OPTIONAL = List.of(
             "bugs", "target-options", "timing", "begins-at", "real", "properties", "skip-properties",
-            "servers", "violation", ScheduleOrigin.KEY);
+            "goes-past", "servers", "violation", ScheduleOrigin.KEY);
     /** The current keys by their former spellings, which saved schedules may still have. */
     private static final Map<String, String> RENAMED =
             Map.of("invariants", "properties", "skip-invariants", "skip-properties");
@@ -48,6 +48,7 @@ final class HeaderFormat {
         words(out, "real", header.real().stream().map(Replacement::id));
         words(out, "properties", header.checks().invariants().stream().map(HeaderFormat::word));
         words(out, "skip-properties", header.checks().skipped().stream().map(HeaderFormat::word));
+        words(out, "goes-past", header.checks().passed().stream().map(HeaderFormat::word));
         words(out, "servers", header.servers().stream().map(HeaderFormat::word));
         if (!header.violation().isEmpty()) {
             entry(out, "violation", header.violation());
@@ -113,7 +114,8 @@ final class HeaderFormat {
                 parsed("real", text -> Replacement.parse(words("real"))).orElse(Set.of()),
                 new Checks(
                         words("properties").stream().map(Escapes::unescape).toList(),
-                        words("skip-properties").stream().map(Escapes::unescape).toList()),
+                        words("skip-properties").stream().map(Escapes::unescape).toList(),
+                        words("goes-past").stream().map(Escapes::unescape).toList()),
                 lines.containsKey("violation") ? value("violation") : "",
                 words("servers").stream().map(Escapes::unescape).toList());
     }

@@ -6,7 +6,7 @@ package dev.heddle.harness.search;
  * @param number the number of the batch, and of the random execution that it accompanies
  * @param planner the 0-based position of its planner in the search's list
  */
-record BatchId(long number, int planner) implements Comparable<BatchId> {
+public record BatchId(long number, int planner) implements Comparable<BatchId> {
     static final BatchId AFTER_ALL = new BatchId(Long.MAX_VALUE, Integer.MAX_VALUE);
 
     @Override

@@ -1,9 +1,11 @@
 package dev.heddle.harness.search;
 
 import dev.heddle.harness.invariant.KnownDefect;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.replay.ReplayCost;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.search.ledger.FailureKind;
 
 /**
  * An execution that violated an invariant or failed.
@@ -33,18 +35,32 @@ public record FailingExecution(long execution, Outcome outcome, Schedule schedul
             long execution, Outcome outcome, Schedule schedule, String signature, long cost, String trial) {
         this(execution, outcome, schedule, signature, cost, trial, Standing.FATAL);
     }
+
     /** Creates a failure without a failure signature. */
     public FailingExecution(long execution, Outcome outcome, Schedule schedule) {
         this(execution, outcome, schedule, "", 0, "");
     }
 
-    /** Returns a string that is identical for failures of the same kind. */
-    public String kind() {
-        if (outcome instanceof Outcome.Violated v) {
-            return v.defect().map(KnownDefect::signature).orElse(v.violation().signature());
+    /** Returns the facts that tell this failure from those of other bugs. */
+    public FailureKind kind() {
+        if (outcome instanceof Outcome.Faulty faulty) {
+            return FailureKind.named(String.valueOf(faulty.error().getMessage()));
         }
-        return outcome instanceof Outcome.Faulty f
-                ? f.error().getMessage()
-                : ((Outcome.Unsupported) outcome).uncontrolled().what();
+        if (outcome instanceof Outcome.Unsupported unsupported) {
+            return FailureKind.named(unsupported.uncontrolled().what());
+        }
+        Violation violation = ((Outcome.Violated) outcome).violation();
+        if (standing != Standing.FATAL) {
+            return FailureKind.named(violation.defect().map(KnownDefect::signature).orElse(violation.signature()));
+        }
+        return new FailureKind(symptomOf(violation), Needs.of(schedule).families(),
+                schedule.header().checks().passed());
+    }
+
+    /** A stuck system logs whichever error it meets first, so one bug has many such errors. */
+    private static FailureKind.Symptom symptomOf(Violation violation) {
+        boolean namesCause = !violation.kind().isEmpty() && !violation.evidence().hasKindFromLog();
+        String name = namesCause ? violation.signature() : violation.invariant();
+        return new FailureKind.Symptom(violation.signature(), name, namesCause);
     }
 }

@@ -83,11 +83,6 @@ public record FailureSignature(String kind, List<String> locations, List<String>
         return subsets.stream().map(subset -> new FailureSignature(kind, locations, values, subset));
     }
 
-    /** Returns the kinds of fault in a schedule, without their calls. */
-    static List<String> kindsOfFault(Schedule schedule) {
-        return faultsIn(schedule).map(fault -> At.plain(fault).keyword()).distinct().sorted().toList();
-    }
-
     private static List<String> faults(Schedule schedule) {
         return faultsIn(schedule).map(FailureSignature::nameOf).distinct().sorted().toList();
     }
@@ -106,7 +101,7 @@ public record FailureSignature(String kind, List<String> locations, List<String>
         return " (" + stable.words() + (call.methods().isEmpty() ? "" : " in " + call.methods().get(0)) + ")";
     }
 
-    private static Stream<Event> faultsIn(Schedule schedule) {
+    static Stream<Event> faultsIn(Schedule schedule) {
         return schedule.events().stream().filter(event -> isFault(event) && !At.plain(event).isRepair());
     }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
@@ -36,6 +37,7 @@ final class JobQueue {
     /** For a waiting batch, the last prerequisite that was repeated for its sake. */
     private final Map<BatchId, BatchId> repeated = new HashMap<>();
 
+    private Frontier skipped = Frontier.START;
     private long lastNumber = -1;
     private boolean exhausted;
 
@@ -57,6 +59,19 @@ final class JobQueue {
         this.numbers = numbers;
         this.planners = planners;
         this.order = order;
+    }
+
+    /** Leaves out the batches that an earlier process has finished. Call this before {@link #take}. */
+    synchronized void skip(Frontier finished) {
+        skipped = finished;
+    }
+
+    /** Returns the frontier behind which all batches have ended, in whatever way. */
+    synchronized Frontier frontier() {
+        SortedMap<Integer, Long> numbers = new TreeMap<>();
+        batchesOf(lastNumber + 1).forEach(next -> numbers.put(next.planner(), next.number()));
+        unfinished.forEach(batch -> numbers.merge(batch.planner(), batch.number(), Math::min));
+        return new Frontier(numbers);
     }
 
     /** Returns the next job, or empty if none is left. Blocks while all remaining ones depend on running ones. */
@@ -115,7 +130,7 @@ final class JobQueue {
             exhausted = true;
             return;
         }
-        batchesOf(number).filter(this::mayExist).forEach(batch -> {
+        batchesOf(number).filter(batch -> !skipped.hasPassed(batch) && mayExist(batch)).forEach(batch -> {
             waiting.computeIfAbsent(batch.planner(), first -> new ArrayDeque<>()).add(batch);
             unfinished.add(batch);
         });

@@ -11,12 +11,15 @@ import dev.heddle.harness.run.replay.ReplayCost;
 import dev.heddle.harness.run.replay.Retiming;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.search.ledger.FailureHistory;
+import dev.heddle.harness.search.ledger.FailureKind;
 import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.search.trial.HeldFailure;
 import dev.heddle.harness.search.trial.Priority;
 import dev.heddle.harness.search.trial.Reporter;
 import dev.heddle.harness.search.trial.TrialContext;
 import dev.heddle.harness.world.error.HookError;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +33,8 @@ import java.util.stream.Stream;
 final class JobReporter implements Reporter {
     /** The beginning of the description of each planned trial. */
     private static final String PLANNED = "sweep, ";
+    /** The most violations that one execution goes past. Each costs a repetition of the steps before it. */
+    private static final int MAX_VIOLATIONS_PASSED = 4;
 
     private final Job job;
     private final Sources sources;
@@ -67,6 +72,11 @@ final class JobReporter implements Reporter {
         if (!entries.equals(Ledger.EMPTY)) {
             addUncounted(SearchStatistics.uncounted(entries, Map.of(), SearchCoverage.NONE));
         }
+    }
+
+    @Override
+    public void record(FailureHistory history) {
+        addUncounted(SearchStatistics.of(history));
     }
 
     @Override
@@ -200,7 +210,7 @@ final class JobReporter implements Reporter {
     }
 
     @Override
-    public Optional<KnownDefect> runRandom(Supplier<Outcome> execution, String purpose) {
+    public RandomResult runRandom(Supplier<Outcome> execution, String purpose) {
         Outcome outcome = TrialContext.orFaulty(() -> profile(execution));
         if (outcome instanceof Outcome.Passed) {
             if (!coordinator.undecided().isEmpty()) {
@@ -209,12 +219,51 @@ final class JobReporter implements Reporter {
             Optional<KnownDefect> defect = reportFindingsOf(purpose).stream()
                     .flatMap(finding -> finding.violation().defect().stream()).findFirst();
             count(defect.map(this::discardLast).orElseGet(() -> tallyOfLast("")));
-            return defect;
+            return new RandomResult(defect, Optional.empty());
         }
         FailingExecution failing = asRandomFailure(outcome, purpose);
         supervisor.found(job, failing);
         count(tallyOfLast(failing));
-        return failing.outcome().defect();
+        if (!supervisor.keepsGoingAfter(failing)) {
+            return new RandomResult(failing.outcome().defect(), Optional.empty());
+        }
+        return new RandomResult(Optional.empty(), goPast(failing, execution, purpose));
+    }
+
+    /**
+     * Repeats an execution, and lets it go on past each violation that does not spoil it. A repetition is exactly what
+     * a replay will do, but it is no evidence. Returns the failure that ends the execution, if one does.
+     */
+    private Optional<FailureKind> goPast(FailingExecution first, Supplier<Outcome> execution, String purpose) {
+        List<String> passed = new ArrayList<>();
+        FailingExecution last = first;
+        while (passed.size() < MAX_VIOLATIONS_PASSED && canGoPast(last.outcome())) {
+            passed.add(last.kind().signature());
+            Optional<FailingExecution> next = runPast(passed, execution, purpose);
+            if (next.isEmpty()) {
+                return Optional.empty();
+            }
+            last = next.get();
+            supervisor.found(job, last);
+        }
+        return Optional.of(last.kind());
+    }
+
+    private boolean canGoPast(Outcome outcome) {
+        return outcome instanceof Outcome.Violated violated && !coordinator.isSpoiledBy(violated.violation());
+    }
+
+    /** Returns the next violation of an execution. Errors are ignored, as no code need expect a state after a failure. */
+    private Optional<FailingExecution> runPast(List<String> passed, Supplier<Outcome> execution, String purpose) {
+        coordinator.goPast(passed);
+        try {
+            Outcome outcome = TrialContext.orFaulty(execution);
+            return Optional.of(outcome).filter(Outcome.Violated.class::isInstance)
+                    .map(violated -> asRandomFailure(violated, purpose)).filter(supervisor::keepsGoingAfter);
+        } finally {
+            coordinator.goPast(List.of());
+            coordinator.world().port().takeRemarks();
+        }
     }
 
     /** Counts the current execution, in which a thread is blocked on a lock that is not simulated. */
@@ -282,6 +331,7 @@ final class JobReporter implements Reporter {
     private Header headerOfLast(Outcome outcome) {
         String violation = outcome instanceof Outcome.Violated violated ? violated.violation().signature() : "";
         return sources.header.withSeed(coordinator.world().seed())
+                .withChecks(sources.header.checks().goingPast(coordinator.passedViolations()))
                 .withServers(coordinator.world().port().servers().values()).withViolation(violation);
     }
 

@@ -4,6 +4,7 @@ import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.search.SearchClock.BudgetStage;
+import dev.heddle.harness.search.ledger.FailureHistory;
 import dev.heddle.harness.search.plan.PlanOptions;
 import dev.heddle.harness.search.plan.Planners;
 import dev.heddle.harness.search.plan.random.MissingEvidence;
@@ -17,15 +18,12 @@ import dev.heddle.harness.world.error.StartFailure;
 import dev.heddle.harness.world.error.UncontrolledException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -48,14 +46,6 @@ public final class Search {
     private final StartFailures failedStarts = new StartFailures();
     private final NavigableMap<BatchId, Schedule> undecided = new ConcurrentSkipListMap<>();
     private final SearchClock clock;
-    private final AtomicReference<Tally> runningTally = new AtomicReference<>(Tally.NONE);
-    /** The results that count even if an earlier batch ends the search. */
-    private final AtomicReference<Tally> keptTally = new AtomicReference<>(Tally.NONE);
-    /** The other results, by their batches. */
-    private final Map<BatchId, Tally> batchTallies = new ConcurrentSkipListMap<>();
-    /** The results of the batches with the number 0, which do not depend on the number of workers. */
-    private final AtomicReference<Tally> firstTally = new AtomicReference<>(Tally.NONE);
-
     private final List<Worker> workers = new CopyOnWriteArrayList<>();
     private final Function<Thread, ThreadSample> sampler;
     /** The planners; empty until a worker has its target. */
@@ -68,6 +58,11 @@ public final class Search {
     private Predicate<Tally> mayFindMore = tally -> true;
     private ExecutionProfiler profiler = ExecutionProfiler.silent();
     private LongSupplier realNanos = WallClock::nanos;
+    private SearchTallies tallies = new SearchTallies(Checkpoint.START);
+    /** The batches that have run in full. Only the thread that calls {@link #run} uses it. */
+    private Frontier finished = Frontier.START;
+    /** The time that earlier processes have spent on this search. */
+    private long earlierNanos;
     private long startNanos;
 
     /**
@@ -145,6 +140,22 @@ public final class Search {
         return this;
     }
 
+    /**
+     * Makes the search go on from a {@link #checkpoint} of a search with the same options, apart from its limits. The
+     * earlier time and executions count towards those. Call this last before {@link #run}.
+     *
+     * @param found the {@linkplain #batchFailures failures} at that checkpoint
+     */
+    public Search resumingAt(Checkpoint checkpoint, List<BatchFailure> found) {
+        Checkpoint own = queue.isLocal() ? checkpoint : checkpoint.withoutProgress();
+        tallies = new SearchTallies(own);
+        finished = own.frontier();
+        earlierNanos = own.tally().nanos();
+        found.forEach(one -> failures.add(one.batch(), one.failing()));
+        found.stream().map(BatchFailure::failing).filter(failures::endsSearch).forEach(last -> queue.found(last, true));
+        return this;
+    }
+
     /** Sets the profiler that reports a slow execution. Call this before {@link #run}. */
     public Search profiledBy(ExecutionProfiler chosen) {
         profiler = chosen;
@@ -161,18 +172,48 @@ public final class Search {
     public SearchResult run(Runnable tick) {
         startNanos = realNanos.getAsLong();
         JobQueue common = new JobQueue(this::take, () -> planners, () -> order);
+        common.skip(finished);
         try {
             pool.run(options.jobs(),
                     () -> work(queue.isLocal() ? common : newQueueForOneWorker()),
                     () -> {
                         profiler.sample();
                         keepTime();
+                        advanceFrontier(common);
                         tick.run();
                     });
         } finally {
             workers.forEach(Worker::reportUnconfirmed);
         }
-        return new SearchResult(failures(), finalTally());
+        advanceFrontier(common);
+        return new SearchResult(failures(), tallies.total(failures::counts).lasting(elapsedNanos()));
+    }
+
+    private void advanceFrontier(JobQueue jobs) {
+        if (!queue.isLocal()) {
+            // A queue for several processes knows by itself which executions are finished.
+            tallies.settle(batch -> true);
+            return;
+        }
+        Frontier ended = jobs.frontier();
+        // Once the search is ending, a batch may end without having run. No such condition ever reverts.
+        boolean isEnding = pool.isStopped() || isTimeUp() || failures.hasEnded() || !queue.needs(0);
+        if (!isEnding) {
+            finished = finished.max(ended);
+            tallies.settle(finished::hasPassed);
+        }
+    }
+
+    /**
+     * Returns the point from which another process can resume this search. Call it from a tick or after {@link #run},
+     * and before {@link #batchFailures}, so that those include the failures of all finished batches.
+     */
+    public Checkpoint checkpoint() {
+        return tallies.checkpoint(finished, elapsedNanos());
+    }
+
+    private long elapsedNanos() {
+        return earlierNanos + realNanos.getAsLong() - startNanos;
     }
 
     /** Returns a queue for a search in several processes, which hands out its numbers to individual workers. */
@@ -182,10 +223,12 @@ public final class Search {
 
     private synchronized void planFor(Target target) {
         if (planners.isEmpty()) {
-            PlanOptions.Conditions conditions = new PlanOptions.Conditions(queue.isLocal(), options.dependsOnTime());
+            PlanOptions.Conditions conditions =
+                    new PlanOptions.Conditions(queue.isLocal(), options.dependsOnTime(), options.keepGoing());
             PlanOptions plan = new PlanOptions(options.settings(), options.run(), options.header().seed(), conditions);
             order = orderFor(target);
-            planners = Planners.of(target, plan, () -> missing.apply(firstTally.get()));
+            planners = Planners.of(target, plan, () -> missing.apply(tallies.first()),
+                    () -> tallies.running().statistics().history());
         }
     }
 
@@ -203,7 +246,7 @@ public final class Search {
     }
 
     private void keepTime() {
-        long elapsedNanos = realNanos.getAsLong() - startNanos;
+        long elapsedNanos = elapsedNanos();
         if (isSettled()) {
             clock.finishAt(elapsedNanos);
         }
@@ -254,7 +297,9 @@ public final class Search {
             if (!e.behavior().hangs()) {
                 throw e;
             }
-            return survivesHang(worker, worker.hung(e.behavior(), upcoming.get()), jobs);
+            boolean wasPastViolation = worker.isPastViolation();
+            FailingExecution hang = worker.hung(e.behavior(), upcoming.get());
+            return wasPastViolation || survivesHang(worker, hang, jobs);
         } finally {
             worker.job().map(Job::id).ifPresent(jobs::finish);
         }
@@ -296,6 +341,11 @@ public final class Search {
 
     /** Returns the earliest failure so far or, with {@code --keep-going}, the earliest failure of each kind. */
     public List<FailingExecution> failures() {
+        return batchFailures().stream().map(BatchFailure::failing).toList();
+    }
+
+    /** Returns the {@link #failures} with their batches. */
+    public List<BatchFailure> batchFailures() {
         return failures.list();
     }
 
@@ -311,12 +361,7 @@ public final class Search {
 
     /** Returns the running totals of all workers. */
     public Tally tally() {
-        return Objects.requireNonNull(runningTally.get()).lasting(realNanos.getAsLong() - startNanos);
-    }
-
-    private Tally finalTally() {
-        return batchTallies.keySet().stream().filter(failures::counts).map(batchTallies::get)
-                .reduce(keptTally.get(), Tally::plus).lasting(realNanos.getAsLong() - startNanos);
+        return tallies.running().lasting(elapsedNanos());
     }
 
     public SearchProgress progress() {
@@ -355,6 +400,11 @@ public final class Search {
         }
 
         @Override
+        public boolean keepsGoingAfter(FailingExecution failing) {
+            return options.keepGoing() && isViolation(failing) && !accepted.test(failing.signature());
+        }
+
+        @Override
         public void startFailed(Job job, StartFailure start) {
             failedStarts.add(job.id(), start);
             if (start.effect() == StartFailure.Effect.ENDS_SEARCH && mustStart.test(start.process())) {
@@ -381,15 +431,7 @@ public final class Search {
     }
 
     private void count(Job job, Tally results) {
-        if (job.id().number() == 0) {
-            firstTally.accumulateAndGet(results, Tally::plus);
-        }
-        runningTally.accumulateAndGet(results, Tally::plus);
-        if (fallsWithEarlierFailure(job)) {
-            batchTallies.merge(job.id(), results, Tally::plus);
-        } else {
-            keptTally.accumulateAndGet(results, Tally::plus);
-        }
+        tallies.add(job.id(), results, fallsWithEarlierFailure(job));
     }
 
     /**
@@ -403,6 +445,11 @@ public final class Search {
         return job.priority() == Priority.AWAITED || !options.time().isLimited();
     }
 
+    /** Returns true for a violation that is more than a warning. */
+    private static boolean isViolation(FailingExecution failing) {
+        return failing.outcome() instanceof Outcome.Violated && failing.standing() != FailingExecution.Standing.WARNING;
+    }
+
     /** Records a failure, unless it is accepted or superseded. Returns true if it ends the search. */
     private boolean found(Job job, FailingExecution failing) {
         boolean isAccepted = failing.outcome() instanceof Outcome.Violated && accepted.test(failing.signature());
@@ -410,6 +457,10 @@ public final class Search {
             return false;
         }
         failures.add(job.id(), failing);
+        if (options.keepGoing() && isViolation(failing) && job.isOwn()) {
+            FailureHistory occurrence = FailureHistory.of(failing.kind(), failing.execution(), elapsedNanos());
+            count(job, Tally.uncounted(SearchStatistics.of(occurrence)));
+        }
         queue.found(failing, failures.endsSearch(failing));
         if (failures.endsSearch(failing) && order == JobQueue.Order.HALF_RANDOM) {
             // The planned batches lag far behind, and the result depends on the time anyway.

@@ -1,7 +1,6 @@
 package dev.heddle.harness.search;
 
 import dev.heddle.harness.inject.phase.NextRound;
-import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.event.At;
@@ -46,16 +45,5 @@ public record SearchOptions(
                 .count();
         Profile profile = new NumberedExecution(header.seed(), failing.execution()).profile((int) round);
         return header.timing().simulated() ? profile.forScenario() : profile.forAsynchronousScenario();
-    }
-
-    /**
-     * Returns the kind of a failure. The search keeps one failure of each kind. Different cluster bugs often
-     * violate a property in the same way, so failures are also distinguished by fault type in time-limited executions,
-     * which have only a few faults.
-     */
-    public String kindOf(FailingExecution failing) {
-        boolean byFaults = run.limits().timed() && failing.outcome() instanceof Outcome.Violated violated
-                && violated.violation().kind().isEmpty() && violated.defect().isEmpty();
-        return byFaults ? failing.kind() + " " + FailureSignature.kindsOfFault(failing.schedule()) : failing.kind();
     }
 }

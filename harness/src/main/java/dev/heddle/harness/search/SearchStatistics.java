@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionEnd;
+import dev.heddle.harness.search.ledger.FailureHistory;
 import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
@@ -31,7 +32,7 @@ import java.util.stream.Collectors;
 public record SearchStatistics(
         long totalMillis, long shortestMillis, long longestMillis, SortedMap<ExecutionEnd, Long> ends, long withFaults,
         SortedMap<Remark, Long> remarks, SortedMap<String, Long> signatures, Ledger ledger,
-        SearchCoverage coverage, Pressure pressure) {
+        SearchCoverage coverage, Pressure pressure, FailureHistory history) {
     /** Empty statistics. */
     public static final SearchStatistics NONE = uncounted(Ledger.EMPTY, Map.of(), SearchCoverage.NONE);
 
@@ -39,7 +40,13 @@ public record SearchStatistics(
     static SearchStatistics uncounted(Ledger entries, Map<String, Long> signatures, SearchCoverage coverage) {
         return new SearchStatistics(
                 0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>(signatures), entries, coverage,
-                Pressure.NONE);
+                Pressure.NONE, FailureHistory.EMPTY);
+    }
+
+    /** Returns statistics that consist only of a history. */
+    static SearchStatistics of(FailureHistory history) {
+        return new SearchStatistics(0, 0, 0, NONE.ends, 0, NONE.remarks, NONE.signatures, Ledger.EMPTY,
+                SearchCoverage.NONE, Pressure.NONE, history);
     }
 
     /**
@@ -55,7 +62,8 @@ public record SearchStatistics(
         long withFaults = Remark.Topic.FAULT.textsIn(remarks.keySet()).isEmpty() ? 0 : 1;
         Map<String, Long> signatures = signature.isEmpty() ? Map.of() : Map.of(signature, 1L);
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)), withFaults,
-                remarks, new TreeMap<>(signatures), Ledger.EMPTY, coverage, Pressure.of(coordinator.world()));
+                remarks, new TreeMap<>(signatures), Ledger.EMPTY, coverage, Pressure.of(coordinator.world()),
+                FailureHistory.EMPTY);
     }
 
     /** Returns the statistics for an execution that blocked on an unsimulated lock. */
@@ -66,14 +74,14 @@ public record SearchStatistics(
                 "executions in which a thread blocked on a JDK lock that Heddle does not simulate");
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(ExecutionEnd.ABANDONED, 1L)), 0,
                 new TreeMap<>(), new TreeMap<>(), Ledger.EMPTY,
-                new SearchCoverage(Set.of(caveat), RequestResults.NONE), Pressure.NONE);
+                new SearchCoverage(Set.of(caveat), RequestResults.NONE), Pressure.NONE, FailureHistory.EMPTY);
     }
 
     /** Returns the statistics for an execution that has ended at a known defect. It counts for nothing else. */
     static SearchStatistics ofDiscarded(KnownDefect defect, Map<String, Long> signatures) {
         Remark discarded = new Remark(Remark.Topic.KNOWN_DEFECT, defect.id());
         return new SearchStatistics(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(Map.of(discarded, 1L)),
-                new TreeMap<>(signatures), Ledger.EMPTY, SearchCoverage.NONE, Pressure.NONE);
+                new TreeMap<>(signatures), Ledger.EMPTY, SearchCoverage.NONE, Pressure.NONE, FailureHistory.EMPTY);
     }
 
     SearchStatistics plus(SearchStatistics other) {
@@ -83,7 +91,8 @@ public record SearchStatistics(
         return new SearchStatistics(totalMillis + other.totalMillis, shortestMillisWith(other),
                 Math.max(longestMillis, other.longestMillis), sum(ends, other.ends), withFaults + other.withFaults,
                 withOneReason(sum(remarks, other.remarks)), sum(signatures, other.signatures),
-                ledger.plus(other.ledger), coverage.plus(other.coverage), pressure.plus(other.pressure));
+                ledger.plus(other.ledger), coverage.plus(other.coverage), pressure.plus(other.pressure),
+                history.plus(other.history));
     }
 
     /** Returns the shorter minimum. Statistics without executions have none, although their field is 0. */

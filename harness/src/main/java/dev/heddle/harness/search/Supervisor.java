@@ -16,6 +16,9 @@ interface Supervisor {
     /** Returns true if the user has accepted the failures with the given signature. */
     boolean accepts(String signature);
 
+    /** Returns true if a violation fails the search, which goes on even so, to look for others. */
+    boolean keepsGoingAfter(FailingExecution failing);
+
     /** Records a failed start. Throws a {@link HookError} if the search must end with it. */
     default void startFailed(Job job, StartFailure start) {}
 

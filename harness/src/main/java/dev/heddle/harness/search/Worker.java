@@ -121,6 +121,11 @@ final class Worker {
                         .anyMatch(event -> event instanceof Preempt || !event.faultFree());
     }
 
+    /** Returns true if the current execution has gone past a violation, after which it may do anything. */
+    boolean isPastViolation() {
+        return coordinator.filter(own -> !own.passedViolations().isEmpty()).isPresent();
+    }
+
     /** Counts the current execution, which is {@linkplain #isBlockedByChance blocked}. */
     void countAbandoned() {
         current.orElseThrow().countAbandoned();

@@ -34,6 +34,7 @@ class ScheduleFormatTest {
             timing: asynchronous
             properties: election-safety log-matching
             skip-properties: durability
+            goes-past: no-uncaught-exception\\u0020java.io.IOException@Log.read
             violation: election-safety
 
             # found by hand
@@ -50,7 +51,8 @@ class ScheduleFormatTest {
                 new Header(
                         "raft", 4, NetworkKind.UDP, -7, List.of("raft-45", "raft-46"), options, Timing.ASYNCHRONOUS,
                         Set.of(),
-                        new Checks(List.of("election-safety", "log-matching"), List.of("durability")),
+                        new Checks(List.of("election-safety", "log-matching"), List.of("durability"),
+                                List.of("no-uncaught-exception java.io.IOException@Log.read")),
                         "election-safety", List.of()),
                 List.of(
                         new Boot("n1"),

@@ -10,6 +10,7 @@ import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyTarget;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -87,7 +88,8 @@ class ExecutionProfilerTest {
             }
         });
         SearchOptions options = SearchSetup.of(Bug.NONE, 2).options();
-        List<Planner> planners = List.of(new RandomPlanner(options.settings(), options.header().seed(), false));
+        List<Planner> planners =
+                List.of(new RandomPlanner(options.settings(), options.header().seed(), Optional.empty()));
         Worker worker = new Worker(options, profiler, new PatientSupervisor());
         JobQueue jobs = new JobQueue(LongStream.of(0, 1, -1).iterator()::nextLong, () -> planners,
                 () -> JobQueue.Order.BY_NUMBER);

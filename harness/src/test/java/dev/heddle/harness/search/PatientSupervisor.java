@@ -14,6 +14,11 @@ final class PatientSupervisor implements Supervisor {
     }
 
     @Override
+    public boolean keepsGoingAfter(FailingExecution failing) {
+        return false;
+    }
+
+    @Override
     public boolean accepts(String signature) {
         return false;
     }

@@ -141,7 +141,7 @@ class SearchTest {
         assertEquals(200, one.tally().executions());
         assertEquals(
                 List.of("nothing-thrown IllegalStateException", "one-leader"),
-                one.failures().stream().map(FailingExecution::kind).sorted().toList());
+                one.failures().stream().map(failing -> failing.kind().signature()).sorted().toList());
         assertEquals(bytes(one), bytes(setup.jobs(4).run()));
     }
 

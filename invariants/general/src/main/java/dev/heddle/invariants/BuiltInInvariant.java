@@ -49,6 +49,11 @@ enum BuiltInInvariant implements Invariant {
     }
 
     @Override
+    public boolean spoilsExecution() {
+        return this == NO_DEADLOCK;
+    }
+
+    @Override
     public EventMonitor newMonitor() {
         return (cluster, acted) -> switch (this) {
             case NO_CHANGED_MESSAGE -> check(cluster.changedMessage());

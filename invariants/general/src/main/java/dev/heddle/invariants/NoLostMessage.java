@@ -19,6 +19,11 @@ record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant 
     }
 
     @Override
+    public boolean spoilsExecution() {
+        return reason == LostMessage.Reason.REPLIED_EARLY;
+    }
+
+    @Override
     public String needs() {
         // Only REPLIED_EARLY can be left with nothing to check, so no other reason ever shows this.
         return "an actor that persists an event or a state";

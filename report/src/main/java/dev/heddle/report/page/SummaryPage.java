@@ -9,8 +9,22 @@ import java.util.stream.Collectors;
 
 /** The summary of a run as one HTML file: its results, which can be filtered, and sections about its coverage. */
 public record SummaryPage(Heading heading, List<Result> results, List<Section> sections) {
+    /** The tag that makes a browser load the page again every half minute. */
+    private static final String RELOAD = "<meta http-equiv=\"refresh\" content=\"30\">\n";
+
+    /** The state of the run. */
+    public enum Progress {
+        /** The page will be replaced, so it reloads itself. */
+        RUNNING, PASSED, NOT_PASSED;
+
+        /** Returns the state of a run that has ended. */
+        public static Progress of(boolean passed) {
+            return passed ? PASSED : NOT_PASSED;
+        }
+    }
+
     /** @param subject a short description of the target */
-    public record Heading(String subject, String headline, boolean passed) {}
+    public record Heading(String subject, String headline, Progress progress) {}
 
     /**
      * The result of one test, or one failure of a scenario.
@@ -35,7 +49,8 @@ public record SummaryPage(Heading heading, List<Result> results, List<Section> s
         return Document.filled("summary.html", Map.of(
                 "@policy@", Document.policy(script, style),
                 "@style@", style,
-                "@passed@", heading.passed ? "passed" : "",
+                "@passed@", heading.progress == Progress.PASSED ? "passed" : "",
+                "@reload@", heading.progress == Progress.RUNNING ? RELOAD : "",
                 "@subject@", escaped(heading.subject),
                 "@headline@", escaped(heading.headline),
                 "@outcomes@", results.stream().map(Result::outcome).distinct().map(this::checkbox)

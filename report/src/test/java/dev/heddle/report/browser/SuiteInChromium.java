@@ -21,7 +21,8 @@ class SuiteInChromium extends Browsing {
     private Path directory;
 
     private Page suite(Result... results) throws IOException {
-        String html = new SummaryPage(new Heading(HOSTILE, HOSTILE, false), List.of(results), List.of()).html();
+        String html = new SummaryPage(new Heading(HOSTILE, HOSTILE, SummaryPage.Progress.NOT_PASSED), List.of(results),
+                List.of()).html();
         return opened(1400, 900, Files.writeString(directory.resolve("index.html"), html));
     }
 

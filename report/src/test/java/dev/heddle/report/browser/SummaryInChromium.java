@@ -29,7 +29,7 @@ class SummaryInChromium extends Browsing {
                 List.of(List.of("RequestVote", "1,024", "", "77", "1,000,000,000"), List.of(HOSTILE, "", "", "", "1")));
         Section links = new Section.Links("Schedules", new TreeMap<>(Map.of(
                 "found.schedule", "found: 20 deliveries", "other.schedule", "other violation, log-matching")));
-        String page = new SummaryPage(new Heading("raft", "One kind of violation", false),
+        String page = new SummaryPage(new Heading("raft", "One kind of violation", SummaryPage.Progress.NOT_PASSED),
                 List.of(new Result("failed", "election-safety", "report.html", "n1 and n2", "", List.of())),
                 List.of(table, new Section.Notes("Not covered", List.of("this", HOSTILE)), links)).html();
         return opened(1400, 900, Files.writeString(directory.resolve("index.html"), page));

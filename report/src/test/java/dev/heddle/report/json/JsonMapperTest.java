@@ -15,6 +15,8 @@ import dev.heddle.harness.search.SearchCoverage;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.FailureHistory;
+import dev.heddle.harness.search.ledger.FailureKind;
 import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.search.ledger.LedgerEntry;
 import dev.heddle.harness.search.ledger.Matrix;
@@ -52,7 +54,8 @@ class JsonMapperTest {
                         new TreeMap<>(
                                 Map.of("GET /",
                                         new RequestResults.Best(RequestResults.RequestOutcome.REJECTED, "401"))))),
-                Pressure.NONE);
+                Pressure.NONE, FailureHistory.of(FailureKind.named("a cause"), 1, 2)
+                        .plus(FailureHistory.of(4, FailureHistory.Period.EMPTY)));
         for (Tally tally : new Tally[] {Tally.NONE, new Tally(2, Long.MAX_VALUE, 4, 3, extent, 5)}) {
             assertEquals(tally, MAPPER.read(MAPPER.write(tally), Tally.class));
         }

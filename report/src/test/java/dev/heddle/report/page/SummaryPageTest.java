@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 class SummaryPageTest {
     private static String page(Map<String, String> files, Result... results) {
         Section table = new Section.Table("Strategies", List.of("strategy", "finds"), List.of(List.of("random", "3")));
-        return new SummaryPage(new Heading("1,024 executions", "A headline", results.length == 0), List.of(results),
+        return new SummaryPage(
+                new Heading("1,024 executions", "A headline", SummaryPage.Progress.of(results.length == 0)),
+                List.of(results),
                 List.of(new Section.Links("Schedules", files), table)).html();
     }
 

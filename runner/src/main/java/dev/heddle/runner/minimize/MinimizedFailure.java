@@ -1,5 +1,6 @@
 package dev.heddle.runner.minimize;
 
+import dev.heddle.harness.search.Needs;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Minimized;
@@ -63,8 +64,8 @@ public record MinimizedFailure(
     }
 
     private static MinimizerSummary.Variant variant(Execution execution, @Nullable Path file, Verification verified) {
-        return new MinimizerSummary.Variant(
-                SavedSchedule.of(file, execution.schedule(), verified), Problem.Violated.of(execution.violation()));
+        return new MinimizerSummary.Variant(SavedSchedule.of(file, execution.schedule(), verified),
+                Problem.Violated.of(execution.violation()), Needs.of(execution.schedule()));
     }
 
     public int exit() {

@@ -10,13 +10,16 @@ import dev.heddle.runner.obligation.ScenarioFacts;
 import dev.heddle.runner.obligation.SearchEvidence;
 import dev.heddle.runner.process.Launch;
 import dev.heddle.runner.result.FailureSummary;
+import dev.heddle.runner.result.ReachedCode;
 import dev.heddle.runner.result.SearchPage;
 import dev.heddle.runner.result.SearchSetup;
 import dev.heddle.runner.result.SearchSummary;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.search.Checkpointer;
 import dev.heddle.runner.search.Distribution;
 import dev.heddle.runner.search.ScenarioSearch;
+import dev.heddle.runner.search.SearchFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,31 +53,74 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
      *
      * @param found receives each failure before it is minimized, and again if it fails verification
      */
-    public SearchSummary run(Consumer<FailureSummary> found) {
+    public SearchSummary run(Checkpointer checkpointer, Consumer<FailureSummary> found) {
         double secondsBefore = Launch.secondsSinceStart();
         target.source().remark().ifPresent(context.listener()::note);
         SearchSetup.Accepted accepted =
                 new SearchSetup.Accepted(plan.accepted.signatures(target.header().target()), plan.accepted.growing());
-        ScenarioSearch searcher = new ScenarioSearch(context, target, files, plan.distribution, plan.failsOnWarnings);
-        ScenarioSearch.Result search =
-                searcher.run(plan.options, accepted::accepts, tally -> plan.evidenceOf(tally, Optional.empty()));
-        List<ScenarioFailure> failures = new ArrayList<>();
-        search.failures().forEach(saved -> failures.add(new ScenarioFailure(this, saved, failures)));
-        failures.forEach(failure -> found.accept(failure.summary()));
-        Pipeline pipeline = new Pipeline(context.control()::stopRequested, context.listener()::note);
-        failures.forEach(pipeline::run);
-        List<ScenarioWarning> warnings = new ArrayList<>();
-        search.warnings().forEach(saved -> warnings.add(new ScenarioWarning(this, saved, warnings.size())));
-        ScenarioWarning.worthExplaining(warnings).forEach(pipeline::run);
-        failures.stream().filter(ScenarioFailure::failedVerification).map(ScenarioFailure::summary).forEach(found);
-        boolean mayPass = failures.isEmpty() && !context.control().stopRequested();
-        Optional<String> lost = mayPass ? plan.distribution.lostExecutions() : Optional.empty();
-        SearchEvidence evidence = plan.evidenceOf(search.tally(), lost);
-        SearchSummary summary = new SearchSummary(SearchSetup.of(plan.options, target.target(), accepted), evidence,
-                failures.stream().map(ScenarioFailure::summary).toList(),
-                warnings.stream().map(ScenarioWarning::summary).toList(),
-                new SearchSummary.Coverage(secondsBefore + search.nanosToFailure() / 1e9, search.code().summary(),
-                        search.code().remarks(), Optional.empty()));
-        return new SearchPage(summary, search.code(), context.control().stopRequested()).saveIn(files);
+        SearchSetup setup = SearchSetup.of(plan.options, target.target(), accepted);
+        SearchFiles schedules = new SearchFiles(files, plan.failsOnWarnings, plan.options.keepGoing());
+        ScenarioSearch.Result search = new ScenarioSearch(context, target, schedules, plan.distribution)
+                .reportingTo(soFar -> new Findings(setup, soFar, secondsBefore).saveInterimPage())
+                .run(plan.options, accepted::accepts, tally -> plan.evidenceOf(tally, Optional.empty()), checkpointer);
+
+        Findings findings = new Findings(setup, search, secondsBefore);
+        findings.process(found);
+        boolean mayPass = search.failures().isEmpty() && !context.control().stopRequested();
+        SearchSummary summary = findings.summary(mayPass ? plan.distribution.lostExecutions() : Optional.empty());
+        SearchPage.Stage stage =
+                context.control().stopRequested() ? SearchPage.Stage.INTERRUPTED : SearchPage.Stage.ENDED;
+        return new SearchPage(summary, search.code(), stage).saveIn(files);
+    }
+
+    /** The failures and warnings of a search, on their way through the later stages. */
+    private final class Findings {
+        private final SearchSetup setup;
+        private final ScenarioSearch.Result search;
+        private final double secondsBefore;
+        private final List<ScenarioFailure> failures = new ArrayList<>();
+        private final List<ScenarioWarning> warnings = new ArrayList<>();
+
+        /** @param secondsBefore the time from the start of the process to that of the search */
+        Findings(SearchSetup setup, ScenarioSearch.Result search, double secondsBefore) {
+            this.setup = setup;
+            this.search = search;
+            this.secondsBefore = secondsBefore;
+            search.failures().forEach(saved -> failures.add(new ScenarioFailure(FuzzRun.this, saved, failures)));
+            search.warnings().forEach(saved -> warnings.add(new ScenarioWarning(FuzzRun.this, saved, warnings.size())));
+        }
+
+        /** Runs the stages for one failure of each row. Minimizing a failure may show that it explains later rows. */
+        void process(Consumer<FailureSummary> found) {
+            failures.stream().filter(this::standsForRow).map(ScenarioFailure::summary).forEach(found);
+            Pipeline pipeline = new Pipeline(context.control()::stopRequested, context.listener()::note);
+            for (ScenarioFailure failure : failures) {
+                if (standsForRow(failure)) {
+                    failure.awaitExplanation();
+                    pipeline.run(failure);
+                }
+                if (plan.options.keepGoing()) {
+                    saveInterimPage();
+                }
+            }
+            ScenarioWarning.worthExplaining(warnings).forEach(pipeline::run);
+            failures.stream().filter(ScenarioFailure::failedVerification).map(ScenarioFailure::summary).forEach(found);
+        }
+
+        private boolean standsForRow(ScenarioFailure failure) {
+            return summary(Optional.empty()).distinctFailures().contains(failure.summary());
+        }
+
+        void saveInterimPage() {
+            new SearchPage(summary(Optional.empty()), ReachedCode.NONE, SearchPage.Stage.RUNNING).saveIn(files);
+        }
+
+        SearchSummary summary(Optional<String> lost) {
+            SearchSummary.Coverage coverage = new SearchSummary.Coverage(secondsBefore + search.nanosToFailure() / 1e9,
+                    search.code().summary(), search.growth(), search.code().remarks(), Optional.empty());
+            return new SearchSummary(setup, plan.evidenceOf(search.tally(), lost),
+                    failures.stream().map(ScenarioFailure::summary).toList(),
+                    warnings.stream().map(ScenarioWarning::summary).toList(), coverage);
+        }
     }
 }

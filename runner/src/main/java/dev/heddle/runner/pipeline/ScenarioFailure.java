@@ -44,7 +44,7 @@ final class ScenarioFailure implements Counterexample {
     private @Nullable Path schedule;
     private Verification verification = Verification.NONE;
     private @Nullable MinimizedFailure minimized;
-    private Explanation explanation;
+    private Explanation explanation = Explanation.NONE;
     private @Nullable Path page;
 
     ScenarioFailure(FuzzRun run, CounterexampleFiles.Saved saved, List<ScenarioFailure> all) {
@@ -54,7 +54,13 @@ final class ScenarioFailure implements Counterexample {
         schedule = saved.schedule();
         recordings = new Recordings(run.target());
         explainer = new Explainer(run.context(), recordings, run.files());
-        explanation = isRepeatableViolation() ? Explainer.interrupted(violation()) : Explanation.NONE;
+    }
+
+    /** Records that this failure is to be explained, so that its summary says why if that never happens. */
+    void awaitExplanation() {
+        if (isRepeatableViolation()) {
+            explanation = Explainer.interrupted(violation());
+        }
     }
 
     @Override

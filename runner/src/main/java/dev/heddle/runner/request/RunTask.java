@@ -77,6 +77,8 @@ public sealed interface RunTask {
     enum Directory {
         /** A new directory below the request's. */
         NEW,
+        /** The request's own directory, whose search goes on if it has begun. */
+        RESUMED,
         /** The request's own directory, which belongs to one test. */
         REUSED
     }

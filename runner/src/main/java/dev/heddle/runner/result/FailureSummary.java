@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.search.FailingExecution;
 import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.ledger.FailureKind;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.process.ExitCode;
@@ -35,13 +36,12 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
      *
      * @param execution its number in the search, from 0
      * @param signature the failure signature; empty unless the failure is a violation
-     * @param kind a string that is the same for failures of which a search keeps only one
      * @param profile the search profile or the sweep trial, in one line
      */
-    public record Found(long execution, String signature, String kind, String profile, SavedSchedule schedule) {
+    public record Found(long execution, String signature, FailureKind kind, String profile, SavedSchedule schedule) {
 
         public static Found of(FailingExecution failing, SearchOptions options, SavedSchedule schedule) {
-            return new Found(failing.execution(), failing.signature(), options.kindOf(failing),
+            return new Found(failing.execution(), failing.signature(), failing.kind(),
                     options.profileOf(failing), schedule);
         }
     }
@@ -105,6 +105,11 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
             return Optional.of(reduced);
         }
         return Optional.empty();
+    }
+
+    /** Returns the facts by which this failure is grouped with others. */
+    FailureGroups.Member asMember() {
+        return new FailureGroups.Member(found.kind, replayableMinimized().map(reduced -> reduced.shortest().needs()));
     }
 
     /** Returns the minimized schedule if it is usable, and otherwise the original. */

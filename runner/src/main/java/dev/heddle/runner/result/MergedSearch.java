@@ -3,6 +3,7 @@ package dev.heddle.runner.result;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.search.ledger.FailureKind;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.obligation.SearchEvidence;
@@ -104,7 +105,7 @@ public final class MergedSearch {
         SearchSetup.Subject subject = first.setup().subject();
         Header header = Header.of(subject.target(), subject.nodes(), subject.seed()).withBugs(subject.bugs());
         RunFiles files = RunFiles.below(out.toString(), header, notes);
-        SearchSummary saved = new SearchPage(sum, ReachedCode.NONE, false).saveIn(files);
+        SearchSummary saved = new SearchPage(sum, ReachedCode.NONE, SearchPage.Stage.ENDED).saveIn(files);
         String reason = sum.objections().stream().findFirst().orElse("");
         return new RunResult(
                 new Verdict(sum.status(), reason), Shard.WHOLE, List.of(), Optional.of(saved), Optional.empty());
@@ -112,7 +113,7 @@ public final class MergedSearch {
 
     /** Returns the earliest failure of each kind, as a single search would keep it. */
     private List<FailureSummary> earliestOfEachKind(Function<SearchSummary, List<FailureSummary>> ofShard) {
-        Map<String, FailureSummary> byKind = new LinkedHashMap<>();
+        Map<FailureKind, FailureSummary> byKind = new LinkedHashMap<>();
         shards.values().stream().flatMap(shard -> ofShard.apply(shard).stream())
                 .sorted(Comparator.comparingLong(failure -> failure.found().execution()))
                 .forEach(failure -> byKind.putIfAbsent(failure.found().kind(), failure));
@@ -148,6 +149,7 @@ public final class MergedSearch {
         List<SearchSummary.Coverage> all = shards.values().stream().map(SearchSummary::coverage).toList();
         double seconds = all.stream().mapToDouble(SearchSummary.Coverage::seconds).max().orElseThrow();
         List<Remark> remarks = all.stream().flatMap(one -> one.remarks().stream()).distinct().toList();
-        return new SearchSummary.Coverage(seconds, "", remarks, Optional.empty());
+        LastGrowth growth = all.stream().map(SearchSummary.Coverage::growth).reduce(LastGrowth.NONE, LastGrowth::plus);
+        return new SearchSummary.Coverage(seconds, "", growth, remarks, Optional.empty());
     }
 }

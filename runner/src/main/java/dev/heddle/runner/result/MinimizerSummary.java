@@ -1,5 +1,6 @@
 package dev.heddle.runner.result;
 
+import dev.heddle.harness.search.Needs;
 import dev.heddle.minimizer.Minimized;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +34,7 @@ public sealed interface MinimizerSummary {
     }
 
     /** A schedule with its violation. */
-    record Variant(SavedSchedule schedule, Problem.Violated violation) {}
+    record Variant(SavedSchedule schedule, Problem.Violated violation, Needs needs) {}
 
     /** The work of the minimizer; {@link Minimized} describes the components. */
     record Effort(long replays, long nanos, boolean oneMinimal, Minimized.Ending ending) {

@@ -9,12 +9,10 @@ import java.util.List;
 /**
  * The code that this process's executions have covered.
  *
- * @param growing true if the second half of the executions may have reached new branches; coverage is sampled at
- *     real-time intervals
  * @param executionData the contents of the JaCoCo data file
  */
-public record ReachedCode(List<SourceFile> sources, boolean growing, byte[] executionData, List<Remark> remarks) {
-    public static final ReachedCode NONE = new ReachedCode(List.of(), false, new byte[0], List.of());
+public record ReachedCode(List<SourceFile> sources, byte[] executionData, List<Remark> remarks) {
+    public static final ReachedCode NONE = new ReachedCode(List.of(), new byte[0], List.of());
 
     /** Returns a line such as {@code 120 of 150 lines ran at least in part; 2 handlers never ran}, or nothing. */
     public String summary() {

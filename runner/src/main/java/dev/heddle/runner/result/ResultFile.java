@@ -18,7 +18,7 @@ import java.util.Map;
  */
 public final class ResultFile {
     /** The format version. Increase it whenever a record that is part of a result changes. */
-    private static final int VERSION = 11;
+    private static final int VERSION = 12;
     private static final String VERSION_KEY = "heddleResult";
 
     private ResultFile() {}

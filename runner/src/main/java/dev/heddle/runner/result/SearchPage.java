@@ -18,13 +18,17 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The summary page of a scenario's search: its failures, and what it covered. */
-public record SearchPage(SearchSummary result, ReachedCode code, boolean interrupted) {
+public record SearchPage(SearchSummary result, ReachedCode code, Stage stage) {
+    /** The point in a run at which its page is written. */
+    public enum Stage {
+        RUNNING, INTERRUPTED, ENDED
+    }
+
     /** Saves the page, and the file for JaCoCo's tools. Returns the result with its page. */
     public SearchSummary saveIn(RunFiles files) {
         if (!code.sources().isEmpty()) {
@@ -44,16 +48,27 @@ public record SearchPage(SearchSummary result, ReachedCode code, boolean interru
                 + header.network().id()
                 + " \u00b7 seed " + header.seed()
                 + " \u00b7 " + Quantity.of(tally.executions(), "execution")
-                + String.format(Locale.ROOT, " in %.1f s", tally.nanos() / 1e9);
+                + " in " + Quantity.ofTime(tally.nanos());
         String warnings = result.warnings().isEmpty() ? "" : ", " + Quantity.of(result.warnings().size(), "warning");
-        return new SummaryPage.Heading(subject, headline() + warnings, result.exit() == ExitCode.OK && !interrupted);
+        return new SummaryPage.Heading(subject, headline() + warnings, status());
+    }
+
+    private SummaryPage.Progress status() {
+        if (stage == Stage.RUNNING) {
+            return SummaryPage.Progress.RUNNING;
+        }
+        return SummaryPage.Progress.of(stage == Stage.ENDED && result.exit() == ExitCode.OK);
     }
 
     private String headline() {
-        if (!result.failures().isEmpty()) {
-            return Quantity.of(result.failures().size(), "kind") + " of failure";
+        String failures = Quantity.of(result.rows().size(), "distinct failure");
+        if (stage == Stage.RUNNING) {
+            return "Running: " + failures + " so far";
         }
-        if (interrupted) {
+        if (!result.failures().isEmpty()) {
+            return failures;
+        }
+        if (stage == Stage.INTERRUPTED) {
             return "Interrupted";
         }
         return result.exit() == ExitCode.OK ? "No violation" : "Inconclusive";
@@ -63,13 +78,19 @@ public record SearchPage(SearchSummary result, ReachedCode code, boolean interru
         Tally tally = result.tally();
         List<SourceFile> sources = code.sources();
         List<Section> sections = new ArrayList<>();
+        if (result.setup().budget().keepGoing() && !result.rows().isEmpty()) {
+            sections.add(frequencies());
+        }
+        result.coverage().growth().advice(tally)
+                .ifPresent(advice -> sections.add(new Section.Notes("Search length", List.of(advice))));
         if (result.failures().isEmpty()) {
             sections.add(evidence());
         } else {
             result.evidence().completeness().lost()
                     .ifPresent(lost -> sections.add(new Section.Notes("Incomplete", List.of(lost))));
         }
-        result.failures().forEach(failure -> sections.add(schedules(failure, page)));
+        result.rows().stream().filter(row -> !row.failures().isEmpty())
+                .forEach(row -> sections.add(schedules(row, page)));
         if (!result.failures().isEmpty()) {
             sections.add(new Section.Table("Search profiles", List.of("execution", "profile"), result.failures()
                     .stream().map(one -> List.of(Quantity.of(one.found().execution()), one.found().profile()))
@@ -91,20 +112,23 @@ public record SearchPage(SearchSummary result, ReachedCode code, boolean interru
                 ? new Section.Notes("Faults", List.of("No faults were enabled."))
                 : new Section.Table("Faults", List.of("fault", "executions affected"),
                         counts(Remark.Topic.FAULT, faults)));
-        if (!sources.isEmpty() && tally.executions() > 0) {
-            sections.add(new Section.Notes("Search length", List.of(code.growing()
-                    ? "Coverage may still be growing; run a longer search."
-                    : "The second half of the executions reached no new code.")));
-        }
         sources.forEach(file -> sections.add(new SourceListing(file)));
         return sections;
+    }
+
+    private Section frequencies() {
+        String executions = " in " + Quantity.of(result.tally().executions(), "execution");
+        return new Section.Table("Distinct failures", List.of("failure", "first after", "frequency"),
+                result.rows().stream().map(row -> List.of(
+                        row.signature() + (row.needs().isEmpty() ? "" : " (" + row.needs() + ")"), row.firstTime(),
+                        row.count() == 0 ? "not counted" : Quantity.of(row.count()) + executions)).toList());
     }
 
     private Section evidence() {
         if (result.exit() == ExitCode.INCONCLUSIVE) {
             return new Section.Notes("Missing evidence", result.whyInconclusive());
         }
-        return new Section.Notes(interrupted ? "Evidence so far" : "Why it passes", result.proof());
+        return new Section.Notes(stage == Stage.ENDED ? "Why it passes" : "Evidence so far", result.proof());
     }
 
     private List<List<String>> counts(Remark.Topic topic, Collection<String> names) {
@@ -113,8 +137,9 @@ public record SearchPage(SearchSummary result, ReachedCode code, boolean interru
                 Optional.ofNullable(counts.get(new Remark(topic, name))).map(Quantity::of).orElse(""))).toList();
     }
 
-    /** Returns a failure's original and minimized schedules, and the schedules of other violations. */
-    private static Section schedules(FailureSummary failure, RunSummary page) {
+    /** Returns a failure's original and minimized schedules, and the schedules of related violations. */
+    private static Section schedules(FailureRow row, RunSummary page) {
+        FailureSummary failure = row.failures().get(0);
         Map<SavedSchedule, String> names = new LinkedHashMap<>();
         names.put(failure.found().schedule(), "found");
         if (failure.minimized().orElse(null) instanceof MinimizerSummary.Reduced small) {
@@ -123,6 +148,10 @@ public record SearchPage(SearchSummary result, ReachedCode code, boolean interru
                 names.put(other.schedule(), "other violation, " + other.violation().signature());
             }
         }
+        row.variants().forEach(variant -> names.put(
+                variant.replayableMinimized().map(small -> small.shortest().schedule())
+                        .orElse(variant.found().schedule()),
+                "probably the same bug, " + variant.found().kind().signature()));
         Map<String, String> links = new LinkedHashMap<>();
         names.forEach((schedule, name) -> {
             String warning = schedule.verification().contradictsFailure() ? ", does not reproduce" : "";

@@ -2,6 +2,7 @@ package dev.heddle.runner.result;
 
 import dev.heddle.runner.UsageException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -39,6 +40,22 @@ public record SearchPlan(SortedMap<String, String> values) {
                 throw new UsageException("all processes in a search must use the same settings, but " + name + " is "
                         + shown(value) + " " + ownPlace + " and " + shown(there) + " " + otherPlace
                         + "; use the same command and jars everywhere");
+            }
+        });
+    }
+
+    /**
+     * Compares the settings with those of the search that is to be resumed.
+     *
+     * @throws UsageException if a value differs
+     */
+    public void requireResumable(SearchPlan saved, Path directory) {
+        values.forEach((name, value) -> {
+            String before = saved.values.getOrDefault(name, "");
+            if (!before.equals(value)) {
+                throw new UsageException("cannot resume the search in " + directory + ": " + name + " was "
+                        + shown(before) + ", and is now " + shown(value)
+                        + "; use the same command and jars, or start a new search in another directory");
             }
         });
     }

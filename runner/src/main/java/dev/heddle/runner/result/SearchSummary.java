@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
 import dev.heddle.harness.search.Pressure;
 import dev.heddle.harness.search.Tally;
+import dev.heddle.harness.search.ledger.FailureHistory;
 import dev.heddle.harness.search.ledger.Matrix;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.Quantity;
@@ -43,7 +44,8 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
      * @param remarks the remarks on the code under test
      * @param page the summary page; empty if it could not be written
      */
-    public record Coverage(double seconds, String lines, List<Remark> remarks, Optional<Path> page) {}
+    public record Coverage(double seconds, String lines, LastGrowth growth, List<Remark> remarks,
+            Optional<Path> page) {}
 
     public SearchSummary {
         Stream.of(setup, evidence, coverage).forEach(Objects::requireNonNull);
@@ -59,7 +61,7 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
     SearchSummary withPage(Optional<Path> page) {
         return new SearchSummary(
                 setup, evidence, failures, warnings,
-                new Coverage(coverage.seconds, coverage.lines, coverage.remarks, page));
+                new Coverage(coverage.seconds, coverage.lines, coverage.growth, coverage.remarks, page));
     }
 
     public Tally tally() {
@@ -81,10 +83,32 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         return failures.stream().min(FailureSummary.PRECEDENCE);
     }
 
-    /** Returns a verdict for each failure, and one for all accepted failures if there are any. */
+    /** Returns the distinct failures. Only a search that keeps going has several failures of one bug. */
+    public List<FailureRow> rows() {
+        if (!setup.budget().keepGoing()) {
+            return failures.stream().map(one -> new FailureRow(
+                    new FailureGroups.Group(List.of(one.asMember()), Optional.empty()), List.of(one))).toList();
+        }
+        FailureHistory history = tally().statistics().history();
+        return FailureGroups.of(failures.stream().map(FailureSummary::asMember).toList(), history).stream()
+                .map(group -> new FailureRow(group, failuresOf(group))).toList();
+    }
+
+    /** Returns the failure that stands for each row. */
+    public List<FailureSummary> distinctFailures() {
+        return rows().stream().flatMap(row -> row.failures().stream().limit(1)).toList();
+    }
+
+    private List<FailureSummary> failuresOf(FailureGroups.Group group) {
+        return group.shown().stream()
+                .flatMap(kind -> failures.stream().filter(one -> one.found().kind().equals(kind))).toList();
+    }
+
+    /** Returns a verdict for each distinct failure, and one for all accepted failures if there are any. */
     public List<TestVerdict> verdicts() {
         String target = setup.subject().target();
-        List<TestVerdict> verdicts = new ArrayList<>(failures.stream().map(one -> one.verdict(target)).toList());
+        List<TestVerdict> verdicts =
+                new ArrayList<>(distinctFailures().stream().map(one -> one.verdict(target)).toList());
         List<String> accepted =
                 tally().statistics().signatures().keySet().stream().filter(setup.accepted()::accepts).toList();
         if (!accepted.isEmpty()) {
@@ -156,6 +180,7 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         }
         if (failures.isEmpty() || setup.budget().keepGoing()) {
             discarded().ifPresent(lines::add);
+            steered().ifPresent(lines::add);
         }
         if (exit() == ExitCode.OK) {
             lines.addAll(proof());
@@ -206,6 +231,12 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         }
         return Optional.of("not counted: " + Quantity.of(discarded, "execution") + " that ended at a known defect; "
                 + Quantity.of(cautious) + " of the counted ones had fewer faults for that reason");
+    }
+
+    private Optional<String> steered() {
+        long steered = tally().statistics().count(new Remark(Remark.Topic.STEERED, ""));
+        return steered == 0 ? Optional.empty()
+                : Optional.of(Quantity.of(steered, "execution") + " left out faults that frequent failures need");
     }
 
     /** Returns the evidence for a pass, and the bounds that limit it. */

@@ -17,12 +17,15 @@ import dev.heddle.runner.result.TestCase;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.schedule.ScenarioName;
+import dev.heddle.runner.search.CheckpointFiles;
+import dev.heddle.runner.search.Checkpointer;
 import dev.heddle.runner.search.Distribution;
 import dev.heddle.runner.search.Joining;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.verdict.Status;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +65,9 @@ final class ScenarioRun {
         }
         requireWholeSearchForAccepting();
         deleteEarlierSummaries();
+        if (task.directory() == RunTask.Directory.RESUMED) {
+            prepareResumedDirectory();
+        }
         if (isMergedLater()) {
             // If every shard of this scenario ended early without a result, merge would not know of the scenario.
             save(RunResult.ofError(Status.INCONCLUSIVE,
@@ -103,9 +109,20 @@ final class ScenarioRun {
     private void deleteEarlierSummaries() {
         if (task.directory() == RunTask.Directory.NEW) {
             files.deleteFromEarlierRuns(RunSummary.JSON);
-        } else {
+        } else if (task.directory() == RunTask.Directory.REUSED) {
             RunFiles.deleteEarlier(request.out(), name -> name.endsWith(".html") || name.endsWith(".log"));
         }
+    }
+
+    /** Deletes the verdict of an earlier process, and keeps a new search from replacing the failures of an old one. */
+    private void prepareResumedDirectory() {
+        Optional<SearchPlan> saved = CheckpointFiles.settingsIn(request.out());
+        if (saved.isEmpty() && Files.exists(request.out().resolve("found.schedule"))) {
+            throw new UsageException("cannot resume the search in " + request.out() + ": it was too short to write a"
+                    + " checkpoint; start a new search in another directory");
+        }
+        saved.ifPresent(earlier -> SharedSettings.ofResumed(request, task).requireResumable(earlier, request.out()));
+        RunFiles.deleteEarlier(request.out(), RunSummary.JSON::equals);
     }
 
     /** Returns false if the run has failed already, as a search would most likely find the same bug again. */
@@ -135,15 +152,27 @@ final class ScenarioRun {
             ResolvedTarget target = settings.complete(opened);
             FuzzRun.Plan plan = settings.plan(target, distribution);
             observer.searchStarted(target);
-            SearchSummary search = new FuzzRun(host.context(), target, files, plan).run(observer::found);
+            SearchSummary search;
+            try (Checkpointer checkpointer = newCheckpointer()) {
+                search = new FuzzRun(host.context(), target, files, plan).run(checkpointer, observer::found);
+            }
             if (plan.accepted().growing()) {
                 // All tests of a build must lock the same directory.
-                Path locked = task.directory() == RunTask.Directory.NEW ? request.out()
+                Path locked = task.directory() != RunTask.Directory.REUSED ? request.out()
                         : Objects.requireNonNull(request.out().getParent());
                 observer.saved(plan.accepted().update(search.verdicts(), locked));
             }
             return search;
         });
+    }
+
+    private Checkpointer newCheckpointer() {
+        Checkpointer.Mode mode = switch (task.directory()) {
+            case NEW -> Checkpointer.Mode.IF_LONG;
+            case RESUMED -> Checkpointer.Mode.RESUME;
+            case REUSED -> Checkpointer.Mode.OFF;
+        };
+        return new Checkpointer(mode, files, () -> SharedSettings.ofResumed(request, task), this::note);
     }
 
     private CaseResult resultOf(SearchSummary search) {
@@ -154,7 +183,7 @@ final class ScenarioRun {
 
     /** Returns false within a test, whose framework reports the verdict. Several tests may search one scenario. */
     private boolean isMergedLater() {
-        return values.has(Settings.SHARD) && task.directory() == RunTask.Directory.NEW;
+        return values.has(Settings.SHARD) && task.directory() != RunTask.Directory.REUSED;
     }
 
     private Optional<Path> save(RunResult result) {

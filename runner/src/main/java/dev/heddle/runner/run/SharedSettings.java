@@ -52,6 +52,16 @@ final class SharedSettings {
         return new SearchPlan(values);
     }
 
+    /** Returns the settings that a resumed search must keep. Its limits may change. */
+    static SearchPlan ofResumed(RunRequest request, RunTask.Fuzz task) {
+        SortedMap<String, String> values = new TreeMap<>(of(request, task.subject()).values());
+        Stream.of(Settings.TIME, Settings.EXECUTIONS, Settings.MINIMIZE_TIME)
+                .forEach(limit -> values.remove(limit.option()));
+        values.put(Settings.SHARD.option(), String.join(",", request.settings().texts(Settings.SHARD)));
+        values.put("--join", task.peers().isPresent() ? "set" : "");
+        return new SearchPlan(values);
+    }
+
     private static String name(Path path) {
         return path.getFileName().toString();
     }

@@ -59,18 +59,24 @@ public final class RunFiles {
      * @throws UsageException if no file can be written there
      */
     public static Path requireWritable(String out) {
+        return requireWritable("--out", out);
+    }
+
+    /** Like {@link #requireWritable(String)}, for the directory of another option. */
+    public static Path requireWritable(String option, String out) {
+        String usage = "with " + option + " DIR";
         if (out.isEmpty()) {
-            throw new UsageException("--out is empty; specify a directory with --out DIR");
+            throw new UsageException(option + " is empty; specify a directory " + usage);
         }
         try {
             Path path = Path.of(out);
             Files.delete(Files.createTempFile(existing(path.toAbsolutePath()), ".heddle-", ".tmp"));
             return path;
         } catch (InvalidPathException e) {
-            throw new UsageException("--out '" + out + "' is not a valid path; specify a directory with --out DIR", e);
+            throw new UsageException(option + " '" + out + "' is not a valid path; specify a directory " + usage, e);
         } catch (IOException e) {
             throw new UsageException("cannot write to '" + out + "' (" + FileErrors.in(Path.of(out), e)
-                    + "); specify another directory with --out DIR", e);
+                    + "); specify another directory " + usage, e);
         }
     }
 
@@ -231,7 +237,13 @@ public final class RunFiles {
         }
     }
 
-    private Path directory() throws IOException {
+    /** Returns the run's directory, unless no file has needed it yet. */
+    public Optional<Path> existingDirectory() {
+        return Optional.ofNullable(directory);
+    }
+
+    /** Returns the run's directory, and creates it if necessary. */
+    public Path directory() throws IOException {
         if (directory == null) {
             directory = RunDirectory.create(out, header.target(), header.bugs(), header.seed());
         }

@@ -129,7 +129,8 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
 
     /** Writes the summary page for existing tests, and returns its file. */
     public Path writePage(Verdict ofRun) throws IOException {
-        String page = page(new SummaryPage.Heading("existing tests", summary(), ofRun.passed()));
+        String page =
+                page(new SummaryPage.Heading("existing tests", summary(), SummaryPage.Progress.of(ofRun.passed())));
         return OutputFiles.write(Files.createDirectories(out).resolve(SUMMARY), page);
     }
 

@@ -36,6 +36,19 @@ public interface Distribution {
         return List.of();
     }
 
+    /** Returns the counts of all processes as they were last published, given the current local counts. */
+    default Tally soFar(Tally own) {
+        return own;
+    }
+
+    /** Returns the progress that this process shares with others, for a checkpoint. */
+    default String sharedState() {
+        return "";
+    }
+
+    /** Restores a {@link #sharedState}, unless a running process has a newer one. Call this before {@link #queue}. */
+    default void restore(String sharedState) {}
+
     /** Returns the counts of all processes, given the final local counts. */
     default Tally total(Tally own) {
         return own;

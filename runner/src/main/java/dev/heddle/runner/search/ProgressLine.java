@@ -13,10 +13,6 @@ import java.util.function.Function;
 
 /** The line that shows what a search is doing, and how long it will take. */
 final class ProgressLine {
-
-    /** The number of seconds from which a time is shown in minutes. */
-    private static final long MANY_SECONDS = 120;
-
     private final TimeBudget budget;
     private final long maxExecutions;
     private final Function<Tally, MissingEvidence> missing;
@@ -44,7 +40,7 @@ final class ProgressLine {
                     : Quantity.of(progress.planned(), "trial");
             parts.add(Quantity.of(progress.done()) + " of " + planned);
         }
-        parts.add(duration(tally.nanos()));
+        parts.add(Quantity.ofTime(tally.nanos()));
         timeLeft(progress, tally).ifPresent(parts::add);
         return nameOf(progress.phase()) + ": " + String.join(", ", parts);
     }
@@ -80,7 +76,7 @@ final class ProgressLine {
         }
         List<String> awaited = leastNanos == mostNanos ? List.of() : missing.apply(tally).awaited();
         if (awaited.isEmpty()) {
-            return Optional.of(duration(leastNanos) + " left");
+            return Optional.of(Quantity.ofTime(leastNanos) + " left");
         }
         boolean isRequired =
                 progress.phase() == SearchPhase.REQUIRED_FAULTS || progress.phase() == SearchPhase.COMPARING;
@@ -89,7 +85,7 @@ final class ProgressLine {
             return Optional.of(about(Math.max(leastNanos, Math.min(neededNanos, mostNanos))));
         }
         String reason = leastNanos == 0 && tally.executions() > 0 ? " to meet " + awaited.get(0) : "";
-        return Optional.of("at most " + duration(mostNanos) + " left" + reason);
+        return Optional.of("at most " + Quantity.ofTime(mostNanos) + " left" + reason);
     }
 
     private static long extrapolate(long spentNanos, long done, long planned) {
@@ -97,11 +93,6 @@ final class ProgressLine {
     }
 
     private static String about(long nanos) {
-        return "about " + duration(nanos) + " left";
-    }
-
-    private static String duration(long nanos) {
-        long seconds = Math.round(nanos / 1e9);
-        return seconds < MANY_SECONDS ? seconds + " s" : Quantity.of(Math.round(seconds / 60.0)) + " min";
+        return "about " + Quantity.ofTime(nanos) + " left";
     }
 }

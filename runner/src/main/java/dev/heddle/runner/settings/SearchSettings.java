@@ -118,7 +118,8 @@ public record SearchSettings(SettingValues values) {
         List<String> selected = values.get(Settings.PROPERTIES);
         Stream<String> stillSkipped = recorded.skipped().stream().filter(id -> !selected.contains(id));
         return header.withChecks(new Checks(selected.isEmpty() ? recorded.invariants() : selected,
-                Stream.concat(stillSkipped, values.get(Settings.SKIP_PROPERTIES).stream()).distinct().toList()));
+                Stream.concat(stillSkipped, values.get(Settings.SKIP_PROPERTIES).stream()).distinct().toList(),
+                recorded.passed()));
     }
 
     /** Returns the seeded bugs, excluding 'none'. */

@@ -202,7 +202,7 @@ public final class Settings {
     public static final Setting<Boolean> KEEP_GOING = add("keepGoing",
             new Role(SCENARIOS, SEARCH, RUN),
             FLAG,
-            "Continue after a violation, and keep one failure for each failure signature.");
+            "Continue after a violation, steer away from it, and report each distinct failure once.");
 
     public static final Setting<Long> MINIMIZE_TIME = add("minimizeTime",
             new Role(SCENARIOS, SEARCH, RUN),

@@ -15,6 +15,7 @@ import dev.heddle.harness.search.SearchCoverage;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.FailureHistory;
 import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.search.ledger.LedgerEntry;
 import dev.heddle.harness.search.ledger.Matrix;
@@ -160,7 +161,8 @@ final class FakeSearch {
     Observed observed() {
         SearchCoverage coverage = new SearchCoverage(remarks, new RequestResults(requests, new TreeMap<>()));
         SearchStatistics statistics =
-                new SearchStatistics(0, 0, 0, ends, 0, counts, new TreeMap<>(), ledger, coverage, Pressure.NONE);
+                new SearchStatistics(0, 0, 0, ends, 0, counts, new TreeMap<>(), ledger, coverage, Pressure.NONE,
+                        FailureHistory.EMPTY);
         return new Observed(new Tally(executions, deliveries, commands, replies, statistics, nanos));
     }
 

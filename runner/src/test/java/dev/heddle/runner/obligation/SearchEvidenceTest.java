@@ -15,6 +15,7 @@ import dev.heddle.harness.search.SearchCoverage;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.ledger.Claim;
+import dev.heddle.harness.search.ledger.FailureHistory;
 import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.search.ledger.LedgerEntry;
 import dev.heddle.harness.search.ledger.Matrix;
@@ -69,7 +70,7 @@ class SearchEvidenceTest {
                 TRANSFER, new RequestResults.Best(transfer, "401"))), new TreeMap<>());
         SearchStatistics statistics = new SearchStatistics(0, 0, 0,
                 new TreeMap<>(Map.of(ExecutionEnd.RECOVERY_PHASE, executions)), 1, remarks, new TreeMap<>(), ledger(),
-                new SearchCoverage(remarks.keySet(), requests), Pressure.NONE);
+                new SearchCoverage(remarks.keySet(), requests), Pressure.NONE, FailureHistory.EMPTY);
         return new SearchEvidence(scenario, new Tally(executions, 1_000, 50, 50, statistics, 0),
                 new SearchEvidence.Completeness(shard, 2, Optional.empty()));
     }

@@ -16,8 +16,10 @@ import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.FailureSummary;
 import dev.heddle.runner.result.RunResult;
+import dev.heddle.runner.result.SearchPlan;
 import dev.heddle.runner.result.SearchSetup;
 import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.search.CheckpointFiles;
 import dev.heddle.runner.settings.OptionGroup;
 import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.SettingValues;
@@ -27,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,7 +53,13 @@ final class FuzzCommand extends Subcommand {
 
     @ListedUnder(OptionGroup.OUTPUT)
     @Option(names = "--out", paramLabel = "DIR", description = "The directory for the run's files. Default: runs.")
-    private String out = "runs";
+    private String out;
+
+    @ListedUnder(OptionGroup.OUTPUT)
+    @Option(names = "--resume", paramLabel = "DIR",
+            description = "Continue the search in this directory, or start it there. Repeat its other options; --time"
+                    + " and --executions limit the whole search, and may be raised.")
+    private String resumed;
 
     FuzzCommand() {
         super(Settings.ofFuzz());
@@ -62,8 +71,8 @@ final class FuzzCommand extends Subcommand {
                 .example("Find a seeded bug in the bundled Raft", "heddle fuzz raft --bug raft-45 --seed 1")
                 .example("Search the scenario that 'heddle init' wrote, for five minutes",
                         "heddle fuzz src/heddle/shop/MainScenario.java --time 5m")
-                .example("Search a compiled scenario",
-                        "heddle fuzz shop.ShopScenario --classpath 'target/classes:lib/*'")
+                .example("Search a compiled scenario all night; after a stop, this also continues",
+                        "heddle fuzz shop.Shop --classpath 'lib/*' --keep-going --time 8h --resume out")
                 .common("--classpath", "The scenario's classes and libraries.")
                 .common("--time", "How long to search. Default: one to ten minutes.")
                 .common("--seed", "Repeat an earlier search. Default: a new seed.")
@@ -90,12 +99,12 @@ final class FuzzCommand extends Subcommand {
             build(new ScenarioFile(Path.of(target)));
         }
         RunTask task = new RunTask.Fuzz(configuration.subject(target), RunTask.Regressions.REPLAY,
-                RunTask.Directory.NEW, join.peers(settings()));
-        SettingValues values = SearchSettings.interactive(settings(), environment().seed());
+                resumed == null ? RunTask.Directory.NEW : RunTask.Directory.RESUMED, join.peers(settings()));
+        Path directory = directory();
+        SettingValues values = SearchSettings.interactive(settings(), savedSeed().orElseGet(environment()::seed));
         SearchSetup.Subject subject = SearchSetup.Subject.of(configuration.header(target, values.seed(), values));
         output().seed(values.seed(), settings().has(Settings.SEED));
-        RunRequest request =
-                new RunRequest(task, configuration.classPath().paths(), values, RunFiles.requireWritable(out));
+        RunRequest request = new RunRequest(task, configuration.classPath().paths(), values, directory);
 
         TerminalListener listener = new TerminalListener(output(), status(), true);
         SearchObserver observer = new SearchObserver(request, listener);
@@ -105,6 +114,23 @@ final class FuzzCommand extends Subcommand {
         print(result, listener.withExplainingTime(FuzzReport.json(result, subject)));
         observer.closingRemarks.forEach(output()::remark);
         return result.verdict().exit();
+    }
+
+    private Path directory() {
+        if (resumed == null) {
+            return RunFiles.requireWritable(out == null ? "runs" : out);
+        }
+        if (out != null) {
+            throw new UsageException(
+                    "--resume and --out cannot be combined, as --resume names the directory; remove --out");
+        }
+        return RunFiles.requireWritable("--resume", resumed);
+    }
+
+    /** Returns the seed of the search that is resumed. */
+    private Optional<Long> savedSeed() {
+        return Optional.ofNullable(resumed).map(Path::of).flatMap(CheckpointFiles::settingsIn).map(SearchPlan::values)
+                .map(saved -> saved.get(Settings.SEED.option())).map(Long::valueOf);
     }
 
     /** Compiles a scenario and its module, and makes it the target. */

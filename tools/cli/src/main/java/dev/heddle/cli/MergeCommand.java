@@ -133,7 +133,7 @@ final class MergeCommand extends Subcommand {
         SearchSetup.Subject subject = search.setup().subject();
         ResultPrinter printer = new ResultPrinter(output());
         output().line(subject.heading());
-        for (FailureSummary failure : search.failures()) {
+        for (FailureSummary failure : search.distinctFailures()) {
             Optional<String> headline = printer.found(failure);
             output().detail("");
             failure.explanation().stream().filter(line -> !headline.equals(Optional.of(line)))

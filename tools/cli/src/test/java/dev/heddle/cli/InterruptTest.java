@@ -77,6 +77,37 @@ class InterruptTest {
         assertTrue(Files.exists(out.resolve("toy-greedy-45-7/report.html")));
     }
 
+    @Test
+    void aKilledSearchGoesOnWithItsFailures() throws IOException, InterruptedException {
+        Path night = out.resolve("night");
+        List<String> search = List.of("fuzz", "toy", "--bug", ToyTargets.GREEDY, "--keep-going", "--no-minimize",
+                "--jobs", "1", "--resume", night.toString(), "--json", "--executions");
+        Process process = start(out.resolve("stdout"), with(search, "1000000000"));
+        try {
+            // The page follows the checkpoint, and is the sign that both are kept current.
+            while (process.isAlive() && Files.notExists(night.resolve("index.html"))) {
+                process.waitFor(100, TimeUnit.MILLISECONDS);
+            }
+            String page = Files.readString(night.resolve("index.html"));
+            assertTrue(page.contains("<h1>Running: 1 distinct failure so far</h1>") && page.contains("refresh"), page);
+            Path refusal = out.resolve("refusal");
+            assertEquals(ExitCode.USAGE, start(refusal, with(search, "1")).waitFor());
+            assertTrue(Files.readString(refusal).contains("is still running"));
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+        String found = Files.readString(night.resolve("found.schedule"));
+        Files.delete(night.resolve("found.schedule"));
+
+        Path stdout = out.resolve("resumed");
+        assertEquals(ExitCode.VIOLATION, start(stdout, with(search, "1")).waitFor());
+        assertEquals(found, Files.readString(night.resolve("found.schedule")));
+    }
+
+    private static String[] with(List<String> arguments, String last) {
+        return Stream.concat(arguments.stream(), Stream.of(last)).toArray(String[]::new);
+    }
+
     private Process start(Path stdout, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

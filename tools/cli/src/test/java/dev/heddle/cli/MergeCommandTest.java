@@ -168,7 +168,7 @@ class MergeCommandTest {
     void aPartOfAnotherVersionIsRefusedInOneLine() throws IOException {
         Path part = onlyPart();
         Files.writeString(part, "{\"heddleResult\":99,\"outcome\":{}}");
-        assertRefused(part + " has format version 99, but this release of Heddle requires version 11;"
+        assertRefused(part + " has format version 99, but this release of Heddle requires version 12;"
                 + " use the same version");
         assertEquals(1, merge().err().lines().count());
     }
@@ -283,7 +283,8 @@ class MergeCommandTest {
         Path second = directory.resolve("shards/toy-greedy-45-7/result-2-of-2.json");
         Files.writeString(second.resolveSibling("result-1-of-2.json"), Files.readString(second)
                 .replace("\"number\":2", "\"number\":1").replace("\"execution\":", "\"execution\":100")
-                .replace("\"kind\":\"fair-share", "\"kind\":\"other").replace("CONFIRMED", "UNSUPPORTED"));
+                .replace("\"symptom\":{\"signature\":\"fair-share", "\"symptom\":{\"signature\":\"other")
+                .replace("CONFIRMED", "UNSUPPORTED"));
 
         CliRun merged = merge();
 

@@ -106,7 +106,7 @@ class ScenarioSummaryTest {
 
     @Test
     void theHeadlineCountsTheFailures() throws IOException {
-        assertTrue(Files.readString(search.resolve("index.html")).contains("<h1>2 kinds of failure</h1>"));
+        assertTrue(Files.readString(search.resolve("index.html")).contains("<h1>2 distinct failures</h1>"));
         Path passed = run(out, "toy-none-1", "--executions", "5");
         assertTrue(Files.readString(passed.resolve("index.html")).contains("<h1>No violation</h1>"));
     }

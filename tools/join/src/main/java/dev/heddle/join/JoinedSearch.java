@@ -13,8 +13,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** A search that this process shares with others. */
@@ -35,6 +38,16 @@ final class JoinedSearch implements SharedSearch {
     private SharedQueue queue;
     private long publishedNanos;
     private List<String> lines = List.of();
+    private Optional<Snapshot> restored = Optional.empty();
+
+    /**
+     * Everything that the processes share. A search whose processes have all ended goes on from it as if it had only
+     * lost some of them: their blocks are run again, and their results still count.
+     *
+     * @param finished the number of finished executions, by process id
+     * @param statuses the published statuses, by process id
+     */
+    private record Snapshot(SearchState state, SortedMap<String, Long> finished, SortedMap<String, String> statuses) {}
 
     /**
      * The progress that a process publishes.
@@ -58,9 +71,41 @@ final class JoinedSearch implements SharedSearch {
 
     @Override
     public ExecutionQueue queue(SearchOptions options) {
-        members = new Members(hazelcast, "state " + id, SearchState.begin(options.executions()));
+        SearchState begin = restored.map(old -> old.state.resumedUpTo(options.executions(), options.keepGoing()))
+                .orElse(SearchState.begin(options.executions()));
+        members = new Members(hazelcast, "state " + id, begin);
+        restored.ifPresent(old -> {
+            members.restoreFinished(old.finished);
+            old.statuses
+                    .forEach((process, status) -> Members.connected(() -> tallies.putIfAbsent(process, status), null));
+        });
         queue = new SharedQueue(members, options);
         return queue;
+    }
+
+    @Override
+    public String sharedState() {
+        // The state is read first, so that the finished counts include all executions that it has marked as finished.
+        SearchState state = members.update(current -> current);
+        SortedMap<String, String> statuses = new TreeMap<>();
+        Members.connected(tallies::entrySet, Set.<Map.Entry<String, String>>of())
+                .forEach(process -> statuses.put(process.getKey(), process.getValue()));
+        return JsonMapper.DEFAULT.write(new Snapshot(state, members.finishedByProcess(), statuses));
+    }
+
+    @Override
+    public void restore(String sharedState) {
+        restored = Optional.of(JsonMapper.DEFAULT.read(sharedState, Snapshot.class));
+    }
+
+    @Override
+    public Tally soFar(Tally own) {
+        publish(own, false);
+        return sumOfAll(own);
+    }
+
+    private Tally sumOfAll(Tally own) {
+        return read(tallies::values).stream().map(Status::tally).reduce(Tally::plus).orElse(own);
     }
 
     @Override
@@ -105,7 +150,7 @@ final class JoinedSearch implements SharedSearch {
         while (!allOver() && WallClock.nanos() - startNanos < FINAL_COUNTS_LIMIT_NANOS) {
             sleep();
         }
-        return read(tallies::values).stream().map(Status::tally).reduce(Tally::plus).orElse(own);
+        return sumOfAll(own);
     }
 
     @Override

@@ -8,6 +8,8 @@ import com.hazelcast.map.IMap;
 import dev.heddle.report.json.JsonMapper;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -66,6 +68,20 @@ final class Members {
     synchronized long finished() {
         return finishedHere + connected(() -> finished.entrySet().stream()
                 .filter(process -> !process.getKey().equals(id)).mapToLong(Map.Entry::getValue).sum(), 0L);
+    }
+
+    /** Returns the number of executions that each process has finished, by process id. */
+    synchronized SortedMap<String, Long> finishedByProcess() {
+        SortedMap<String, Long> counts = new TreeMap<>();
+        connected(finished::entrySet, Set.<Map.Entry<String, Long>>of())
+                .forEach(process -> counts.put(process.getKey(), process.getValue()));
+        counts.put(id, finishedHere);
+        return counts;
+    }
+
+    /** Adds the counts of former processes, unless they are known. */
+    void restoreFinished(Map<String, Long> counts) {
+        counts.forEach((process, count) -> connected(() -> finished.putIfAbsent(process, count), null));
     }
 
     /** Returns the operation's result, or the fallback if Hazelcast has shut down or times out. */

@@ -105,6 +105,12 @@ record SearchState(long frontier, long bound, long nanos, List<Block> blocks, So
         return new SearchState(frontier, Math.min(bound, execution), nanos, needed, failures);
     }
 
+    /** Returns the state from which a search goes on with new limits. A failure that ends it keeps its bound. */
+    SearchState resumedUpTo(long executions, boolean keepsGoing) {
+        boolean hasEnded = !keepsGoing && failures.containsValue(bound);
+        return new SearchState(frontier, hasEnded ? bound : executions, nanos, blocks, failures);
+    }
+
     /** Stops assigning new blocks at the given elapsed time; assigned blocks still finish. */
     SearchState stopAssigning(long nowNanos) {
         return new SearchState(frontier, Math.min(bound, frontier), Math.max(nanos, nowNanos), blocks, failures);

@@ -97,7 +97,7 @@ final class SharedQueue implements ExecutionQueue {
                 return;
             }
         }
-        String kind = options.kindOf(failing).replaceAll("\\R", " ");
+        String kind = failing.kind().toString().replaceAll("\\R", " ");
         long lowest = failures.merge(kind, failing.execution(), Math::min);
         if (isLast) {
             if (last == null || failing.execution() < last.getValue()) {

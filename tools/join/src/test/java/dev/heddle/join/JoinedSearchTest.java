@@ -17,6 +17,7 @@ import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.search.ExecutionQueue;
 import dev.heddle.harness.search.FailingExecution;
 import dev.heddle.harness.search.SearchOptions;
@@ -152,7 +153,8 @@ class JoinedSearchTest {
     void findsOfOneShapeAfterDifferentFaultsAreBothShared() throws Exception {
         JoinedSearch member = join();
         ExecutionQueue queue = member.queue(options(true));
-        Schedule crash = new Schedule(Header.of("x", 1, 1), List.of(Faults.VOCABULARY.parse("crash n1")));
+        Schedule crash = new Schedule(Header.of("x", 1, 1).withTiming(Timing.SIMULATED),
+                List.of(Faults.VOCABULARY.parse("at 1s crash n1")));
         for (long i = queue.next(); i >= 0; i = queue.next()) {
             if (i == 5 || i == 15) {
                 queue.found(i == 5 ? find(i) : new FailingExecution(i, find(i).outcome(), crash), false);
@@ -251,6 +253,31 @@ class JoinedSearchTest {
 
     private static long executionsOf(ExecutionQueue queue) {
         return LongStream.generate(queue::next).takeWhile(execution -> execution >= 0).count();
+    }
+
+    @Test
+    void aSearchGoesOnAfterAllItsProcessesHaveEnded() {
+        JoinedSearch first = join();
+        ExecutionQueue before = first.queue(options(true));
+        long last = LongStream.generate(before::next).limit(1_000).max().orElseThrow();
+        before.found(find(last), false);
+        String checkpoint = first.sharedState();
+        first.hazelcast().getLifecycleService().terminate();
+
+        JoinedSearch second = join();
+        second.restore(checkpoint);
+        ExecutionQueue after = second.queue(options(true));
+        List<Long> rest = new ArrayList<>();
+        for (long execution = after.next(); execution >= 0; execution = after.next()) {
+            rest.add(execution);
+            if (execution == last) {
+                after.found(find(last), false);
+            }
+        }
+
+        assertTrue(rest.get(0) > 0 && rest.get(0) <= last, "only the unfinished block is repeated");
+        assertEquals(LongStream.range(rest.get(0), 50_000).boxed().toList(), rest);
+        assertEquals(Optional.empty(), second.lostExecutions());
     }
 
     @Test

@@ -47,7 +47,7 @@ public record Delay(String from, String to, long micros) implements ExternalActi
     };
     public static final FaultKind KIND =
             new FaultKind("delay", new Verb("delay n1 -> n2 4.2s", Delay::read), MOVE).with(Impairment.TRICKLE)
-                    .upTo(skew -> Duration.of((long) LONGEST_MICROS, ChronoUnit.MICROS));
+                    .inFamily(FaultKind.ISOLATION).upTo(skew -> Duration.of((long) LONGEST_MICROS, ChronoUnit.MICROS));
 
     private static Event read(Form form, String rest) {
         int space = rest.lastIndexOf(' ');

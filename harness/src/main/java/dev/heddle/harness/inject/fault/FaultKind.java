@@ -18,7 +18,11 @@ import java.util.stream.Stream;
 
 /** A fault that can be enabled. It is configured only in its declaration, and {@link Faults} lists it. */
 public final class FaultKind {
+    /** The {@linkplain #family family} of the faults that keep a running node from being heard. */
+    static final String ISOLATION = "isolation";
+
     private final String id;
+    private String family;
     private List<Verb> verbs;
     private List<Move> moves;
     private List<Impairment> impairments = List.of();
@@ -50,6 +54,7 @@ public final class FaultKind {
      */
     FaultKind(String id, List<Verb> verbs, List<Move> moves) {
         this.id = id;
+        family = id;
         this.verbs = List.copyOf(verbs);
         this.moves = List.copyOf(moves);
     }
@@ -76,6 +81,20 @@ public final class FaultKind {
         verbs = Stream.concat(verbs.stream(), Stream.of(verb)).toList();
         moves = Stream.concat(moves.stream(), Stream.of(move)).toList();
         return this;
+    }
+
+    /** Returns this fault as a member of a {@link #family}. */
+    FaultKind inFamily(String name) {
+        family = name;
+        return this;
+    }
+
+    /**
+     * Returns the name of the faults that look alike to the other nodes, and so tend to expose the same bugs. By
+     * default, a fault is the only member of a family with its own name.
+     */
+    public String family() {
+        return family;
     }
 
     /** Returns this fault, restricted to one kind of network. */

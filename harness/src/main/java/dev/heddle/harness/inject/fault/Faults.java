@@ -11,6 +11,7 @@ import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.inject.phase.End;
 import dev.heddle.harness.inject.phase.NextRound;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.schedule.Vocabulary;
 import dev.heddle.harness.schedule.event.Arrive;
 import dev.heddle.harness.schedule.event.At;
@@ -48,7 +49,8 @@ public final class Faults {
             });
 
     /** A pause, as in garbage collection. The node's code stops, but its clocks and its kernel keep running. */
-    public static final FaultKind PAUSE = PAUSED.atRandom(0.0005, 0.025, 10, world -> true);
+    public static final FaultKind PAUSE =
+            PAUSED.atRandom(0.0005, 0.025, 10, world -> true).inFamily(FaultKind.ISOLATION);
 
     static final Type SLOW_CALL = new Type("slow-service",
             "the next request or reply of %s takes %s longer", Victims.CALLERS,
@@ -145,6 +147,12 @@ public final class Faults {
     /** Returns the fault that the named move belongs to, or empty if the move is not a fault. */
     public static Optional<FaultKind> ofMove(String name) {
         return ALL.stream().filter(kind -> kind.weightNames().contains(name)).findFirst();
+    }
+
+    /** Returns the fault whose events begin with a keyword, or empty if they only change the timing. */
+    public static Optional<FaultKind> ofKeyword(String keyword) {
+        return ALL.stream().filter(kind -> kind.verbs().stream().map(Verb::word).anyMatch(keyword::equals)).findFirst()
+                .or(() -> ofMove(keyword));
     }
 
     /** Returns the names of the faults that took effect in a finished execution of a search. */

@@ -34,7 +34,7 @@ public final class Outage {
         }
     };
     public static final FaultKind KIND =
-            new FaultKind("outage", List.of(), List.of(MOVE)).after(Crash.KIND).harsh()
+            new FaultKind("outage", List.of(), List.of(MOVE)).after(Crash.KIND).harsh().inFamily(Crash.KIND.id())
                     .onlyIf(world -> world.size() > 1);
 
     private Outage() {}

@@ -80,6 +80,7 @@ public final class PartitionFault {
                             (form, rest) -> rest.equals("all") ? new HealAll() : form.pair(rest, Heal::new)),
                     new Verb("partition n1 n2 | n3 n4", PartitionFault::partition)),
             List.of(CUT, SPLIT, HEAL))
+            .inFamily(FaultKind.ISOLATION)
             .onlyIf(world -> world.size() > 1).actingOn(world -> world.network().wasUsed());
 
     private PartitionFault() {}

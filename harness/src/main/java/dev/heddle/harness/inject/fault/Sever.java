@@ -33,7 +33,7 @@ public record Sever(String from, String to) implements LinkAction {
         }
     };
     public static final FaultKind KIND =
-            new FaultKind("sever", LinkAction.verb("sever", Sever::new), MOVE).harsh()
+            new FaultKind("sever", LinkAction.verb("sever", Sever::new), MOVE).harsh().inFamily(FaultKind.ISOLATION)
                     .onlyIf(world -> world.size() > 2).actingOn(world -> world.network().wasUsed());
 
     private boolean leavesCore(World world) {

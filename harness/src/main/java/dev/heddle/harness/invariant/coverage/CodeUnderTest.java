@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.Remark;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** The classes of a target, with a record of the code that has run. Thread-safe. */
@@ -12,8 +13,17 @@ public interface CodeUnderTest {
     /** Clears the record of which code has run. */
     void reset();
 
-    /** Returns the number of branches that have run. */
-    int branches();
+    /**
+     * Returns a name for each branch of the application that has run, and for each class of a library that has been
+     * loaded. The names are the same in every process with the same classpath.
+     */
+    Set<String> reached();
+
+    /** Returns the size of {@link #reached} quickly. Several programs may have the same names, which count again. */
+    int countReached();
+
+    /** Records that the branches with the given {@linkplain #reached names} have run in another process. */
+    void markReached(Set<String> names);
 
     /** Returns the source files of the packages that the application has used, by path. */
     List<SourceFile> sources();

@@ -14,6 +14,7 @@ public record PlanOptions(FuzzSettings settings, RunOptions run, long seed, Cond
      *
      * @param hasFixedShard false in a search that several machines have joined
      * @param dependsOnTime true if the results depend on the machine's speed anyway
+     * @param keepsGoing true if the search goes on after a violation
      */
-    public record Conditions(boolean hasFixedShard, boolean dependsOnTime) {}
+    public record Conditions(boolean hasFixedShard, boolean dependsOnTime, boolean keepsGoing) {}
 }

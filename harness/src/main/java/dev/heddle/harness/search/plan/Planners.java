@@ -2,6 +2,7 @@ package dev.heddle.harness.search.plan;
 
 import dev.heddle.harness.run.RunOptions;
 import dev.heddle.harness.run.Target;
+import dev.heddle.harness.search.ledger.FailureHistory;
 import dev.heddle.harness.search.plan.load.LoadExecution;
 import dev.heddle.harness.search.plan.random.GapPlanner;
 import dev.heddle.harness.search.plan.random.MissingEvidence;
@@ -15,6 +16,7 @@ import dev.heddle.harness.search.trial.Priority;
 import dev.heddle.harness.search.trial.SurveyedPlanner;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The list of all planners. To add a kind of trial, write a {@link Planner}, and add a line here. */
@@ -33,8 +35,10 @@ public final class Planners {
      * Returns the planners of a search, in the order in which their batches with equal numbers run.
      *
      * @param missing returns the evidence that a pass needs beyond that of the batches with the number 0
+     * @param history returns the failures so far
      */
-    public static List<Planner> of(Target target, PlanOptions options, Supplier<MissingEvidence> missing) {
+    public static List<Planner> of(
+            Target target, PlanOptions options, Supplier<MissingEvidence> missing, Supplier<FailureHistory> history) {
         FuzzSettings settings = options.settings();
         RunOptions run = options.run();
         // The comparisons of listed requests find the most, so nothing else that is long runs before them.
@@ -51,13 +55,13 @@ public final class Planners {
             surveyed.add(new SurveyedPlanner(LoadExecution::survey, Priority.REQUIRED));
         }
         // Executions without a time limit are too short to wait for, and a joined search does not know them all.
-        boolean learnsDefects =
-                target.mayHaveKnownDefects() && run.limits().timed() && options.conditions().hasFixedShard();
+        boolean canLearn = run.limits().timed() && options.conditions().hasFixedShard();
+        boolean learns = canLearn && (target.mayHaveKnownDefects() || options.conditions().keepsGoing());
 
         List<Planner> all = new ArrayList<>(surveyed.stream().map(SurveyedPlanner::survey).toList());
         all.add(BurstPlanner.of(target, settings, run, sweepPriority));
         all.addAll(surveyed);
-        all.add(new RandomPlanner(settings, options.seed(), learnsDefects));
+        all.add(new RandomPlanner(settings, options.seed(), learns ? Optional.of(history) : Optional.empty()));
         all.add(new GapPlanner(options.seed(), missing));
         return List.copyOf(all);
     }

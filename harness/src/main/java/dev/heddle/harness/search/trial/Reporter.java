@@ -4,6 +4,8 @@ import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.search.ledger.FailureHistory;
+import dev.heddle.harness.search.ledger.FailureKind;
 import dev.heddle.harness.search.ledger.Ledger;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -13,10 +15,20 @@ import java.util.function.Supplier;
  * has just ended, and their strings describe its trial in one line.
  */
 public interface Reporter {
+    /**
+     * The way in which a random execution has ended.
+     *
+     * @param defect the known defect for which it is discarded
+     * @param failure the failure that has cut it short, if the search keeps going after that
+     */
+    record RandomResult(Optional<KnownDefect> defect, Optional<FailureKind> failure) {}
+
     /** Returns false if the rest of the batch is not needed. */
     boolean wantsMore();
 
     void record(Ledger entries);
+
+    void record(FailureHistory history);
 
     /** Adds the remarks and the requests of the last execution to the evidence. */
     void keepEvidence();
@@ -39,10 +51,10 @@ public interface Reporter {
      * Runs a random execution, reports what it finds, and keeps its evidence. It counts towards the budget if the
      * batch's priority says so.
      *
+     * @param execution runs the execution; it may be called again, to go past a violation
      * @param purpose empty if the execution's number says everything
-     * @return the known defect for which the execution is discarded, if there is one
      */
-    Optional<KnownDefect> runRandom(Supplier<Outcome> execution, String purpose);
+    RandomResult runRandom(Supplier<Outcome> execution, String purpose);
 
     /** Runs an execution, and tells the user where its time goes if it is slow. */
     Outcome profile(Supplier<Outcome> execution);

@@ -30,8 +30,8 @@ public final class OutputFiles {
             // Schedules and traces, and their hashes.
             "heddle-schedule \\d",
             "schedule [0-9a-f]{8}\n",
-            // Results, exports, and the output of --json.
-            "\\{\"heddle(Result|Events)\":",
+            // Results, exports, checkpoints, and the output of --json.
+            "\\{\"heddle(Result|Events|Checkpoint)\":",
             "\\{\"outcome\":\"[a-z-]+\",\"exit\":\\d+,\"message\":",
             // Argument files.
             "\"--classpath\"\n",

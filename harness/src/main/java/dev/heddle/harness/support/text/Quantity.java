@@ -4,7 +4,16 @@ import java.util.Locale;
 
 /** A formatter for counts with a noun: {@code 1 delivery}, {@code 1,024 deliveries}. */
 public final class Quantity {
+    /** The number of seconds from which a real time is shown in minutes. */
+    private static final long MANY_SECONDS = 120;
+
     private Quantity() {}
+
+    /** Returns a rough real time, such as {@code 35 s} or {@code 12 min}. */
+    public static String ofTime(long nanos) {
+        long seconds = Math.round(nanos / 1e9);
+        return seconds < MANY_SECONDS ? seconds + " s" : of(Math.round(seconds / 60.0)) + " min";
+    }
 
     /** Returns a number with separators: {@code 1,024}. */
     public static String of(long count) {

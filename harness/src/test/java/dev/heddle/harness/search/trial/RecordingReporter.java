@@ -2,8 +2,8 @@ package dev.heddle.harness.search.trial;
 
 import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.invariant.Finding;
-import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.run.Outcome;
+import dev.heddle.harness.search.ledger.FailureHistory;
 import dev.heddle.harness.search.ledger.Ledger;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +28,9 @@ public final class RecordingReporter implements Reporter {
     public void record(Ledger entries) {
         recorded.add(entries);
     }
+
+    @Override
+    public void record(FailureHistory history) {}
 
     @Override
     public void keepEvidence() {}
@@ -69,8 +72,8 @@ public final class RecordingReporter implements Reporter {
     }
 
     @Override
-    public Optional<KnownDefect> runRandom(Supplier<Outcome> execution, String purpose) {
-        return execution.get().defect();
+    public RandomResult runRandom(Supplier<Outcome> execution, String purpose) {
+        return new RandomResult(execution.get().defect(), Optional.empty());
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.heddle.report.json.Json;
 import dev.heddle.report.page.ReportPage;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.process.Launch;
+import dev.heddle.runner.result.FailureRow;
 import dev.heddle.runner.result.FailureSummary;
 import dev.heddle.runner.result.MinimizerSummary;
 import dev.heddle.runner.result.Problem;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A search's result as JSON and as text. */
@@ -83,6 +85,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .put("found", primary.map(failing -> found(failing, new Json())))
                 .put("minimized", primary.flatMap(FuzzReport::minimized))
                 .put("violations", reportsSeveral() ? violations(result.failures()) : List.of())
+                .put("distinct", result.rows().stream().map(FuzzReport::row).toList())
                 .put("warnings", violations(result.warnings()))
                 .put("knownDefects", tally().statistics().discardedByDefect())
                 .put("masks", tally().ledger().lenienciesByRule().getOrDefault(Leniency.Rule.VARYING_FIELD, List.of()))
@@ -101,13 +104,22 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .put("search", result.coverage().page());
     }
 
-    /** Returns true if the search has gone on after its first failure. */
+    private static Json row(FailureRow row) {
+        return new Json()
+                .put("violation", row.signature())
+                .put("needs", row.needs())
+                .put("count", Optional.of(row.count()).filter(count -> count > 0))
+                .put("seconds", row.firstNanos().map(nanos -> Json.rounded(nanos / 1e9)))
+                .put("schedules", row.failures().stream().flatMap(failing -> failing.bestSchedule().stream()).toList());
+    }
+
     private Json leniencies() {
         Json byRule = new Json();
         tally().ledger().lenienciesByRule().forEach((rule, subjects) -> byRule.put(rule.id(), subjects));
         return byRule;
     }
 
+    /** Returns true if the search has gone on after its first failure. */
     private boolean reportsSeveral() {
         return result.setup().budget().keepGoing()
                 || result.failures().stream().anyMatch(failing -> !failing.endsSearch());
@@ -197,6 +209,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .filter(found -> found.verification().isConfirmed())
                 .flatMap(found -> found.file().stream())
                 .forEach(file -> lines.add(file.getFileName() + " was reproduced in a fresh JVM"));
+        lines.addAll(distinctFailures());
         lines.addAll(signatures());
         result.report().flatMap(ReportPage::logBeside).ifPresent(log -> lines.add("log: " + log));
         result.report().ifPresent(page -> lines.add("report: " + page));
@@ -228,42 +241,50 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
         return failing.unsupportedAction().map("unsupported: "::concat).orElse(failing.problem().headline());
     }
 
-    /** Returns a table of all failure signatures, if the search continued after a failure. */
+    /** Returns a table with a row for each bug, if the search has kept going. */
+    private List<String> distinctFailures() {
+        if (!result.setup().budget().keepGoing() || result.failures().isEmpty()) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>(List.of("    times  first after  distinct failure"));
+        String indent = " ".repeat(lines.get(0).indexOf("distinct") + 2);
+        for (FailureRow row : result.rows()) {
+            String schedule = row.failures().stream().findFirst().map(FuzzReport::scheduleName).orElse("");
+            lines.add(String.format(Locale.ROOT, "%9s  %11s  %s%s", row.count() == 0 ? "?" : Quantity.of(row.count()),
+                    row.firstTime(), row.signature(), schedule));
+            if (!row.needs().isEmpty()) {
+                lines.add(indent + row.needs());
+            }
+            row.variants().forEach(variant -> lines
+                    .add(indent + "also " + variant.found().kind().signature() + scheduleName(variant)));
+        }
+        return lines;
+    }
+
+    private static String scheduleName(FailureSummary failing) {
+        return failing.bestSchedule().map(file -> "  (" + file.getFileName() + ")").orElse("");
+    }
+
+    /** Returns a table of the accepted failures, or the signature that a list of them lacks. */
     private List<String> signatures() {
-        SortedMap<String, Long> counts = tally().statistics().signatures();
         if (!result.setup().budget().keepGoing() && !result.failures().isEmpty()) {
             return result.failures().stream().map(failing -> failing.found().signature())
                     .filter(signature -> !signature.isEmpty() && !result.setup().accepted().listed().isEmpty())
                     .map(signature -> "its signature is not in the list of accepted failures: " + signature).toList();
         }
+        SortedMap<String, Long> counts = new TreeMap<>(tally().statistics().signatures());
+        counts.keySet().removeIf(signature -> !result.setup().accepted().accepts(signature));
         if (counts.isEmpty()) {
             return List.of();
         }
         List<String> lines = new ArrayList<>(List.of("executions  failure signature"));
-        counts.keySet().stream()
-                .sorted(Comparator.comparing((String signature) -> fate(signature).isEmpty())
-                        .thenComparing(counts::get, Comparator.reverseOrder()))
-                .limit(MAX_SIGNATURES)
-                .forEach(signature -> lines.add(
-                        String.format(Locale.ROOT, "%,10d  %s%s", counts.get(signature), signature, fate(signature))));
+        counts.keySet().stream().sorted(Comparator.comparing(counts::get, Comparator.reverseOrder()))
+                .limit(MAX_SIGNATURES).forEach(signature -> lines
+                        .add(String.format(Locale.ROOT, "%,10d  %s  (accepted)", counts.get(signature), signature)));
         if (counts.size() > MAX_SIGNATURES) {
             lines.add("and " + Quantity.of(counts.size() - MAX_SIGNATURES) + " more: see 'signatures' in summary.json");
         }
         return lines;
-    }
-
-    /**
-     * Returns a suffix for a failure signature: a note that it is accepted, the name of its saved schedule, or an empty
-     * string.
-     */
-    private String fate(String signature) {
-        if (result.setup().accepted().accepts(signature)) {
-            return "  (accepted)";
-        }
-        return result.failures().stream()
-                .filter(failing -> failing.found().signature().equals(signature))
-                .flatMap(failing -> failing.bestSchedule().stream())
-                .map(file -> "  (" + file.getFileName() + ")").findFirst().orElse("");
     }
 
     /** Returns the mistakes and the missing evidence. An interrupted search is not expected to have all evidence. */

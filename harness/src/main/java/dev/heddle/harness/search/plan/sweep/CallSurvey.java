@@ -33,6 +33,8 @@ import java.util.stream.Stream;
  * The executions without faults that record the calls for the sweep. The first sends some random requests, and then one
  * of each kind. More follow while some kind of request has not succeeded in any, because the calls that it causes are
  * still unknown. The last one sends the scenario's listed requests, if it has any.
+ *
+ * <p>The calls include those that follow later from a timer, a poll or a projection. A logger's calls are left out.
  */
 public final class CallSurvey {
     /** The consecutive surveys without a newly served kind after which the rest is left to the random executions. */

@@ -3,6 +3,7 @@ package dev.heddle.harness.search.plan.random;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.search.ledger.FailureHistory;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.harness.search.trial.Planner;
@@ -19,7 +20,7 @@ class RandomPlannerTest {
 
     @Test
     void eachBatchIsTheExecutionWithItsNumber() {
-        Planner planner = new RandomPlanner(SETTINGS, 5, true);
+        Planner planner = new RandomPlanner(SETTINGS, 5, Optional.of(() -> FailureHistory.EMPTY));
         assertEquals(List.of(new PlannedExecution(new NumberedExecution(5, 42), SETTINGS, "")),
                 planner.batch(42).orElseThrow().trials());
         assertEquals(Priority.RANDOM_EXECUTION, planner.priority(42));
@@ -27,9 +28,9 @@ class RandomPlannerTest {
 
     @Test
     void onlyAPlannerThatLearnsWaitsForTheEarlierPeriods() {
-        Planner learning = new RandomPlanner(SETTINGS, 1, true);
+        Planner learning = new RandomPlanner(SETTINGS, 1, Optional.of(() -> FailureHistory.EMPTY));
         assertEquals(Optional.empty(), learning.prerequisite(3));
         assertEquals(Optional.of(new Prerequisite.OwnBatchesBelow(8)), learning.prerequisite(15));
-        assertEquals(Optional.empty(), new RandomPlanner(SETTINGS, 1, false).prerequisite(15));
+        assertEquals(Optional.empty(), new RandomPlanner(SETTINGS, 1, Optional.empty()).prerequisite(15));
     }
 }
