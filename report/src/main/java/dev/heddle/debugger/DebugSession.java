@@ -323,6 +323,7 @@ public final class DebugSession {
     /** Runs an execution. An exception from the scenario or an unknown command leaves the session unchanged. */
     private Outcome executed(Strategy strategy, StepListener listener) {
         interrupted = false;
+        coordinator.goPast(header.checks().goesPast());
         Outcome outcome;
         try {
             outcome = coordinator.run(header.seed(), world -> interrupted ? null : strategy.choose(world), listener);

@@ -7,16 +7,16 @@ import java.util.List;
  *
  * @param invariants ids of the selected invariants; empty for the target's defaults
  * @param skipped ids of the invariants that are not checked, even if they are selected
- * @param passed the signatures of the violations that the execution goes past
+ * @param goesPast the signatures of the violations that the execution goes past
  */
-public record Checks(List<String> invariants, List<String> skipped, List<String> passed) {
+public record Checks(List<String> invariants, List<String> skipped, List<String> goesPast) {
     /** The target's default invariants. */
     public static final Checks DEFAULT = new Checks(List.of(), List.of(), List.of());
 
     public Checks {
         invariants = List.copyOf(invariants);
         skipped = List.copyOf(skipped);
-        passed = List.copyOf(passed);
+        goesPast = List.copyOf(goesPast);
     }
 
     public Checks goingPast(List<String> signatures) {

@@ -48,7 +48,7 @@ final class HeaderFormat {
         words(out, "real", header.real().stream().map(Replacement::id));
         words(out, "properties", header.checks().invariants().stream().map(HeaderFormat::word));
         words(out, "skip-properties", header.checks().skipped().stream().map(HeaderFormat::word));
-        words(out, "goes-past", header.checks().passed().stream().map(HeaderFormat::word));
+        words(out, "goes-past", header.checks().goesPast().stream().map(HeaderFormat::word));
         words(out, "servers", header.servers().stream().map(HeaderFormat::word));
         if (!header.violation().isEmpty()) {
             entry(out, "violation", header.violation());

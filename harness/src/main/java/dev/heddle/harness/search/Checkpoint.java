@@ -4,15 +4,17 @@ package dev.heddle.harness.search;
  * The point from which a search can go on in another process. It counts exactly the batches behind its frontier, so
  * the others can run again without being counted twice.
  *
+ * @param begun the frontier beyond the batches that have had results. A resumed search reaches it even if its time is
+ *     up, because the earlier verdict may have rested on them.
  * @param tally the results of the finished batches, and the time that the search has taken
  * @param first the part of the tally that comes from the batches with the number 0
  */
-public record Checkpoint(Frontier frontier, Tally tally, Tally first) {
+public record Checkpoint(Frontier frontier, Frontier begun, Tally tally, Tally first) {
     /** The beginning of a search. */
-    public static final Checkpoint START = new Checkpoint(Frontier.START, Tally.NONE, Tally.NONE);
+    public static final Checkpoint START = new Checkpoint(Frontier.START, Frontier.START, Tally.NONE, Tally.NONE);
 
     /** Returns a checkpoint with only the time of this one, for a search whose progress is recorded elsewhere. */
     Checkpoint withoutProgress() {
-        return new Checkpoint(Frontier.START, Tally.NONE.lasting(tally.nanos()), Tally.NONE);
+        return new Checkpoint(Frontier.START, Frontier.START, Tally.NONE.lasting(tally.nanos()), Tally.NONE);
     }
 }

@@ -28,6 +28,9 @@ public interface ExecutionQueue {
         return false;
     }
 
+    /** Leaves out the numbers below the given one, if this queue only counts. Call this before {@link #next}. */
+    default void skipTo(long number) {}
+
     /** Stops handing out executions to this process. */
     void stop();
 }

@@ -53,8 +53,8 @@ public record FailingExecution(long execution, Outcome outcome, Schedule schedul
         if (standing != Standing.FATAL) {
             return FailureKind.named(violation.defect().map(KnownDefect::signature).orElse(violation.signature()));
         }
-        return new FailureKind(symptomOf(violation), Needs.of(schedule).families(),
-                schedule.header().checks().passed());
+        return new FailureKind(symptomOf(violation), ScheduleNeeds.of(schedule).families(),
+                schedule.header().checks().goesPast());
     }
 
     /** A stuck system logs whichever error it meets first, so one bug has many such errors. */

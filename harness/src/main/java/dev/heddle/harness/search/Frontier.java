@@ -2,6 +2,7 @@ package dev.heddle.harness.search;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The boundary up to which a search has finished all its batches.
@@ -13,6 +14,23 @@ public record Frontier(SortedMap<Integer, Long> numbers) {
 
     boolean hasPassed(BatchId batch) {
         return batch.number() < numbers.getOrDefault(batch.planner(), 0L);
+    }
+
+    /** Returns true if this frontier is nowhere behind the other. */
+    boolean hasReached(Frontier other) {
+        return max(other).equals(this);
+    }
+
+    /** Returns the lowest number that any planner still needs. */
+    long lowest() {
+        return numbers.values().stream().min(Long::compare).orElse(0L);
+    }
+
+    /** Returns the nearest frontier that has passed the given batches. */
+    static Frontier beyond(Stream<BatchId> batches) {
+        SortedMap<Integer, Long> numbers = new TreeMap<>();
+        batches.forEach(batch -> numbers.merge(batch.planner(), batch.number() + 1, Math::max));
+        return new Frontier(numbers);
     }
 
     /** Returns the frontier that has passed the batches of both. */

@@ -250,7 +250,8 @@ final class JobReporter implements Reporter {
     }
 
     private boolean canGoPast(Outcome outcome) {
-        return outcome instanceof Outcome.Violated violated && !coordinator.isSpoiledBy(violated.violation());
+        return supervisor.goesPastViolations() && outcome instanceof Outcome.Violated violated
+                && !coordinator.isSpoiledBy(violated.violation());
     }
 
     /** Returns the next violation of an execution. Errors are ignored, as no code need expect a state after a failure. */

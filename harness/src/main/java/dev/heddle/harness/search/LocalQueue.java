@@ -50,6 +50,13 @@ public final class LocalQueue implements ExecutionQueue {
         return number;
     }
 
+    @Override
+    public synchronized void skipTo(long number) {
+        if (number > next) {
+            next += (number - next + range.step - 1) / range.step * range.step;
+        }
+    }
+
     /** Returns the number of executions that have been handed out. */
     public synchronized long taken() {
         return next / range.step;

@@ -1,10 +1,13 @@
 package dev.heddle.harness.search;
 
+import dev.heddle.harness.inject.command.RequestResults;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.search.SearchClock.BudgetStage;
 import dev.heddle.harness.search.ledger.FailureHistory;
+import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.search.plan.PlanOptions;
 import dev.heddle.harness.search.plan.Planners;
 import dev.heddle.harness.search.plan.random.MissingEvidence;
@@ -18,8 +21,10 @@ import dev.heddle.harness.world.error.StartFailure;
 import dev.heddle.harness.world.error.UncontrolledException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -61,6 +66,10 @@ public final class Search {
     private SearchTallies tallies = new SearchTallies(Checkpoint.START);
     /** The batches that have run in full. Only the thread that calls {@link #run} uses it. */
     private Frontier finished = Frontier.START;
+    /** The batches that earlier processes have begun, and that run even if the time is up. */
+    private Frontier begunEarlier = Frontier.START;
+    /** True once an execution has hung after a violation. Each further one would cost a timeout and a thread. */
+    private volatile boolean hangsPastViolations;
     /** The time that earlier processes have spent on this search. */
     private long earlierNanos;
     private long startNanos;
@@ -150,6 +159,8 @@ public final class Search {
         Checkpoint own = queue.isLocal() ? checkpoint : checkpoint.withoutProgress();
         tallies = new SearchTallies(own);
         finished = own.frontier();
+        begunEarlier = own.begun();
+        queue.skipTo(finished.lowest());
         earlierNanos = own.tally().nanos();
         found.forEach(one -> failures.add(one.batch(), one.failing()));
         found.stream().map(BatchFailure::failing).filter(failures::endsSearch).forEach(last -> queue.found(last, true));
@@ -209,7 +220,7 @@ public final class Search {
      * and before {@link #batchFailures}, so that those include the failures of all finished batches.
      */
     public Checkpoint checkpoint() {
-        return tallies.checkpoint(finished, elapsedNanos());
+        return tallies.checkpoint(finished, begunEarlier, elapsedNanos());
     }
 
     private long elapsedNanos() {
@@ -246,6 +257,9 @@ public final class Search {
     }
 
     private void keepTime() {
+        if (!finished.hasReached(begunEarlier) && queue.needs(0)) {
+            return;
+        }
         long elapsedNanos = elapsedNanos();
         if (isSettled()) {
             clock.finishAt(elapsedNanos);
@@ -299,10 +313,21 @@ public final class Search {
             }
             boolean wasPastViolation = worker.isPastViolation();
             FailingExecution hang = worker.hung(e.behavior(), upcoming.get());
-            return wasPastViolation || survivesHang(worker, hang, jobs);
+            if (wasPastViolation) {
+                stopGoingPastViolations(worker.job().orElseThrow());
+                return true;
+            }
+            return survivesHang(worker, hang, jobs);
         } finally {
             worker.job().map(Job::id).ifPresent(jobs::finish);
         }
+    }
+
+    private void stopGoingPastViolations(Job hung) {
+        hangsPastViolations = true;
+        Remark gap = new Remark(Remark.Topic.SOUGHT, "what follows a violation, as one execution hung after it");
+        SearchCoverage coverage = new SearchCoverage(Set.of(gap), RequestResults.NONE);
+        count(hung, Tally.uncounted(SearchStatistics.uncounted(Ledger.EMPTY, Map.of(), coverage)));
     }
 
     /** Records a hang. Returns true if a new worker must take over. */
@@ -405,6 +430,11 @@ public final class Search {
         }
 
         @Override
+        public boolean goesPastViolations() {
+            return !hangsPastViolations;
+        }
+
+        @Override
         public void startFailed(Job job, StartFailure start) {
             failedStarts.add(job.id(), start);
             if (start.effect() == StartFailure.Effect.ENDS_SEARCH && mustStart.test(start.process())) {
@@ -457,10 +487,12 @@ public final class Search {
             return false;
         }
         failures.add(job.id(), failing);
-        if (options.keepGoing() && isViolation(failing) && job.isOwn()) {
-            FailureHistory occurrence = FailureHistory.of(failing.kind(), failing.execution(), elapsedNanos());
-            count(job, Tally.uncounted(SearchStatistics.of(occurrence)));
-        }
+        // Even empty results mark the batch as begun.
+        boolean isCounted = options.keepGoing() && isViolation(failing) && job.isOwn();
+        FailureHistory occurrence =
+                isCounted ? FailureHistory.of(failing.kind(), failing.execution(), elapsedNanos())
+                        : FailureHistory.EMPTY;
+        count(job, Tally.uncounted(SearchStatistics.of(occurrence)));
         queue.found(failing, failures.endsSearch(failing));
         if (failures.endsSearch(failing) && order == JobQueue.Order.HALF_RANDOM) {
             // The planned batches lag far behind, and the result depends on the time anyway.

@@ -3,6 +3,7 @@ package dev.heddle.harness.search;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The results of a search's batches. They are kept apart until a batch is known to be finished and to count, and are
@@ -57,8 +58,10 @@ final class SearchTallies {
     }
 
     /** Returns the checkpoint at the frontier up to which the results have been {@linkplain #settle settled}. */
-    synchronized Checkpoint checkpoint(Frontier frontier, long nanos) {
-        return new Checkpoint(frontier, sum(settled, conditional, frontier::hasPassed).lasting(nanos),
+    synchronized Checkpoint checkpoint(Frontier frontier, Frontier begunEarlier, long nanos) {
+        Frontier begun = Frontier.beyond(Stream.concat(unsettled.keySet().stream(), conditional.keySet().stream()));
+        return new Checkpoint(frontier, begun.max(begunEarlier),
+                sum(settled, conditional, frontier::hasPassed).lasting(nanos),
                 sum(earlierFirst, first, frontier::hasPassed));
     }
 

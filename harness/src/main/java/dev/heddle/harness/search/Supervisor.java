@@ -19,6 +19,9 @@ interface Supervisor {
     /** Returns true if a violation fails the search, which goes on even so, to look for others. */
     boolean keepsGoingAfter(FailingExecution failing);
 
+    /** Returns false if executions must end at their first violation, even if that does not spoil them. */
+    boolean goesPastViolations();
+
     /** Records a failed start. Throws a {@link HookError} if the search must end with it. */
     default void startFailed(Job job, StartFailure start) {}
 

@@ -19,6 +19,11 @@ final class PatientSupervisor implements Supervisor {
     }
 
     @Override
+    public boolean goesPastViolations() {
+        return false;
+    }
+
+    @Override
     public boolean accepts(String signature) {
         return false;
     }

@@ -65,9 +65,21 @@ class ResumedSearchTest {
     }
 
     @Test
+    void aFailureThatNoCheckpointHoldsIsFoundAgainEvenIfTheTimeIsUp() {
+        SearchSetup setup = SearchSetup.of(Bug.VOTES_TWICE, Long.MAX_VALUE).nanos(TimeUnit.HOURS.toNanos(1));
+        Search first = setup.search();
+        SearchResult found = first.run(NO_TICK);
+        Checkpoint saved = first.checkpoint();
+        Checkpoint late = new Checkpoint(saved.frontier(), saved.begun(),
+                saved.tally().lasting(TimeUnit.HOURS.toNanos(2)), saved.first());
+
+        assertEquals(bytes(found), bytes(setup.search().resumingAt(late, List.of()).run(NO_TICK)));
+    }
+
+    @Test
     void theEarlierTimeCountsTowardsTheLimit() {
         long hour = TimeUnit.HOURS.toNanos(1);
-        Checkpoint late = new Checkpoint(Frontier.START, Tally.NONE.lasting(2 * hour), Tally.NONE);
+        Checkpoint late = new Checkpoint(Frontier.START, Frontier.START, Tally.NONE.lasting(2 * hour), Tally.NONE);
 
         SearchResult result = SearchSetup.of(Bug.NONE, Long.MAX_VALUE).nanos(hour).search()
                 .resumingAt(late, List.of()).run(NO_TICK);

@@ -1,6 +1,6 @@
 package dev.heddle.runner.minimize;
 
-import dev.heddle.harness.search.Needs;
+import dev.heddle.harness.search.ScheduleNeeds;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.minimizer.Execution;
 import dev.heddle.minimizer.Minimized;
@@ -65,7 +65,7 @@ public record MinimizedFailure(
 
     private static MinimizerSummary.Variant variant(Execution execution, @Nullable Path file, Verification verified) {
         return new MinimizerSummary.Variant(SavedSchedule.of(file, execution.schedule(), verified),
-                Problem.Violated.of(execution.violation()), Needs.of(execution.schedule()));
+                Problem.Violated.of(execution.violation()), ScheduleNeeds.of(execution.schedule()));
     }
 
     public int exit() {

@@ -25,7 +25,7 @@ record SearchCompleted(Optional<String> lost) implements Obligation {
         }
         if (observed.executions() == 0) {
             return Assessment.missing(this, "the time ran out before the first random execution had ended; increase"
-                    + " the time limit"
+                    + " the time limit, or shorten the executions with simulatedTime"
                     + CallSwept.allOf(observed).stream().map(CallSwept::estimate).findFirst().orElse(""));
         }
         // Any violation that did not end the search was accepted.

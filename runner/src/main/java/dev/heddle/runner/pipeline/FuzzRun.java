@@ -61,20 +61,21 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         SearchSetup setup = SearchSetup.of(plan.options, target.target(), accepted);
         SearchFiles schedules = new SearchFiles(files, plan.failsOnWarnings, plan.options.keepGoing());
         ScenarioSearch.Result search = new ScenarioSearch(context, target, schedules, plan.distribution)
-                .reportingTo(soFar -> new Findings(setup, soFar, secondsBefore).saveInterimPage())
+                .reportingTo(soFar -> new Counterexamples(setup, soFar, secondsBefore).saveInterimPage())
                 .run(plan.options, accepted::accepts, tally -> plan.evidenceOf(tally, Optional.empty()), checkpointer);
 
-        Findings findings = new Findings(setup, search, secondsBefore);
-        findings.process(found);
+        Counterexamples counterexamples = new Counterexamples(setup, search, secondsBefore);
+        counterexamples.process(found);
         boolean mayPass = search.failures().isEmpty() && !context.control().stopRequested();
-        SearchSummary summary = findings.summary(mayPass ? plan.distribution.lostExecutions() : Optional.empty());
+        SearchSummary summary =
+                counterexamples.summary(mayPass ? plan.distribution.lostExecutions() : Optional.empty());
         SearchPage.Stage stage =
                 context.control().stopRequested() ? SearchPage.Stage.INTERRUPTED : SearchPage.Stage.ENDED;
         return new SearchPage(summary, search.code(), stage).saveIn(files);
     }
 
     /** The failures and warnings of a search, on their way through the later stages. */
-    private final class Findings {
+    private final class Counterexamples {
         private final SearchSetup setup;
         private final ScenarioSearch.Result search;
         private final double secondsBefore;
@@ -82,7 +83,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         private final List<ScenarioWarning> warnings = new ArrayList<>();
 
         /** @param secondsBefore the time from the start of the process to that of the search */
-        Findings(SearchSetup setup, ScenarioSearch.Result search, double secondsBefore) {
+        Counterexamples(SearchSetup setup, ScenarioSearch.Result search, double secondsBefore) {
             this.setup = setup;
             this.search = search;
             this.secondsBefore = secondsBefore;

@@ -1,6 +1,6 @@
 package dev.heddle.runner.result;
 
-import dev.heddle.harness.search.Needs;
+import dev.heddle.harness.search.ScheduleNeeds;
 import dev.heddle.harness.search.ledger.FailureHistory;
 import dev.heddle.harness.search.ledger.FailureHistory.Occurrences;
 import dev.heddle.harness.search.ledger.FailureKind;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * further fault.
  */
 public final class FailureGroups {
-    /** The order in which failures found groups: those about which most is known come first. */
+    /** The order of preference for the failure that stands for a group: the more is known about one, the better. */
     private static final Comparator<Member> CLEAREST_FIRST =
             Comparator.comparing((Member member) -> member.minimized.isEmpty())
                     .thenComparing(member -> member.kind.isFollowUp())
@@ -34,7 +34,7 @@ public final class FailureGroups {
      *
      * @param minimized the needs of its minimized schedule, if it has one
      */
-    public record Member(FailureKind kind, Optional<Needs> minimized) {
+    public record Member(FailureKind kind, Optional<ScheduleNeeds> minimized) {
         private FailureKind narrowed() {
             return minimized.map(needs -> kind.withFaults(needs.families())).orElse(kind);
         }
@@ -87,18 +87,27 @@ public final class FailureGroups {
      */
     public static List<Group> of(List<Member> kept, FailureHistory history) {
         List<FailureKind> keptKinds = kept.stream().map(Member::kind).toList();
-        Stream<Member> counted = history.kinds().entrySet().stream().filter(one -> !keptKinds.contains(one.getKey()))
+        List<Member> onlyCounted = history.kinds().entrySet().stream().filter(one -> !keptKinds.contains(one.getKey()))
                 .sorted(Comparator.comparingLong(one -> one.getValue().firstExecution()))
-                .map(one -> new Member(one.getKey(), Optional.empty()));
-        List<Member> all = Stream.concat(kept.stream(), counted).toList();
+                .map(one -> new Member(one.getKey(), Optional.empty())).toList();
+        List<Member> all = Stream.concat(kept.stream(), onlyCounted.stream()).toList();
 
         List<List<Member>> groups = new ArrayList<>();
-        for (Member member : all.stream().sorted(CLEAREST_FIRST).toList()) {
-            groups.stream().filter(group -> group.stream().anyMatch(earlier -> earlier.explains(member))).findFirst()
-                    .ifPresentOrElse(group -> group.add(member), () -> groups.add(new ArrayList<>(List.of(member))));
-        }
+        // A failure without a schedule must not displace one that has a schedule.
+        kept.stream().sorted(CLEAREST_FIRST).forEach(member -> add(member, groups));
+        onlyCounted.stream().sorted(CLEAREST_FIRST).forEach(member -> add(member, groups));
         groups.sort(Comparator.comparingInt(group -> group.stream().mapToInt(all::indexOf).min().orElseThrow()));
         return groups.stream().map(group -> new Group(List.copyOf(group), occurrencesOf(group, history))).toList();
+    }
+
+    private static void add(Member member, List<List<Member>> groups) {
+        for (List<Member> group : groups) {
+            if (group.stream().anyMatch(earlier -> earlier.explains(member))) {
+                group.add(member);
+                return;
+            }
+        }
+        groups.add(new ArrayList<>(List.of(member)));
     }
 
     /** Adds up the occurrences. An execution that has gone past a violation of the same group counts once. */

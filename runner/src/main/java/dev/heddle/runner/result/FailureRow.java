@@ -1,6 +1,6 @@
 package dev.heddle.runner.result;
 
-import dev.heddle.harness.search.Needs;
+import dev.heddle.harness.search.ScheduleNeeds;
 import dev.heddle.harness.search.ledger.FailureHistory.Occurrences;
 import dev.heddle.harness.search.ledger.FailureKind;
 import dev.heddle.harness.support.text.Quantity;
@@ -38,7 +38,7 @@ public record FailureRow(FailureGroups.Group group, List<FailureSummary> failure
     public String needs() {
         FailureKind kind = group.head().kind();
         List<String> clauses = new ArrayList<>();
-        Optional<Needs> minimized = group.head().minimized().filter(needs -> !needs.equals(Needs.NONE));
+        Optional<ScheduleNeeds> minimized = group.head().minimized().filter(needs -> !needs.equals(ScheduleNeeds.NONE));
         if (minimized.isPresent()) {
             List<String> faults = minimized.get().faults();
             List<String> commands = minimized.get().commands();

@@ -32,6 +32,7 @@ public record LastGrowth(long executions, long nanos) {
         String verdict = isRecent(tally) ? "Coverage may still be growing; run a longer search."
                 : "The second half of the executions reached no new code.";
         return Optional.of(verdict + " New code was last reached after " + Quantity.ofTime(nanos) + " and "
-                + Quantity.of(executions, "execution") + ".");
+                + Quantity.of(executions, "execution")
+                + ". In a library, only a class that is loaded counts as new code, and bugs may lie far beyond that.");
     }
 }

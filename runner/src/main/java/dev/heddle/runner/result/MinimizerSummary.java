@@ -1,6 +1,6 @@
 package dev.heddle.runner.result;
 
-import dev.heddle.harness.search.Needs;
+import dev.heddle.harness.search.ScheduleNeeds;
 import dev.heddle.minimizer.Minimized;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +34,7 @@ public sealed interface MinimizerSummary {
     }
 
     /** A schedule with its violation. */
-    record Variant(SavedSchedule schedule, Problem.Violated violation, Needs needs) {}
+    record Variant(SavedSchedule schedule, Problem.Violated violation, ScheduleNeeds needs) {}
 
     /** The work of the minimizer; {@link Minimized} describes the components. */
     record Effort(long replays, long nanos, boolean oneMinimal, Minimized.Ending ending) {

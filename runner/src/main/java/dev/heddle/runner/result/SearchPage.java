@@ -14,6 +14,8 @@ import dev.heddle.runner.obligation.ScenarioFacts;
 import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.RunSummary;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -49,6 +51,10 @@ public record SearchPage(SearchSummary result, ReachedCode code, Stage stage) {
                 + " \u00b7 seed " + header.seed()
                 + " \u00b7 " + Quantity.of(tally.executions(), "execution")
                 + " in " + Quantity.ofTime(tally.nanos());
+        if (stage == Stage.RUNNING) {
+            // A killed search leaves this page behind.
+            subject += " \u00b7 as of " + Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        }
         String warnings = result.warnings().isEmpty() ? "" : ", " + Quantity.of(result.warnings().size(), "warning");
         return new SummaryPage.Heading(subject, headline() + warnings, status());
     }
@@ -60,8 +66,12 @@ public record SearchPage(SearchSummary result, ReachedCode code, Stage stage) {
         return SummaryPage.Progress.of(stage == Stage.ENDED && result.exit() == ExitCode.OK);
     }
 
+    private List<FailureRow> rows() {
+        return stage == Stage.RUNNING ? result.rowsOfAllProcesses() : result.rows();
+    }
+
     private String headline() {
-        String failures = Quantity.of(result.rows().size(), "distinct failure");
+        String failures = Quantity.of(rows().size(), "distinct failure");
         if (stage == Stage.RUNNING) {
             return "Running: " + failures + " so far";
         }
@@ -78,19 +88,21 @@ public record SearchPage(SearchSummary result, ReachedCode code, Stage stage) {
         Tally tally = result.tally();
         List<SourceFile> sources = code.sources();
         List<Section> sections = new ArrayList<>();
-        if (result.setup().budget().keepGoing() && !result.rows().isEmpty()) {
+        if (result.setup().budget().keepGoing() && !rows().isEmpty()) {
             sections.add(frequencies());
         }
         result.coverage().growth().advice(tally)
                 .ifPresent(advice -> sections.add(new Section.Notes("Search length", List.of(advice))));
         if (result.failures().isEmpty()) {
-            sections.add(evidence());
+            // The reasons for missing evidence assume that the time is up.
+            if (stage != Stage.RUNNING || result.exit() == ExitCode.OK) {
+                sections.add(evidence());
+            }
         } else {
             result.evidence().completeness().lost()
                     .ifPresent(lost -> sections.add(new Section.Notes("Incomplete", List.of(lost))));
         }
-        result.rows().stream().filter(row -> !row.failures().isEmpty())
-                .forEach(row -> sections.add(schedules(row, page)));
+        result.rows().forEach(row -> sections.add(schedules(row, page)));
         if (!result.failures().isEmpty()) {
             sections.add(new Section.Table("Search profiles", List.of("execution", "profile"), result.failures()
                     .stream().map(one -> List.of(Quantity.of(one.found().execution()), one.found().profile()))
@@ -119,7 +131,7 @@ public record SearchPage(SearchSummary result, ReachedCode code, Stage stage) {
     private Section frequencies() {
         String executions = " in " + Quantity.of(result.tally().executions(), "execution");
         return new Section.Table("Distinct failures", List.of("failure", "first after", "frequency"),
-                result.rows().stream().map(row -> List.of(
+                rows().stream().map(row -> List.of(
                         row.signature() + (row.needs().isEmpty() ? "" : " (" + row.needs() + ")"), row.firstTime(),
                         row.count() == 0 ? "not counted" : Quantity.of(row.count()) + executions)).toList());
     }

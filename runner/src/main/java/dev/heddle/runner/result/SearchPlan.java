@@ -3,6 +3,8 @@ package dev.heddle.runner.result;
 import dev.heddle.runner.UsageException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -14,6 +16,8 @@ import java.util.function.BinaryOperator;
  * @param values the options and class checksums, by name; empty for an option that was not given
  */
 public record SearchPlan(SortedMap<String, String> values) {
+    private static final int MAX_CHANGES_NAMED = 5;
+
     public SearchPlan {
         values = new TreeMap<>(values);
     }
@@ -50,14 +54,18 @@ public record SearchPlan(SortedMap<String, String> values) {
      * @throws UsageException if a value differs
      */
     public void requireResumable(SearchPlan saved, Path directory) {
+        List<String> changes = new ArrayList<>();
         values.forEach((name, value) -> {
             String before = saved.values.getOrDefault(name, "");
             if (!before.equals(value)) {
-                throw new UsageException("cannot resume the search in " + directory + ": " + name + " was "
-                        + shown(before) + ", and is now " + shown(value)
-                        + "; use the same command and jars, or start a new search in another directory");
+                changes.add(name + " was " + shown(before) + ", and is now " + shown(value));
             }
         });
+        if (!changes.isEmpty()) {
+            throw new UsageException("cannot resume the search in " + directory + ": "
+                    + String.join("; ", changes.subList(0, Math.min(changes.size(), MAX_CHANGES_NAMED)))
+                    + "; use the same command and jars, or start a new search in another directory");
+        }
     }
 
     private static String shown(String value) {

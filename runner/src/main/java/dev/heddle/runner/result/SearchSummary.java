@@ -85,6 +85,11 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
 
     /** Returns the distinct failures. Only a search that keeps going has several failures of one bug. */
     public List<FailureRow> rows() {
+        return rowsOfAllProcesses().stream().filter(row -> !row.failures().isEmpty()).toList();
+    }
+
+    /** Returns the {@link #rows}, and those of which a running search has only the counts of other processes. */
+    List<FailureRow> rowsOfAllProcesses() {
         if (!setup.budget().keepGoing()) {
             return failures.stream().map(one -> new FailureRow(
                     new FailureGroups.Group(List.of(one.asMember()), Optional.empty()), List.of(one))).toList();
@@ -96,7 +101,7 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
 
     /** Returns the failure that stands for each row. */
     public List<FailureSummary> distinctFailures() {
-        return rows().stream().flatMap(row -> row.failures().stream().limit(1)).toList();
+        return rows().stream().map(row -> row.failures().get(0)).toList();
     }
 
     private List<FailureSummary> failuresOf(FailureGroups.Group group) {

@@ -17,7 +17,6 @@ import dev.heddle.runner.result.TestCase;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.RunSummary;
 import dev.heddle.runner.schedule.ScenarioName;
-import dev.heddle.runner.search.CheckpointFiles;
 import dev.heddle.runner.search.Checkpointer;
 import dev.heddle.runner.search.Distribution;
 import dev.heddle.runner.search.Joining;
@@ -25,7 +24,6 @@ import dev.heddle.runner.settings.SearchSettings;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.verdict.Status;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +40,7 @@ final class ScenarioRun {
     private final SearchSettings settings;
     private final Header header;
     private final RunFiles files;
+    private final Checkpointer checkpointer;
 
     ScenarioRun(RunRequest request, RunTask.Fuzz task, RunHost host, RunObserver observer) {
         this.request = request;
@@ -54,6 +53,7 @@ final class ScenarioRun {
         files = task.directory() == RunTask.Directory.NEW
                 ? RunFiles.below(request.out().toString(), header, this::note)
                 : RunFiles.in(request.out(), header, this::note);
+        checkpointer = newCheckpointer();
     }
 
     RunResult run() {
@@ -64,10 +64,14 @@ final class ScenarioRun {
             return RunResult.ofCases(Shard.WHOLE, List.of(only), Optional.empty());
         }
         requireWholeSearchForAccepting();
-        deleteEarlierSummaries();
-        if (task.directory() == RunTask.Directory.RESUMED) {
-            prepareResumedDirectory();
+        try (checkpointer) {
+            checkpointer.prepare();
+            return replayAndSearch(scenario, schedules);
         }
+    }
+
+    private RunResult replayAndSearch(ScenarioName scenario, ScheduleCases schedules) {
+        deleteEarlierSummaries();
         if (isMergedLater()) {
             // If every shard of this scenario ended early without a result, merge would not know of the scenario.
             save(RunResult.ofError(Status.INCONCLUSIVE,
@@ -114,17 +118,6 @@ final class ScenarioRun {
         }
     }
 
-    /** Deletes the verdict of an earlier process, and keeps a new search from replacing the failures of an old one. */
-    private void prepareResumedDirectory() {
-        Optional<SearchPlan> saved = CheckpointFiles.settingsIn(request.out());
-        if (saved.isEmpty() && Files.exists(request.out().resolve("found.schedule"))) {
-            throw new UsageException("cannot resume the search in " + request.out() + ": it was too short to write a"
-                    + " checkpoint; start a new search in another directory");
-        }
-        saved.ifPresent(earlier -> SharedSettings.ofResumed(request, task).requireResumable(earlier, request.out()));
-        RunFiles.deleteEarlier(request.out(), RunSummary.JSON::equals);
-    }
-
     /** Returns false if the run has failed already, as a search would most likely find the same bug again. */
     private boolean isSearchNeeded(List<TestCase> regressions) {
         if (values.get(Settings.KEEP_GOING) || values.get(Settings.WRITE_ACCEPTED)) {
@@ -152,10 +145,7 @@ final class ScenarioRun {
             ResolvedTarget target = settings.complete(opened);
             FuzzRun.Plan plan = settings.plan(target, distribution);
             observer.searchStarted(target);
-            SearchSummary search;
-            try (Checkpointer checkpointer = newCheckpointer()) {
-                search = new FuzzRun(host.context(), target, files, plan).run(checkpointer, observer::found);
-            }
+            SearchSummary search = new FuzzRun(host.context(), target, files, plan).run(checkpointer, observer::found);
             if (plan.accepted().growing()) {
                 // All tests of a build must lock the same directory.
                 Path locked = task.directory() != RunTask.Directory.REUSED ? request.out()

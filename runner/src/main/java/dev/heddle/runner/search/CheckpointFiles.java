@@ -10,6 +10,7 @@ import dev.heddle.harness.search.Checkpoint;
 import dev.heddle.harness.search.FailingExecution;
 import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.OutputFiles;
+import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.report.json.Json;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.UsageException;
@@ -145,7 +146,7 @@ public final class CheckpointFiles implements AutoCloseable {
         write(CODE, new Code(reached));
     }
 
-    /** Replaces the checkpoint. Only violations are saved; any other failure lies ahead of it, and is found again. */
+    /** Replaces the checkpoint. Only violations are saved; a resumed search repeats the batch of any other failure. */
     void write(Progress progress, List<BatchFailure> failures) throws IOException {
         List<String> names = new ArrayList<>();
         for (BatchFailure found : failures) {
@@ -169,7 +170,8 @@ public final class CheckpointFiles implements AutoCloseable {
 
     private void write(String name, Record content) throws IOException {
         Json json = new Json().put(VERSION_KEY, VERSION).put(CONTENT_KEY, content);
-        OutputFiles.write(directory.resolve(name), JsonMapper.DEFAULT.write(json) + "\n");
+        OutputFiles.requireReplaceable(directory.resolve(name));
+        WholeFile.writeDurably(directory.resolve(name), JsonMapper.DEFAULT.write(json) + "\n");
     }
 
     private static <T extends Record> T read(Path file, Class<T> type) {

@@ -4,18 +4,24 @@ import dev.heddle.harness.search.BatchFailure;
 import dev.heddle.harness.search.Checkpoint;
 import dev.heddle.harness.search.Search;
 import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.file.OutputFiles;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.result.LastGrowth;
 import dev.heddle.runner.result.SearchPlan;
 import dev.heddle.runner.save.RunFiles;
+import dev.heddle.runner.save.RunSummary;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides when a search writes a checkpoint. A search goes on if that fails. */
@@ -24,12 +30,17 @@ public final class Checkpointer implements AutoCloseable {
     private static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(30);
     /** The most work that a killed search has to repeat, apart from its running batches. */
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** The files that are numbered by failure. A resumed search may give those numbers to other failures. */
+    private static final Pattern NUMBERED = Pattern.compile("(found|minimized|report|warning)(-\\d+)?\\.[a-z]+");
+    /** The subdirectory to which a resumed search moves those files. */
+    private static final String EARLIER = "earlier";
 
     private final Mode mode;
     private final RunFiles run;
     private final Supplier<SearchPlan> settings;
     private final Consumer<String> notes;
     private @Nullable CheckpointFiles files;
+    private Optional<CheckpointFiles.Contents> resumed = Optional.empty();
     private long savedNanos;
     private List<BatchFailure> savedFailures = List.of();
     private Optional<LastGrowth> savedGrowth = Optional.empty();
@@ -54,19 +65,46 @@ public final class Checkpointer implements AutoCloseable {
     }
 
     /**
-     * Returns the checkpoint from which the search goes on, or empty if it begins.
+     * Locks and reads the directory of a search that is resumed, and puts its earlier results aside. Call this before
+     * any other file is written.
      *
      * @throws UsageException if the directory cannot be resumed
      */
-    Optional<CheckpointFiles.Contents> resume() {
+    public void prepare() {
         if (mode != Mode.RESUME) {
-            return Optional.empty();
+            return;
         }
         try {
-            return open().read();
+            resumed = open().read();
+            if (resumed.isEmpty() && Files.exists(run.directory().resolve("found.schedule"))) {
+                throw new UsageException("cannot resume the search in " + run.directory() + ": it was too short to"
+                        + " write a checkpoint; start a new search in another directory");
+            }
+            putResultsAside(run.directory());
         } catch (IOException e) {
             throw new UsageException("cannot resume the search: " + FileErrors.words(e), e);
         }
+    }
+
+    private static void putResultsAside(Path directory) throws IOException {
+        OutputFiles.deleteEarlier(directory, RunSummary.JSON::equals);
+        List<Path> numbered;
+        try (Stream<Path> all = Files.list(directory)) {
+            numbered = all.filter(file -> NUMBERED.matcher(file.getFileName().toString()).matches()).toList();
+        }
+        for (Path file : numbered) {
+            Path aside = directory.resolve(EARLIER).resolve(file.getFileName());
+            if (OutputFiles.isOwn(file)) {
+                Files.createDirectories(directory.resolve(EARLIER));
+                OutputFiles.requireReplaceable(aside);
+                Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+    }
+
+    /** Returns the checkpoint from which the search goes on, or empty if it begins. */
+    Optional<CheckpointFiles.Contents> resumed() {
+        return resumed;
     }
 
     /** Writes a checkpoint if the last one is old, or lacks a failure. */

@@ -83,7 +83,7 @@ public final class ScenarioSearch {
      */
     public Result run(SearchOptions options, Predicate<String> accepted, Function<Tally, SearchEvidence> evidence,
             Checkpointer checkpointer) {
-        Optional<CheckpointFiles.Contents> earlier = checkpointer.resume();
+        Optional<CheckpointFiles.Contents> earlier = checkpointer.resumed();
         earlier.ifPresent(contents -> distribution.restore(contents.progress().shared()));
         Function<Tally, MissingEvidence> missing = evidence.andThen(SearchEvidence::missing);
         Search search = new Search(target::forWorker, options, distribution.queue(options)).accepting(accepted)

@@ -19,16 +19,16 @@ public final class SearchFiles {
     private final CounterexampleFiles failureFiles;
     private final CounterexampleFiles warningFiles;
     private final boolean failsOnWarnings;
-    private final boolean groups;
+    private final boolean keepsOnlyClearest;
     private List<FailingExecution> last = List.of();
     private List<Saved> failures = List.of();
     private List<Saved> warnings = List.of();
 
-    /** @param groups true to keep only the {@linkplain FailureGroups.Group#shown clearest} failures of each bug */
-    public SearchFiles(RunFiles run, boolean failsOnWarnings, boolean groups) {
+    /** @param keepsOnlyClearest true to keep only the {@linkplain FailureGroups.Group#shown clearest} failures */
+    public SearchFiles(RunFiles run, boolean failsOnWarnings, boolean keepsOnlyClearest) {
         this.run = run;
         this.failsOnWarnings = failsOnWarnings;
-        this.groups = groups;
+        this.keepsOnlyClearest = keepsOnlyClearest;
         failureFiles = new CounterexampleFiles(run, "found");
         warningFiles = new CounterexampleFiles(run, "warning");
     }
@@ -45,7 +45,7 @@ public final class SearchFiles {
         last = all;
         warnings = warningFiles.save(all.stream().filter(this::isWarning).toList());
         List<FailingExecution> failing = all.stream().filter(one -> !isWarning(one)).toList();
-        failures = failureFiles.save(groups ? clearest(failing) : failing);
+        failures = failureFiles.save(keepsOnlyClearest ? clearest(failing) : failing);
     }
 
     List<Saved> failures() {

@@ -119,7 +119,7 @@ public record SearchSettings(SettingValues values) {
         Stream<String> stillSkipped = recorded.skipped().stream().filter(id -> !selected.contains(id));
         return header.withChecks(new Checks(selected.isEmpty() ? recorded.invariants() : selected,
                 Stream.concat(stillSkipped, values.get(Settings.SKIP_PROPERTIES).stream()).distinct().toList(),
-                recorded.passed()));
+                recorded.goesPast()));
     }
 
     /** Returns the seeded bugs, excluding 'none'. */

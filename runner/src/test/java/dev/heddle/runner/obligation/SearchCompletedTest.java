@@ -27,7 +27,8 @@ class SearchCompletedTest {
 
     @Test
     void withoutAnExecutionItAsksForTheTimeThatTheSweepNeeds() {
-        String reason = "the time ran out before the first random execution had ended; increase the time limit";
+        String reason = "the time ran out before the first random execution had ended; increase the time limit, or"
+                + " shorten the executions with simulatedTime";
         search.executions = 0;
         search.assertMissing(completed, reason);
 

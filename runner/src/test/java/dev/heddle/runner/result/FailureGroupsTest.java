@@ -2,7 +2,7 @@ package dev.heddle.runner.result;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.heddle.harness.search.Needs;
+import dev.heddle.harness.search.ScheduleNeeds;
 import dev.heddle.harness.search.ledger.FailureHistory;
 import dev.heddle.harness.search.ledger.FailureKind;
 import dev.heddle.harness.search.ledger.FailureKind.Symptom;
@@ -22,7 +22,7 @@ class FailureGroupsTest {
     }
 
     private static Member minimized(Member member, String fault, String... commands) {
-        return new Member(member.kind(), Optional.of(new Needs(List.of(fault), List.of(commands))));
+        return new Member(member.kind(), Optional.of(new ScheduleNeeds(List.of(fault), List.of(commands))));
     }
 
     private static Member afterException(Member member) {
@@ -71,7 +71,7 @@ class FailureGroupsTest {
 
     @Test
     void failuresThatNeedNoFaultStayApart() {
-        Optional<Needs> nothing = Optional.of(Needs.NONE);
+        Optional<ScheduleNeeds> nothing = Optional.of(ScheduleNeeds.NONE);
         assertEquals(2,
                 groups(new Member(found(LOST).kind(), nothing), new Member(found(DIVERGED).kind(), nothing)).size());
     }
@@ -82,6 +82,15 @@ class FailureGroupsTest {
         Member later = afterException(found(LOST, "crash", "isolation"));
         assertEquals(1, groups(exception, minimized(later, "crash")).size());
         assertEquals(2, groups(exception, minimized(later, "pause")).size());
+    }
+
+    @Test
+    void aFailureWithoutAScheduleDoesNotStandForOneThatHasASchedule() {
+        Member kept = found(LOST, "crash", "isolation");
+
+        List<Group> groups = FailureGroups.of(List.of(kept), FailureHistory.of(found(LOST, "crash").kind(), 9, 900));
+
+        assertEquals(kept, groups.get(0).head());
     }
 
     @Test

@@ -26,6 +26,8 @@ final class JoinedSearch implements SharedSearch {
     /** The increase in the publishing interval per connected process. */
     private static final long PUBLISH_NANOS_EACH = 20_000_000L;
     private static final long FINAL_COUNTS_LIMIT_NANOS = 10_000_000_000L;
+    /** The time after which each process has published the results of the blocks that it had finished. */
+    private static final long PUBLISHED_NANOS = 5_000_000_000L;
     private static final long POLL_MILLIS = 20;
     private static final int MAX_LINES = 20;
 
@@ -38,16 +40,22 @@ final class JoinedSearch implements SharedSearch {
     private SharedQueue queue;
     private long publishedNanos;
     private List<String> lines = List.of();
-    private Optional<Snapshot> restored = Optional.empty();
+    private Optional<SharedCheckpoint> restored = Optional.empty();
+    /** The last position whose results are published, and the one that will follow it once it is old enough. */
+    private Position confirmed;
+    private Position unconfirmed;
+    private long unconfirmedNanos;
+
+    /** @param finished the number of finished executions, by process id */
+    private record Position(SearchState state, SortedMap<String, Long> finished) {}
 
     /**
      * Everything that the processes share. A search whose processes have all ended goes on from it as if it had only
      * lost some of them: their blocks are run again, and their results still count.
      *
-     * @param finished the number of finished executions, by process id
      * @param statuses the published statuses, by process id
      */
-    private record Snapshot(SearchState state, SortedMap<String, Long> finished, SortedMap<String, String> statuses) {}
+    private record SharedCheckpoint(Position position, SortedMap<String, String> statuses) {}
 
     /**
      * The progress that a process publishes.
@@ -71,31 +79,42 @@ final class JoinedSearch implements SharedSearch {
 
     @Override
     public ExecutionQueue queue(SearchOptions options) {
-        SearchState begin = restored.map(old -> old.state.resumedUpTo(options.executions(), options.keepGoing()))
-                .orElse(SearchState.begin(options.executions()));
-        members = new Members(hazelcast, "state " + id, begin);
-        restored.ifPresent(old -> {
-            members.restoreFinished(old.finished);
-            old.statuses
-                    .forEach((process, status) -> Members.connected(() -> tallies.putIfAbsent(process, status), null));
-        });
+        SharedCheckpoint start = restored.orElse(new SharedCheckpoint(
+                new Position(SearchState.begin(options.executions()), new TreeMap<>()), new TreeMap<>()));
+        confirmed = start.position;
+        unconfirmed = confirmed;
+        unconfirmedNanos = WallClock.nanos();
+        members = new Members(hazelcast, "state " + id, confirmed.state.upTo(options.executions()));
+        members.restoreFinished(confirmed.finished);
+        start.statuses.forEach((process, text) -> Members.connected(() -> tallies.putIfAbsent(process, text), null));
         queue = new SharedQueue(members, options);
         return queue;
     }
 
     @Override
     public String sharedState() {
+        return sharedStateAt(WallClock.nanos());
+    }
+
+    /** Returns the current results and failures, with a position that is a little older, so that it lacks none. */
+    String sharedStateAt(long nowNanos) {
         // The state is read first, so that the finished counts include all executions that it has marked as finished.
         SearchState state = members.update(current -> current);
+        if (nowNanos - unconfirmedNanos >= PUBLISHED_NANOS) {
+            confirmed = unconfirmed;
+            unconfirmed = queue.isEnding(state) ? confirmed : new Position(state, members.finishedByProcess());
+            unconfirmedNanos = nowNanos;
+        }
         SortedMap<String, String> statuses = new TreeMap<>();
         Members.connected(tallies::entrySet, Set.<Map.Entry<String, String>>of())
                 .forEach(process -> statuses.put(process.getKey(), process.getValue()));
-        return JsonMapper.DEFAULT.write(new Snapshot(state, members.finishedByProcess(), statuses));
+        Position position = new Position(confirmed.state.withFailuresOf(state), confirmed.finished);
+        return JsonMapper.DEFAULT.write(new SharedCheckpoint(position, statuses));
     }
 
     @Override
     public void restore(String sharedState) {
-        restored = Optional.of(JsonMapper.DEFAULT.read(sharedState, Snapshot.class));
+        restored = Optional.of(JsonMapper.DEFAULT.read(sharedState, SharedCheckpoint.class));
     }
 
     @Override

@@ -105,10 +105,14 @@ record SearchState(long frontier, long bound, long nanos, List<Block> blocks, So
         return new SearchState(frontier, Math.min(bound, execution), nanos, needed, failures);
     }
 
-    /** Returns the state from which a search goes on with new limits. A failure that ends it keeps its bound. */
-    SearchState resumedUpTo(long executions, boolean keepsGoing) {
-        boolean hasEnded = !keepsGoing && failures.containsValue(bound);
-        return new SearchState(frontier, hasEnded ? bound : executions, nanos, blocks, failures);
+    /** Returns this state with another limit on the executions. */
+    SearchState upTo(long executions) {
+        return new SearchState(frontier, executions, nanos, blocks, failures);
+    }
+
+    /** Returns this state with the failures of a later one. */
+    SearchState withFailuresOf(SearchState later) {
+        return new SearchState(frontier, bound, nanos, blocks, later.failures);
     }
 
     /** Stops assigning new blocks at the given elapsed time; assigned blocks still finish. */

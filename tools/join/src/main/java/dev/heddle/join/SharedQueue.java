@@ -122,6 +122,11 @@ final class SharedQueue implements ExecutionQueue {
         return number < bound && searchNanos() <= timeNanos;
     }
 
+    /** Returns true if a time limit or a failure is ending the search, so that blocks may end without having run. */
+    boolean isEnding(SearchState state) {
+        return state.bound() < options.executions() || searchNanos() > timeNanos;
+    }
+
     /** Returns the time since the first process started the search. */
     private long searchNanos() {
         return earlierNanos + WallClock.nanos() - startNanos;

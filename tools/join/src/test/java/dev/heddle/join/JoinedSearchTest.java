@@ -24,6 +24,7 @@ import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.TimeBudget;
+import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.UsageException;
@@ -47,6 +48,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -261,7 +263,8 @@ class JoinedSearchTest {
         ExecutionQueue before = first.queue(options(true));
         long last = LongStream.generate(before::next).limit(1_000).max().orElseThrow();
         before.found(find(last), false);
-        String checkpoint = first.sharedState();
+        first.sharedStateAt(WallClock.nanos() + TimeUnit.MINUTES.toNanos(1));
+        String checkpoint = first.sharedStateAt(WallClock.nanos() + TimeUnit.MINUTES.toNanos(2));
         first.hazelcast().getLifecycleService().terminate();
 
         JoinedSearch second = join();

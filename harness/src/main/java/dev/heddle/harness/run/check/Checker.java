@@ -91,7 +91,7 @@ public final class Checker {
      */
     public Outcome replay(Schedule schedule, Strategy strategy, StepListener listener) {
         long seed = schedule.header().seed();
-        coordinator.goPast(schedule.header().checks().passed());
+        coordinator.goPast(schedule.header().checks().goesPast());
         if (!Script.isScript(schedule.events())) {
             return withFindings(coordinator.run(seed, strategy, listener), schedule.header());
         }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.ledger;
 
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -10,6 +11,10 @@ import java.util.List;
  * @param after the signatures of the violations that the execution has gone past
  */
 public record FailureKind(Symptom symptom, List<String> faults, List<String> after) implements Comparable<FailureKind> {
+    private static final Comparator<FailureKind> ORDER = Comparator.comparing(FailureKind::signature)
+            .thenComparing(FailureKind::faults, FailureKind::compare)
+            .thenComparing(FailureKind::after, FailureKind::compare);
+
     /**
      * The way in which an execution fails.
      *
@@ -59,7 +64,17 @@ public record FailureKind(Symptom symptom, List<String> faults, List<String> aft
 
     @Override
     public int compareTo(FailureKind other) {
-        return toString().compareTo(other.toString());
+        return ORDER.compare(this, other);
+    }
+
+    private static int compare(List<String> some, List<String> others) {
+        for (int i = 0; i < Math.min(some.size(), others.size()); i++) {
+            int order = some.get(i).compareTo(others.get(i));
+            if (order != 0) {
+                return order;
+            }
+        }
+        return Integer.compare(some.size(), others.size());
     }
 
     /** Returns a line such as {@code linearizability with crash, isolation}. */

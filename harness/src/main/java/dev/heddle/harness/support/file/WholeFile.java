@@ -1,12 +1,14 @@
 package dev.heddle.harness.support.file;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 
 /**
  * Writes to a temporary file and then renames it, so a reader sees either the old or the new content, even if the
@@ -27,12 +29,31 @@ public final class WholeFile {
         if (Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return Files.write(file, content);
         }
+        return replace(file, content, false);
+    }
+
+    /** Writes a regular file in UTF-8, so that even a power loss leaves its old or its new content. */
+    public static void writeDurably(Path file, String content) throws IOException {
+        replace(file, content.getBytes(StandardCharsets.UTF_8), true);
+    }
+
+    private static Path replace(Path file, byte[] content, boolean syncs) throws IOException {
         Path draft = createDraft(file);
         try {
-            return Files.move(Files.write(draft, content), file, StandardCopyOption.ATOMIC_MOVE);
+            Files.write(draft, content);
+            if (syncs) {
+                sync(draft);
+            }
+            return Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             Files.deleteIfExists(draft);
             throw e;
+        }
+    }
+
+    private static void sync(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.force(true);
         }
     }
 

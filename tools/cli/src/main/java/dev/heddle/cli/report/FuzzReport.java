@@ -249,7 +249,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
         List<String> lines = new ArrayList<>(List.of("    times  first after  distinct failure"));
         String indent = " ".repeat(lines.get(0).indexOf("distinct") + 2);
         for (FailureRow row : result.rows()) {
-            String schedule = row.failures().stream().findFirst().map(FuzzReport::scheduleName).orElse("");
+            String schedule = scheduleName(row.failures().get(0));
             lines.add(String.format(Locale.ROOT, "%9s  %11s  %s%s", row.count() == 0 ? "?" : Quantity.of(row.count()),
                     row.firstTime(), row.signature(), schedule));
             if (!row.needs().isEmpty()) {

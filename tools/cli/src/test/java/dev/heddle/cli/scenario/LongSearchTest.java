@@ -48,6 +48,7 @@ class LongSearchTest {
         String schedule = ((List<?>) hidden.get("schedules")).get(0).toString();
         CliRun replay = CliRun.withTestClasses("replay", schedule);
         assertEquals(ExitCode.VIOLATION, replay.exit(), replay::toString);
+        assertTrue(CliRun.withTestClasses("debug", schedule).out().contains("never-ten"));
         assertTrue(replay.out().contains("violated as recorded, never-ten"), replay::toString);
     }
 

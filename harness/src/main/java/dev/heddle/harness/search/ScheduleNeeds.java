@@ -17,14 +17,14 @@ import java.util.stream.Stream;
  * @param faults the sorted ids of the faults
  * @param commands the sorted first words of the commands, including those of an operator
  */
-public record Needs(List<String> faults, List<String> commands) {
-    public static final Needs NONE = new Needs(List.of(), List.of());
+public record ScheduleNeeds(List<String> faults, List<String> commands) {
+    public static final ScheduleNeeds NONE = new ScheduleNeeds(List.of(), List.of());
 
     /**
      * Returns the needs of a schedule in simulated time. In asynchronous time there are none, because most faults only
      * stand in for a delay there.
      */
-    public static Needs of(Schedule schedule) {
+    public static ScheduleNeeds of(Schedule schedule) {
         if (!schedule.header().timing().simulated()) {
             return NONE;
         }
@@ -33,7 +33,7 @@ public record Needs(List<String> faults, List<String> commands) {
         Stream<String> commands = schedule.events().stream().map(At::plain).filter(Command.class::isInstance)
                 .map(Command.class::cast).filter(command -> !command.client().equals(Workload.PROBER))
                 .map(command -> command.text().split("[^\\p{L}-]", 2)[0]).filter(word -> !word.isEmpty());
-        return new Needs(sorted(faults), sorted(commands));
+        return new ScheduleNeeds(sorted(faults), sorted(commands));
     }
 
     /** Returns the sorted {@linkplain FaultKind#family families} of the faults. */
