@@ -2,6 +2,7 @@ package defects;
 
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
@@ -98,6 +99,12 @@ final class LoopbackCluster {
     /** Returns the number of members that a node knows, with any status. */
     int members(int node) {
         return Cluster.get(node(node)).state().members().size();
+    }
+
+    /** Returns the members that a node knows, each as a string such as {@code n1 Up}. */
+    List<String> view(int node) {
+        return StreamSupport.stream(Cluster.get(node(node)).state().getMembers().spliterator(), false)
+                .map(member -> "n" + number(member.address()) + " " + member.status()).toList();
     }
 
     boolean hasEnded(int node) {

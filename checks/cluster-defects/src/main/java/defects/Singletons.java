@@ -48,6 +48,7 @@ final class Singletons {
         public Receive createReceive() {
             return receiveBuilder()
                     .matchEquals("end", end -> getTimers().startSingleTimer(end, PoisonPill.getInstance(), CLEAN_UP))
+                    .match(Duration.class, work -> Thread.sleep(work.toMillis()))
                     .matchEquals("ping", ping -> getSender().tell("pong", getSelf()))
                     .build();
         }

@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * The loss of a new member whose admission no running member has heard of. It stays {@code Joining}, until it downs
- * itself or outlives all members that it knows. It then promotes itself, beside the real cluster.
+ * itself or outlives all members that it knows. It then promotes itself, beside the real cluster. If it was promoted
+ * before that, it stays {@code Up} in a cluster that does not know it.
  */
 final class ForgottenJoiner implements Recognizer {
     @Override
@@ -20,7 +21,26 @@ final class ForgottenJoiner implements Recognizer {
 
     @Override
     public boolean hasOccurred(ClusterHistory history) {
-        return history.events(ClusterEvent.JoinerCameUpAlone.class).findAny().isPresent() || isStillJoining(history);
+        return history.events(ClusterEvent.JoinerCameUpAlone.class).findAny().isPresent() || isStillJoining(history)
+                || history.members().filter(MemberHistory::isActive).anyMatch(one -> isUpButUnknown(one, history));
+    }
+
+    private static boolean isUpButUnknown(MemberHistory member, ClusterHistory history) {
+        long uid = member.identity().uid();
+        if (member.state().status() != MemberState.OwnStatus.UP) {
+            return false;
+        }
+        // The others have forgotten a member that they have removed, too.
+        if (history.events(ResolverDecision.class).anyMatch(decision -> decision.downed().contains(uid))) {
+            return false;
+        }
+        List<MemberHistory> known = history.members(member.state().known()).filter(other -> other != member).toList();
+        List<MemberHistory> running = known.stream().filter(MemberHistory::isActive).toList();
+        if (running.isEmpty() || running.size() == known.size()) {
+            return false;
+        }
+        return running.stream().map(MemberHistory::state)
+                .allMatch(other -> other.status() == MemberState.OwnStatus.UP && !other.known().contains(uid));
     }
 
     private static boolean isStillJoining(ClusterHistory history) {

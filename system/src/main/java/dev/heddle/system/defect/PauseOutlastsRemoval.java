@@ -17,17 +17,29 @@ final class PauseOutlastsRemoval implements Recognizer {
 
     @Override
     public boolean hasOccurred(ClusterHistory history) {
+        return outlastsDowning(history) || outlastsLeaving(history);
+    }
+
+    private static boolean outlastsDowning(ClusterHistory history) {
         return history.events(ResolverDecision.class).anyMatch(decision -> history.survivorsOf(decision)
-                .anyMatch(member -> member.hasRunUniqueActor() && wasStalledAround(decision, member)));
+                .anyMatch(member -> member.hasRunUniqueActor() && wasStalledAround(decision.nanos(), member)));
+    }
+
+    /** Returns true if a singleton has started beside that of a stalled member, which was removed as it was leaving. */
+    private static boolean outlastsLeaving(ClusterHistory history) {
+        return history.events(SingletonStart.class).anyMatch(start -> history.members()
+                .filter(member -> start.alsoRunningOn().contains(member.identity().node()))
+                .filter(member -> member.isActive() && member.state().status() == MemberState.OwnStatus.LEAVING)
+                .anyMatch(member -> wasStalledAround(start.nanos() - member.timeouts().removalMargin().toNanos(), member)));
     }
 
     /** Returns true if stalls have taken much of the time in which the member should have decided and stopped. */
-    private static boolean wasStalledAround(ResolverDecision decision, MemberHistory member) {
+    private static boolean wasStalledAround(long removalNanos, MemberHistory member) {
         long marginNanos = member.timeouts().removalMargin().toNanos();
-        long countedUntilNanos = decision.nanos() - member.timeouts().stableAfter().toNanos();
+        long countedUntilNanos = removalNanos - member.timeouts().stableAfter().toNanos();
         long stalledNanos = 0;
         for (Stall stall : member.stalls()) {
-            stalledNanos += stall.nanosBetween(countedUntilNanos, decision.nanos() + marginNanos);
+            stalledNanos += stall.nanosBetween(countedUntilNanos, removalNanos + marginNanos);
             // Stalls begin in order, but may overlap.
             countedUntilNanos = Math.max(countedUntilNanos, stall.untilNanos());
         }

@@ -182,6 +182,31 @@ class KnownDefectsTest {
     }
 
     @Test
+    void aMemberThatIsUpButThatNoRunningMemberKnows() {
+        start(3, 20);
+        member(2).state = new MemberState(OwnStatus.UP, Set.of(1L, 2L));
+        assertEquals(NONE, defect());
+        member(1).life.exited(nowNanos);
+        assertEquals("stays-joining", defect());
+        decide(2, false, Set.of(3L), new Report(2, 3));
+        assertEquals(NONE, defect());
+    }
+
+    @Test
+    void aLongStallOfAMemberThatIsLeaving() {
+        start(3, 20);
+        startSingleton(1, new SingletonStart.OtherReason());
+        pass(30);
+        startSingleton(2, new SingletonStart.OtherReason());
+        member(1).stalls.add(new Stall(0, nowNanos));
+        assertEquals(NONE, defect());
+        member(1).state = new MemberState(OwnStatus.LEAVING, Set.of(1L, 2L, 3L));
+        assertEquals("long-pause", defect());
+        member(1).stalls.clear();
+        assertEquals(NONE, defect());
+    }
+
+    @Test
     void anAdmittedMemberThatComesUpAloneBesideItsCluster() {
         start(3, 20);
         history.joinerPromotedItself(member(3).life);

@@ -154,6 +154,8 @@ public final class RatisList {
             getLifeCycle().startAndTransition(() -> {
                 SingleFileSnapshotInfo snapshot = storage.loadLatestSnapshot();
                 if (snapshot != null) {
+                    File file = snapshot.getFile().getPath().toFile();
+                    MD5FileUtil.verifySavedMD5(file, MD5FileUtil.computeMd5ForFile(file));
                     list.load(Files.readString(snapshot.getFile().getPath()));
                     setLastAppliedTermIndex(snapshot.getTermIndex());
                 }

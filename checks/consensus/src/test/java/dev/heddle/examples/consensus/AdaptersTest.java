@@ -16,6 +16,11 @@ class AdaptersTest {
         return new JGroupsRaftList().scenario(setup);
     }
 
+    @HeddleTest(withoutFaults = true, executions = 1)
+    Scenario ratis(Setup setup) {
+        return new RatisList().scenario(setup);
+    }
+
     @HeddleTest(targetOptions = "timers=wheel", executions = 3, settings = "trials=0")
     Scenario sofaJRaft(Setup setup) {
         return new JRaftList().scenario(setup);
