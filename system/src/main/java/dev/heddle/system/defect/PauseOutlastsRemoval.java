@@ -25,12 +25,17 @@ final class PauseOutlastsRemoval implements Recognizer {
                 .anyMatch(member -> member.hasRunUniqueActor() && wasStalledAround(decision.nanos(), member)));
     }
 
-    /** Returns true if a singleton has started beside that of a stalled member, which was removed as it was leaving. */
+    /** Returns true if a singleton has started beside that of a stalled member, which was already shutting down. */
     private static boolean outlastsLeaving(ClusterHistory history) {
         return history.events(SingletonStart.class).anyMatch(start -> history.members()
                 .filter(member -> start.alsoRunningOn().contains(member.identity().node()))
-                .filter(member -> member.isActive() && member.state().status() == MemberState.OwnStatus.LEAVING)
-                .anyMatch(member -> wasStalledAround(start.nanos() - member.timeouts().removalMargin().toNanos(), member)));
+                .filter(member -> member.wasRunningAt(start.nanos()) && isOnItsWayOut(member))
+                .anyMatch(member -> wasStalledAround(start.nanos() - member.timeouts().removalMargin().toNanos(),
+                        member)));
+    }
+
+    private static boolean isOnItsWayOut(MemberHistory member) {
+        return !member.isActive() || member.state().status() == MemberState.OwnStatus.LEAVING;
     }
 
     /** Returns true if stalls have taken much of the time in which the member should have decided and stopped. */

@@ -202,6 +202,8 @@ class KnownDefectsTest {
         assertEquals(NONE, defect());
         member(1).state = new MemberState(OwnStatus.LEAVING, Set.of(1L, 2L, 3L));
         assertEquals("long-pause", defect());
+        member(1).life.left(nowNanos);
+        assertEquals("long-pause", defect());
         member(1).stalls.clear();
         assertEquals(NONE, defect());
     }

@@ -48,7 +48,8 @@ public final class RatisStuckLeader {
     /** @param arguments the directory for the members' logs */
     public static void main(String[] arguments) throws Exception {
         boolean recovers = new RatisStuckLeader(Files.createDirectories(Path.of(arguments[0]))).recovers();
-        System.out.println(recovers ? "the defect did not occur" : "DEFECT: no write succeeds, although the stopped member is back");
+        System.out.println(recovers ? "the defect did not occur"
+                : "DEFECT: no write succeeds, although the stopped member is back");
         Runtime.getRuntime().halt(0);
     }
 
