@@ -254,7 +254,7 @@ final class JobReporter implements Reporter {
                 && !coordinator.isSpoiledBy(violated.violation());
     }
 
-    /** Returns the next violation of an execution. Errors are ignored, as no code need expect a state after a failure. */
+    /** Returns the next violation of an execution. Ignores errors, which the earlier violation may have caused. */
     private Optional<FailingExecution> runPast(List<String> passed, Supplier<Outcome> execution, String purpose) {
         coordinator.goPast(passed);
         try {
