@@ -105,8 +105,6 @@ public final class ScenarioSearch {
         }
         files.save(own.failures());
         List<CounterexampleFiles.Saved> failures = files.failures();
-        // Line coverage analysis takes a second, and says little if the search stopped at its first failure.
-        boolean hasRunOn = failures.isEmpty() || options.keepGoing();
         Tally total = context.control().stopRequested() ? own.tally() : distribution.total(own.tally());
         search.failedStarts().stream().filter(start -> explainsResult(start, failures, evidence.apply(total)))
                 .forEach(this::saveLog);
@@ -116,8 +114,12 @@ public final class ScenarioSearch {
         // Another process may have started this search earlier.
         long headStartNanos = Math.max(0, total.nanos() - own.tally().nanos());
         long ownNanos = nanosToFailure.orElse(own.tally().nanos());
-        return new Result(failures, files.warnings(), total, headStartNanos + ownNanos,
-                hasRunOn ? growth.lines() : ReachedCode.NONE, hasRunOn ? growth.last() : LastGrowth.NONE);
+        long nanos = headStartNanos + ownNanos;
+        if (!failures.isEmpty() && !options.keepGoing()) {
+            // Line coverage analysis takes a second, and says little if the search stopped at its first failure.
+            return new Result(failures, files.warnings(), total, nanos, ReachedCode.NONE, LastGrowth.NONE);
+        }
+        return new Result(failures, files.warnings(), total, nanos, growth.lines(), growth.last());
     }
 
     private void resume(Search search, CheckpointFiles.Contents earlier) {
