@@ -402,6 +402,12 @@ public final class Coordinator implements AutoCloseable {
         return system.diagnose(hang);
     }
 
+    /** Ends an execution that hangs, so that its threads and its memory are freed. Called by the watchdog's thread. */
+    public void abort(UncontrolledBehavior hang) {
+        world.threads().abort();
+        hang.blockedThread().ifPresent(system::unblock);
+    }
+
     /** Returns the number of steps in the last execution. */
     public long steps() {
         return steps;

@@ -313,6 +313,9 @@ public final class Search {
             }
             boolean wasPastViolation = worker.isPastViolation();
             FailingExecution hang = worker.hung(e.behavior(), upcoming.get());
+            // The worker refers to its whole simulation, which a long search cannot afford to keep.
+            worker.reportUnconfirmed();
+            workers.remove(worker);
             if (wasPastViolation) {
                 stopGoingPastViolations(worker.job().orElseThrow());
                 return true;

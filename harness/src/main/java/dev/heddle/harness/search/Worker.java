@@ -94,7 +94,7 @@ final class Worker {
             return withEvents(reporter.get(),
                     new Outcome.Unsupported(coordinator.orElseThrow().diagnose(uncontrolled)));
         } finally {
-            coordinator.ifPresent(hanging -> hanging.world().threads().abort());
+            coordinator.ifPresent(hanging -> hanging.abort(uncontrolled));
         }
     }
 

@@ -43,6 +43,12 @@ public interface TargetSystem extends AutoCloseable {
         return hang;
     }
 
+    /**
+     * Lets a thread of an aborted execution go on, if it is blocked on a lock of code that waits. Called by the
+     * watchdog's thread, which it must not block.
+     */
+    default void unblock(Thread blocked) {}
+
     /** Returns a violation that has just occurred, with its cause if that is a known behavior of the platform. */
     default Violation attribute(Violation violation) {
         return violation;

@@ -41,6 +41,9 @@ public final class Carrier {
     /** The process whose files the engine or a property is currently accessing, or null. */
     private AbstractProcess visited;
 
+    /** True while the thread must stop at its next call into the simulation; see {@link #whileHeld}. */
+    private volatile boolean isHeld;
+
     private record Entry(Carrier carrier, Entry next) {}
 
     private Carrier(Thread thread, ThreadRuntime home) {
@@ -52,10 +55,30 @@ public final class Carrier {
     static Carrier of(Thread thread) {
         for (Entry entry = TABLE[index(thread)]; entry != null; entry = entry.next) {
             if (entry.carrier.thread == thread) {
+                if (entry.carrier.isHeld) {
+                    entry.carrier.awaitRelease();
+                }
                 return entry.carrier;
             }
         }
         return null;
+    }
+
+    /** Runs code on another thread, and meanwhile keeps this carrier's thread out of the simulation. */
+    void whileHeld(Runnable code) {
+        isHeld = true;
+        try {
+            code.run();
+        } finally {
+            isHeld = false;
+            Memory.UNSAFE.unpark(thread);
+        }
+    }
+
+    private void awaitRelease() {
+        while (isHeld && thread == Thread.currentThread()) {
+            Memory.UNSAFE.park(false, 0);
+        }
     }
 
     /** Returns the carrier of the calling thread if it is in a simulation now, otherwise null. */

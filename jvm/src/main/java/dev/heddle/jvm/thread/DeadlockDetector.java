@@ -8,9 +8,7 @@ import dev.heddle.harness.world.delivery.Timer;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.log.LogLine;
 import dev.heddle.jvm.stack.Frames;
-import java.lang.management.ManagementFactory;
 import java.lang.management.MonitorInfo;
-import java.lang.management.ThreadInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +76,8 @@ public final class DeadlockDetector {
 
     /** Turns a hang on an unsimulated lock into a failure if it is a deadlock. */
     public static UncontrolledBehavior diagnose(UncontrolledBehavior hang) {
-        Optional<String> deadlock = hang.blockedThread().flatMap(DeadlockDetector::describeBlocked);
+        Optional<String> deadlock =
+                hang.blockedThread().flatMap(JdkLockWait::of).flatMap(DeadlockDetector::describeBlocked);
         if (deadlock.isEmpty()) {
             return hang;
         }
@@ -90,22 +89,14 @@ public final class DeadlockDetector {
      * Describes the deadlock, if any, of a thread that is blocked on an unsimulated lock. Any thread may call this
      * method, because the execution is stuck.
      */
-    @SuppressWarnings("deprecation")
-    private static Optional<String> describeBlocked(Thread real) {
-        SimulatedThread blocked = SimulatedThread.on(real);
-        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {real.getId()}, true, false)[0];
-        if (blocked == null || info == null) {
+    private static Optional<String> describeBlocked(JdkLockWait wait) {
+        SimulatedThread blocked = wait.blocked;
+        SimulatedThread holder = wait.holder;
+        if (!blocked.process.runtime.deadlocks.waitsFor(holder, blocked, wait.monitorsOfBlocked)) {
             return Optional.empty();
         }
-        ThreadRuntime runtime = blocked.process.runtime;
-        for (SimulatedThread holder : runtime.suspended) {
-            boolean holdsLock = holder.carrier.thread.getId() == info.getLockOwnerId();
-            if (holdsLock && runtime.deadlocks.waitsFor(holder, blocked, info.getLockedMonitors())) {
-                return Optional.of(blocked.name() + " waits for a JDK lock held by " + holder.name() + ", and "
-                        + holder.name() + " waits for " + blocked.name() + location(holder));
-            }
-        }
-        return Optional.empty();
+        return Optional.of(blocked.name() + " waits for a JDK lock held by " + holder.name() + ", and "
+                + holder.name() + " waits for " + blocked.name() + location(holder));
     }
 
     /** Returns true if a chain of waits leads from a thread to the running one, which holds the given monitors. */

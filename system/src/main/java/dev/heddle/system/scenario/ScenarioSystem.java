@@ -18,6 +18,7 @@ import dev.heddle.jvm.process.SimulatedJvm;
 import dev.heddle.jvm.statics.StaticState;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.jvm.thread.DeadlockDetector;
+import dev.heddle.jvm.thread.JdkLockWait;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.journal.Database;
 import dev.heddle.system.journal.StoredObject;
@@ -194,6 +195,11 @@ public abstract class ScenarioSystem implements TargetSystem {
     @Override
     public final UncontrolledBehavior diagnose(UncontrolledBehavior hang) {
         return DeadlockDetector.diagnose(hang);
+    }
+
+    @Override
+    public final void unblock(Thread blocked) {
+        JdkLockWait.of(blocked).ifPresent(JdkLockWait::endHolder);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.heddle.trial;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +15,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.List;
+import java.util.Set;
 import java.util.Vector;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,13 +68,21 @@ class JdkLockTest {
     }
 
     @Test
-    void theSearchGoesOnAfterASlowCallAndCountsTheBlockedExecutions() {
+    void theSearchGoesOnAfterASlowCallAndCountsAndEndsTheBlockedExecutions() throws InterruptedException {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
         String message = assertThrows(Throwable.class, () -> Heddle.settings().seed(1).executions(10).jobs(1)
                 .fuzz(() -> Scenario.processes(1, JdkLockTest::clearAfterUpload)
                         .uses(HttpService.of("http://store:8080", request -> new HttpReply(200, "")))
                         .tolerates(Fault.SLOW_SERVICE)))
                 .getMessage();
         assertTrue(message.contains("of 10 executions, a thread blocked on a JDK lock"), message);
+
+        for (Thread thread : Thread.getAllStackTraces().keySet()) {
+            if (!before.contains(thread) && thread.getName().matches("uploader|main|heddle-(watched|execution)")) {
+                thread.join(30_000);
+                assertFalse(thread.isAlive(), () -> thread + " is at " + List.of(thread.getStackTrace()));
+            }
+        }
     }
 
     @Test

@@ -180,6 +180,24 @@ public final class ExecutionThreads {
         switchTo(other, next);
     }
 
+    /**
+     * Lets the calling thread, which is not part of the execution, take the turn of a thread that is stuck. That thread
+     * must not touch the execution until this method returns.
+     *
+     * @param work may {@linkplain #visit visit} other threads
+     */
+    public void standIn(Runnable work) {
+        Thread stuck = running;
+        Waiter planned = next;
+        running = Thread.currentThread();
+        try {
+            context.accept(work);
+        } finally {
+            next = planned;
+            running = stuck;
+        }
+    }
+
     /** Returns the number of calls to {@link #visit} in all executions. Thread-safe. */
     public long visits() {
         return visits.get();

@@ -1,0 +1,49 @@
+package dev.heddle.jvm.thread;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.MonitorInfo;
+import java.lang.management.ThreadInfo;
+import java.util.Optional;
+
+/**
+ * The wait of the running thread for a monitor that Heddle does not simulate, and that a suspended thread holds. The
+ * execution is stuck then, so any thread may inspect it.
+ */
+public final class JdkLockWait {
+    final SimulatedThread blocked;
+    final SimulatedThread holder;
+    final MonitorInfo[] monitorsOfBlocked;
+
+    private JdkLockWait(SimulatedThread blocked, SimulatedThread holder, MonitorInfo[] monitorsOfBlocked) {
+        this.blocked = blocked;
+        this.holder = holder;
+        this.monitorsOfBlocked = monitorsOfBlocked;
+    }
+
+    /** Returns the wait of a real thread, or empty if no thread of its simulation blocks it. */
+    @SuppressWarnings("deprecation")
+    public static Optional<JdkLockWait> of(Thread real) {
+        SimulatedThread blocked = SimulatedThread.on(real);
+        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {real.getId()}, true, false)[0];
+        if (blocked == null || info == null) {
+            return Optional.empty();
+        }
+        return blocked.process.runtime.suspended.stream()
+                .filter(other -> other.carrier.thread.getId() == info.getLockOwnerId()).findFirst()
+                .map(holder -> new JdkLockWait(blocked, holder, info.getLockedMonitors()));
+    }
+
+    /**
+     * Terminates the holder, so that an aborted execution can end. The blocked thread gets the monitor while the holder
+     * is still unwinding, so it is held back until then. Returns at once, as the holder may get stuck too.
+     */
+    public void endHolder() {
+        Thread standIn = new Thread(() -> blocked.carrier.whileHeld(this::unwindHolder), "heddle-unblock");
+        standIn.setDaemon(true);
+        standIn.start();
+    }
+
+    private void unwindHolder() {
+        holder.process.runtime.world.threads().standIn(() -> holder.process.node().asIfDown(holder::abandon));
+    }
+}
