@@ -123,7 +123,8 @@ public record ServiceProcess(SimulatedProcess process, Endpoint owner, int portN
 
         @Override
         public void run() {
-            if (scheduled || !connection.isReadable()) {
+            // A connection outlives its server for as long as its last bytes are on their way.
+            if (scheduled || !connection.isReadable() || !server.process.isAlive()) {
                 return;
             }
             scheduled = true;

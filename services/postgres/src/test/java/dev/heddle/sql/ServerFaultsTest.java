@@ -56,6 +56,14 @@ class ServerFaultsTest {
     }
 
     @Test
+    void aConnectionThatOutlivesItsServerDoesNotWakeIt() {
+        // The client gives up after ten seconds, so both ends are closed while the reply is still on its way.
+        String trace = trace(List.of(), "at 0s slow-service n1 40s on reply to n1 -> db login #1; at 15s crash db;"
+                + " at 16s recover db; at 17s crash n1; at 25s end");
+        assertTrue(trace.lastIndexOf("result of commit") > trace.indexOf("crash n1"), trace);
+    }
+
+    @Test
     void theRepliesAreTheSameWithAndWithoutAProperty() {
         String events = "at 20s crash db; at 21s recover db; at 60s end";
         String unobserved = trace(List.of(), events);
