@@ -13,6 +13,7 @@ import dev.heddle.jvm.testing.Rewritten;
 import dev.heddle.jvm.testing.Simulation;
 import dev.heddle.jvm.testing.Simulation.Program;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
@@ -26,7 +27,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -226,6 +229,34 @@ class PowerLossTest {
     @Test
     void aKilledProcessResetsItsConnections() {
         assertEquals("failed at 1s", client(socket -> {}, KILL));
+    }
+
+    @Test
+    void aCloseWhileTheCrashUnwindsAThreadDoesNotPreventTheReset() {
+        String transcript = new Simulation(2, () -> {
+            if (SimulatedProcess.current().node().index() == 0) {
+                waitInStreamThatCloses(new ServerSocket(80).accept());
+                return;
+            }
+            Thread.sleep(100);
+            try (Socket socket = new Socket("n1", 80)) {
+                assertThrows(SocketException.class, () -> socket.getInputStream().read());
+                noteTime("failed");
+            }
+        }).with(KILL).transcript();
+        assertEquals("failed at 1s", transcript);
+    }
+
+    /** The JDK's handlers are not rewritten, so {@code flatMap} closes its stream even if the thread is terminated. */
+    private static void waitInStreamThatCloses(Socket socket) {
+        Stream<Socket> closing = Stream.of(socket).onClose(() -> {
+            try {
+                socket.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        Stream.of(closing).flatMap(inner -> inner).forEach(open -> LockSupport.park());
     }
 
     @Test
