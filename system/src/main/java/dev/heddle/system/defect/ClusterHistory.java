@@ -85,9 +85,6 @@ public final class ClusterHistory {
      * surviving side may have taken over their singletons and shards.
      */
     Stream<MemberHistory> survivorsOf(ResolverDecision decision) {
-        if (decision.downed().contains(decision.decider())) {
-            return Stream.empty();
-        }
         return members(decision.downed()).filter(member -> {
             long deadlineNanos = decision.nanos() + member.timeouts().removalMargin().toNanos();
             return nowNanos() >= deadlineNanos && member.wasActiveAt(deadlineNanos);

@@ -156,6 +156,18 @@ class KnownDefectsTest {
     }
 
     @Test
+    void aStalledMemberAlsoOutlastsADecisionThatDownsTheDecider() {
+        start(3, 20);
+        member(1).life.startsEntity();
+        decide(2, true, Set.of(1L, 2L), new Report(1, 2), new Report(2, 1));
+        member(2).life.exited(nowNanos);
+        pass(30);
+        assertEquals(NONE, defect());
+        member(1).stalls.add(new Stall(0, nowNanos));
+        assertEquals("long-pause", defect());
+    }
+
+    @Test
     void aLongStallOfAMemberWithoutSingletonsOrEntitiesIsHarmless() {
         start(3, 20);
         decide(2, false, Set.of(1L), new Report(2, 1), new Report(3, 1));
