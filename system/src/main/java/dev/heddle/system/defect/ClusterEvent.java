@@ -6,12 +6,16 @@ import java.util.function.Predicate;
 /** Something that a member of a cluster has done. */
 public sealed interface ClusterEvent
         permits ClusterEvent.SecondCluster, ResolverDecision, SingletonStart, ClusterEvent.LeaseRegained,
-        ClusterEvent.ProxyStart, ClusterEvent.PrunedByDelta, ClusterEvent.JoinerCameUpAlone {
+        ClusterEvent.ProxyStart, ClusterEvent.PrunedByDelta, ClusterEvent.JoinerCameUpAlone,
+        ClusterEvent.EntityRunsTwice {
     /** A seed node has formed a cluster, although an older cluster of that name was running. */
     record SecondCluster() implements ClusterEvent {}
 
-    /** An admitted member has moved itself to {@code Up}, beside a member that is up and does not know it. */
+    /** An admitted member has moved itself to {@code Up}, although it and a member that is up are strangers. */
     record JoinerCameUpAlone() implements ClusterEvent {}
+
+    /** An entity has started, at a simulated time, while it was still running on another member. */
+    record EntityRunsTwice(long nanos, MemberHistory earlierHost) implements ClusterEvent {}
 
     /** A manager has started the singleton with the given path again, after it had lost its lease. */
     record LeaseRegained(String singleton) implements ClusterEvent {}

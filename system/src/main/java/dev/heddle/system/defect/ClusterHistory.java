@@ -35,6 +35,13 @@ public final class ClusterHistory {
         member.startsSingleton(path, isRunning);
     }
 
+    /** Records the start of the sharded entity with the given actor path. */
+    public void entityStarted(MemberHistory member, String path, BooleanSupplier isRunning) {
+        peersOf(member).filter(other -> other.runsEntity(path))
+                .forEach(other -> events.add(new ClusterEvent.EntityRunsTwice(nowNanos(), other)));
+        member.startsEntity(path, isRunning);
+    }
+
     /** Records that a seed node has formed a cluster by joining itself. */
     public void seedFormedCluster(MemberHistory seed) {
         if (peersOf(seed).filter(MemberHistory::isActive).anyMatch(other -> !other.state().known().isEmpty())) {
@@ -44,12 +51,17 @@ public final class ClusterHistory {
 
     /** Records that a member which another has admitted is the leader, and moves itself to {@code Up}. */
     public void joinerPromotedItself(MemberHistory joiner) {
-        boolean isUnknownToCluster = peersOf(joiner).filter(MemberHistory::isActive).map(MemberHistory::state)
-                .filter(other -> other.status() == MemberState.OwnStatus.UP)
-                .anyMatch(other -> !other.known().contains(joiner.identity().uid()));
-        if (isUnknownToCluster) {
+        boolean isBesideCluster = peersOf(joiner).filter(MemberHistory::isActive)
+                .filter(other -> other.state().status() == MemberState.OwnStatus.UP)
+                .anyMatch(other -> !other.knows(joiner) || (!joiner.knows(other) && !wasDowned(other)));
+        if (isBesideCluster) {
             events.add(new ClusterEvent.JoinerCameUpAlone());
         }
+    }
+
+    /** Returns true if a resolver has downed a member. The others then forget it. */
+    boolean wasDowned(MemberHistory member) {
+        return events(ResolverDecision.class).anyMatch(decision -> decision.downed().contains(member.identity().uid()));
     }
 
     private Stream<MemberHistory> peersOf(MemberHistory member) {

@@ -26,12 +26,7 @@ final class ForgottenJoiner implements Recognizer {
     }
 
     private static boolean isUpButUnknown(MemberHistory member, ClusterHistory history) {
-        long uid = member.identity().uid();
-        if (member.state().status() != MemberState.OwnStatus.UP) {
-            return false;
-        }
-        // The others have forgotten a member that they have removed, too.
-        if (history.events(ResolverDecision.class).anyMatch(decision -> decision.downed().contains(uid))) {
+        if (member.state().status() != MemberState.OwnStatus.UP || history.wasDowned(member)) {
             return false;
         }
         List<MemberHistory> known = history.members(member.state().known()).filter(other -> other != member).toList();
@@ -39,8 +34,8 @@ final class ForgottenJoiner implements Recognizer {
         if (running.isEmpty() || running.size() == known.size()) {
             return false;
         }
-        return running.stream().map(MemberHistory::state)
-                .allMatch(other -> other.status() == MemberState.OwnStatus.UP && !other.known().contains(uid));
+        return running.stream()
+                .allMatch(other -> other.state().status() == MemberState.OwnStatus.UP && !other.knows(member));
     }
 
     private static boolean isStillJoining(ClusterHistory history) {

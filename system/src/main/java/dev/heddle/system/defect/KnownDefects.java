@@ -18,6 +18,7 @@ public final class KnownDefects {
             new PauseOutlastsRemoval(),
             new StaleReportSplitsCluster(),
             new NewMemberSkipsMargin(),
+            new NewCoordinatorSkipsMargin(),
             new StaleReportDownsMajority(),
             new ForgottenJoiner(),
             new MinorityDownsItself(),

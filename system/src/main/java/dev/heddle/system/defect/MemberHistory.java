@@ -17,9 +17,10 @@ public final class MemberHistory {
     private final Probe probe;
     /** For the path of each singleton that has started here, a test of whether it still runs. */
     private final Map<String, BooleanSupplier> singletons = new HashMap<>();
+    /** The same for each sharded entity. */
+    private final Map<String, BooleanSupplier> entities = new HashMap<>();
     private long leftNanos = NEVER;
     private long exitedNanos = NEVER;
-    private boolean hasRunEntity;
     private List<Stall> stallsAtExit = List.of();
 
     /** @param cluster the name of the actor system */
@@ -57,11 +58,6 @@ public final class MemberHistory {
         exitedNanos = nanos;
     }
 
-    /** Records the start of a sharded entity. */
-    public void startsEntity() {
-        hasRunEntity = true;
-    }
-
     public Identity identity() {
         return identity;
     }
@@ -86,12 +82,17 @@ public final class MemberHistory {
 
     /** Returns true if the member has run a singleton or an entity, which must not run elsewhere at the same time. */
     boolean hasRunUniqueActor() {
-        return hasRunEntity || !singletons.isEmpty();
+        return !entities.isEmpty() || !singletons.isEmpty();
     }
 
     /** Returns the knowledge of a member that is active. */
     MemberState state() {
         return probe.state();
+    }
+
+    /** Returns true if this member, which must be active, has another in its list of members. */
+    boolean knows(MemberHistory other) {
+        return state().known().contains(other.identity.uid());
     }
 
     List<Stall> stalls() {
@@ -108,6 +109,18 @@ public final class MemberHistory {
     }
 
     boolean runsSingleton(String path) {
-        return exitedNanos == NEVER && singletons.containsKey(path) && singletons.get(path).getAsBoolean();
+        return runs(singletons, path);
+    }
+
+    void startsEntity(String path, BooleanSupplier isRunning) {
+        entities.put(path, isRunning);
+    }
+
+    boolean runsEntity(String path) {
+        return runs(entities, path);
+    }
+
+    private boolean runs(Map<String, BooleanSupplier> actors, String path) {
+        return exitedNanos == NEVER && actors.containsKey(path) && actors.get(path).getAsBoolean();
     }
 }

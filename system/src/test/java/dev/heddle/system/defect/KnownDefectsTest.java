@@ -17,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each defect is recognized by its mechanism, and a history with only its symptom stays a failure. */
 class KnownDefectsTest {
@@ -142,13 +144,36 @@ class KnownDefectsTest {
         assertEquals("new-member", defect());
     }
 
+    @ParameterizedTest
+    @CsvSource({"30, 2, new-coordinator", "60, 2, none", "30, 21, none"})
+    void aNewCoordinatorThatDoesNotWaitForADownedMember(int secondsToDowning, int secondsToEntity, String defect) {
+        start(3, 20);
+        startEntity(3);
+        startSingleton(2, new SingletonStart.OtherReason());
+        pass(secondsToDowning);
+        decide(2, false, Set.of(3L), new Report(1, 3), new Report(2, 3));
+        pass(secondsToEntity);
+        assertEquals(NONE, defect());
+        startEntity(1);
+        assertEquals(defect, defect());
+    }
+
+    @Test
+    void anAdmittedMemberThatComesUpWithoutKnowingAMemberThatKnowsIt() {
+        start(3, 20);
+        member(1).life.exited(nowNanos);
+        member(3).state = new MemberState(OwnStatus.JOINING, Set.of(1L, 3L));
+        history.joinerPromotedItself(member(3).life);
+        assertEquals("stays-joining", defect());
+    }
+
     @Test
     void onlyALongStallExplainsThatADownedMemberGoesOn() {
         start(3, 20);
         decide(2, false, Set.of(1L), new Report(2, 1), new Report(3, 1));
         member(1).stalls.add(new Stall(0, TimeUnit.SECONDS.toNanos(1)));
         pass(30);
-        member(1).life.startsEntity();
+        startEntity(1);
         member(1).stalls.addAll(Collections.nCopies(10, member(1).stalls.get(0)));
         assertEquals(NONE, defect());
         member(1).stalls.add(new Stall(0, nowNanos));
@@ -158,7 +183,7 @@ class KnownDefectsTest {
     @Test
     void aStalledMemberAlsoOutlastsADecisionThatDownsTheDecider() {
         start(3, 20);
-        member(1).life.startsEntity();
+        startEntity(1);
         decide(2, true, Set.of(1L, 2L), new Report(1, 2), new Report(2, 1));
         member(2).life.exited(nowNanos);
         pass(30);
@@ -287,6 +312,10 @@ class KnownDefectsTest {
 
     private void startSingleton(int uid, SingletonStart.Reason reason) {
         history.singletonStarted(member(uid).life, "/system/job", reason, () -> true);
+    }
+
+    private void startEntity(int uid) {
+        history.entityStarted(member(uid).life, "/system/sharding/Cart/1/1", () -> true);
     }
 
     private void pass(int seconds) {

@@ -95,7 +95,7 @@ public final class MemberRecorder implements MemberHistory.Probe {
     /** Records a singleton or an entity, which its parent is creating in the current handler. */
     public void started(UniqueActor.Kind kind, ActorCell actor, ActorCell parent) {
         if (kind == UniqueActor.Kind.ENTITY) {
-            member.startsEntity();
+            history.entityStarted(member, ActorHost.pathOf(actor), () -> !actor.isTerminated());
             return;
         }
         singletonStarted(actor, parent);

@@ -1,0 +1,41 @@
+package dev.heddle.system.defect;
+
+import dev.heddle.harness.invariant.KnownDefect;
+
+/**
+ * The immediate reallocation of a downed member's shards by a new coordinator of sharding. A coordinator waits for the
+ * removal margin only if that member has registered with it, which an unreachable member cannot do.
+ */
+final class NewCoordinatorSkipsMargin implements Recognizer {
+    @Override
+    public KnownDefect defect() {
+        return new KnownDefect("new-coordinator",
+                "a node was downed while the coordinator of sharding moved, and the new coordinator started that"
+                        + " node's entities elsewhere without waiting for them to stop",
+                "guard what must not happen twice with a check in your database",
+                "docs/upstream/pekko-new-coordinator.md");
+    }
+
+    @Override
+    public boolean hasOccurred(ClusterHistory history) {
+        return history.events(ClusterEvent.EntityRunsTwice.class)
+                .anyMatch(twice -> history.events(ResolverDecision.class)
+                        .anyMatch(decision -> isWithinMargin(twice, decision)
+                                && hasMovedCoordinator(twice, decision, history)));
+    }
+
+    private static boolean isWithinMargin(ClusterEvent.EntityRunsTwice twice, ResolverDecision decision) {
+        long sinceNanos = twice.nanos() - decision.nanos();
+        return decision.downed().contains(twice.earlierHost().identity().uid())
+                && sinceNanos >= 0 && sinceNanos < twice.earlierHost().timeouts().removalMargin().toNanos();
+    }
+
+    /** Returns true if a singleton, as a coordinator is, has started while the earlier host was out of reach. */
+    private static boolean hasMovedCoordinator(ClusterEvent.EntityRunsTwice twice, ResolverDecision decision,
+            ClusterHistory history) {
+        // The failure detector needs time too, and each further failure restarts the resolver's wait.
+        long lostNanos = decision.nanos() - 2 * twice.earlierHost().timeouts().stableAfter().toNanos();
+        return history.events(SingletonStart.class)
+                .anyMatch(start -> start.nanos() >= lostNanos && start.nanos() <= twice.nanos());
+    }
+}
