@@ -42,7 +42,9 @@ public final class Projections extends JdbcHandler<EventEnvelope<Added>, Project
     private Projections() {}
 
     static Scenario scenario() {
-        Postgres database = Postgres.at(URL).script("schema/postgres/postgres-create-schema.sql").script("schema.sql");
+        Postgres database = Postgres.at(URL).script("schema/postgres/postgres-create-schema.sql").script("schema.sql")
+                // By default, a node that loses power keeps the lock on the projection's offset for two hours.
+                .setting("idle_in_transaction_session_timeout", "60s");
         return Clusters.serving(ClientWorkload.set(), Projections::start).uses(database)
                 .config("""
                         pekko-persistence-jdbc.shared-databases.slick {
