@@ -64,6 +64,8 @@ import java.security.Security;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.SubmissionPublisher;
 import java.util.logging.LogManager;
 import java.util.stream.Stream;
 import net.bytebuddy.agent.ByteBuddyAgent;
@@ -163,6 +165,8 @@ public final class Agent {
         // These initializers add a shutdown hook and read the security properties. Both belong to the real JVM, and not
         // to the process that happens to use the class first.
         initialize(LogManager.class, Security.class);
+        // These store the common pool, which would be that of the first process, and keep its simulation alive.
+        initialize(CompletableFuture.class, SubmissionPublisher.class);
         JdkRewriter.install(jvm, HANDLERS);
         ApplicationLog.locateBy(Carrier::log);
         BareHashes.readBy(IdentityHashes::existing);
