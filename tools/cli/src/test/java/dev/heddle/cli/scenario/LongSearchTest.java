@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.cli.CliRun;
+import dev.heddle.harness.search.watchdog.Watchdog;
 import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junitpioneer.jupiter.SetSystemProperty;
 
 /** A search that keeps going reports each bug once, and can be resumed. */
 @Tag("long")
@@ -50,6 +52,26 @@ class LongSearchTest {
         assertEquals(ExitCode.VIOLATION, replay.exit(), replay::toString);
         assertTrue(CliRun.withTestClasses("debug", schedule).out().contains("never-ten"));
         assertTrue(replay.out().contains("violated as recorded, never-ten"), replay::toString);
+    }
+
+    @Test
+    @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
+    void aHangBehindAnExceptionDoesNotHideIt() {
+        CliRun run = CliRun.fuzzCase("HangAfterMistake", directory, "--keep-going --no-minimize --executions 3");
+
+        assertEquals(ExitCode.VIOLATION, run.exit(), run::toString);
+        assertFalse(run.out().contains("a handler has been running"), run::toString);
+        assertTrue(run.out().contains("3 executions in"), run::toString);
+    }
+
+    @Test
+    void aResumedSearchKeepsTheSchedulesThatItReplaces() throws IOException {
+        resume("night", "TwoMistakes#both", "--keep-going --executions 25 --seed 7");
+        String first = Files.readString(directory.resolve("night/found.schedule"));
+
+        resume("night", "TwoMistakes#both", "--keep-going --executions 30");
+
+        assertEquals(first, Files.readString(directory.resolve("night/earlier/found.schedule")));
     }
 
     @Test
