@@ -405,6 +405,7 @@ public final class Coordinator implements AutoCloseable {
     /** Ends an execution that hangs, so that its threads and its memory are freed. Called by the watchdog's thread. */
     public void abort(UncontrolledBehavior hang) {
         world.threads().abort();
+        referenceCoordinator.ifPresent(reference -> reference.world.threads().abort());
         hang.blockedThread().ifPresent(system::unblock);
     }
 

@@ -44,8 +44,8 @@ public interface TargetSystem extends AutoCloseable {
     }
 
     /**
-     * Lets a thread of an aborted execution go on, if it is blocked on a lock of code that waits. Called by the
-     * watchdog's thread, which it must not block.
+     * Lets a thread of an aborted execution go on, if it is blocked on a monitor that a suspended thread holds. Called
+     * by the watchdog's thread, which it must not block.
      */
     default void unblock(Thread blocked) {}
 

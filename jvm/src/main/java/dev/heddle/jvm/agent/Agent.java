@@ -165,7 +165,7 @@ public final class Agent {
         // These initializers add a shutdown hook and read the security properties. Both belong to the real JVM, and not
         // to the process that happens to use the class first.
         initialize(LogManager.class, Security.class);
-        // These store the common pool, which would be that of the first process, and keep its simulation alive.
+        // These classes store the common pool in a static field, which would keep the first simulation alive.
         initialize(CompletableFuture.class, SubmissionPublisher.class);
         JdkRewriter.install(jvm, HANDLERS);
         ApplicationLog.locateBy(Carrier::log);

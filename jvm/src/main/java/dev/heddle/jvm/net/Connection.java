@@ -386,9 +386,7 @@ public final class Connection implements Impairments.Flow {
 
     /** Closes this end. The other end reads the end of the stream, even if its own bytes were not read. */
     public void close() {
-        // A finally block of the JDK may run while a crash unwinds the stack. The crash itself ends the connection.
-        boolean isCrashing = !isExternal() && !node.up();
-        if (!closed && !isCrashing) {
+        if (!closed) {
             closed = true;
             if (established) {
                 // Discard unread bytes, so that a blocked writer wakes up. Its next write resets the connection.

@@ -171,6 +171,10 @@ class SocketState {
 
     void close() {
         closed = true;
+        if (host.node() != null && !host.node().up()) {
+            // A finally block of the JDK may run while a crash unwinds the stack. The crash itself ends the socket.
+            return;
+        }
         if (listener != null) {
             host.network().remove(listener);
             backlog.forEach(Connection::abort);

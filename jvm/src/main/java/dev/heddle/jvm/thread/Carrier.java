@@ -41,8 +41,8 @@ public final class Carrier {
     /** The process whose files the engine or a property is currently accessing, or null. */
     private AbstractProcess visited;
 
-    /** True while the thread must stop at its next call into the simulation; see {@link #whileHeld}. */
-    private volatile boolean isHeld;
+    /** True while the thread must stop at its next call into the simulation; see {@link #whileExcluded}. */
+    private volatile boolean isExcluded;
 
     private record Entry(Carrier carrier, Entry next) {}
 
@@ -51,12 +51,12 @@ public final class Carrier {
         this.home = home;
     }
 
-    /** Returns the carrier of a thread, or null. */
+    /** Returns the carrier of a thread, or null. A thread that asks for its own waits while it is excluded. */
     static Carrier of(Thread thread) {
         for (Entry entry = TABLE[index(thread)]; entry != null; entry = entry.next) {
             if (entry.carrier.thread == thread) {
-                if (entry.carrier.isHeld) {
-                    entry.carrier.awaitRelease();
+                if (entry.carrier.isExcluded) {
+                    entry.carrier.awaitAdmission();
                 }
                 return entry.carrier;
             }
@@ -65,18 +65,20 @@ public final class Carrier {
     }
 
     /** Runs code on another thread, and meanwhile keeps this carrier's thread out of the simulation. */
-    void whileHeld(Runnable code) {
-        isHeld = true;
+    void whileExcluded(Runnable code) {
+        isExcluded = true;
         try {
             code.run();
         } finally {
-            isHeld = false;
+            isExcluded = false;
             Memory.UNSAFE.unpark(thread);
         }
     }
 
-    private void awaitRelease() {
-        while (isHeld && thread == Thread.currentThread()) {
+    private void awaitAdmission() {
+        while (isExcluded && thread == Thread.currentThread()) {
+            // The execution is aborted, so its interrupts no longer matter. They would keep the thread from parking.
+            RealThread.clearInterrupt(thread);
             Memory.UNSAFE.park(false, 0);
         }
     }

@@ -1,5 +1,6 @@
 package dev.heddle.jvm.thread;
 
+import dev.heddle.harness.world.thread.ExecutionThreads;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MonitorInfo;
 import java.lang.management.ThreadInfo;
@@ -35,15 +36,18 @@ public final class JdkLockWait {
 
     /**
      * Terminates the holder, so that an aborted execution can end. The blocked thread gets the monitor while the holder
-     * is still unwinding, so it is held back until then. Returns at once, as the holder may get stuck too.
+     * is still unwinding, so it is kept out until then. Returns at once: if the holder needs a monitor of the
+     * blocked thread in order to unwind, both stay stuck.
      */
     public void endHolder() {
-        Thread standIn = new Thread(() -> blocked.carrier.whileHeld(this::unwindHolder), "heddle-unblock");
-        standIn.setDaemon(true);
-        standIn.start();
+        Thread unwinder = new Thread(() -> blocked.carrier.whileExcluded(this::unwindHolder), "heddle-unblock");
+        unwinder.setDaemon(true);
+        unwinder.start();
     }
 
     private void unwindHolder() {
-        holder.process.runtime.world.threads().standIn(() -> holder.process.node().asIfDown(holder::abandon));
+        ExecutionThreads threads = holder.process.runtime.world.threads();
+        assert threads.isAborted() : "an execution cannot go on without one of its threads";
+        threads.runInPlaceOfBlocked(() -> holder.process.node().asIfDown(holder::abandon));
     }
 }

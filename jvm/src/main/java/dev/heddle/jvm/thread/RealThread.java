@@ -175,6 +175,11 @@ final class RealThread implements ExecutionThreads.Waiter {
         return !borrowed;
     }
 
+    /** Clears the real interrupt status of a thread, without calling into the simulation. */
+    static void clearInterrupt(Thread thread) {
+        UNSAFE.putBoolean(thread, INTERRUPTED_OFFSET, false);
+    }
+
     /** Sets the real interrupt status of a thread that is about to run, without calling an overriding method. */
     void restoreInterrupt() {
         if (simulated.interrupted) {

@@ -11,11 +11,16 @@ public sealed interface ClusterEvent
     /** A seed node has formed a cluster, although an older cluster of that name was running. */
     record SecondCluster() implements ClusterEvent {}
 
-    /** An admitted member has moved itself to {@code Up}, although it and a member that is up are strangers. */
+    /** An admitted member has moved itself to {@code Up}, beside one that is up. One does not know the other. */
     record JoinerCameUpAlone() implements ClusterEvent {}
 
-    /** An entity has started, at a simulated time, while it was still running on another member. */
-    record EntityRunsTwice(long nanos, MemberHistory earlierHost) implements ClusterEvent {}
+    /**
+     * An entity has started while it was still running on another member.
+     *
+     * @param nanos the simulated time
+     * @param coordinator the path of the singleton that allocates its shard
+     */
+    record EntityRunsTwice(long nanos, MemberHistory earlierHost, String coordinator) implements ClusterEvent {}
 
     /** A manager has started the singleton with the given path again, after it had lost its lease. */
     record LeaseRegained(String singleton) implements ClusterEvent {}

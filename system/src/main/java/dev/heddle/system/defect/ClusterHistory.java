@@ -30,15 +30,20 @@ public final class ClusterHistory {
     /** Records the start of the singleton with the given actor path. */
     public void singletonStarted(MemberHistory member, String path, SingletonStart.Reason reason,
             BooleanSupplier isRunning) {
-        events.add(new SingletonStart(nowNanos(), reason, peersOf(member).filter(other -> other.runsSingleton(path))
-                .map(other -> other.identity().node()).toList()));
+        List<String> alsoRunningOn = peersOf(member).filter(other -> other.runsSingleton(path))
+                .map(other -> other.identity().node()).toList();
+        events.add(new SingletonStart(nowNanos(), path, reason, alsoRunningOn));
         member.startsSingleton(path, isRunning);
     }
 
-    /** Records the start of the sharded entity with the given actor path. */
-    public void entityStarted(MemberHistory member, String path, BooleanSupplier isRunning) {
+    /**
+     * Records the start of the sharded entity with the given actor path.
+     *
+     * @param coordinator the path of the singleton that allocates its shard
+     */
+    public void entityStarted(MemberHistory member, String path, String coordinator, BooleanSupplier isRunning) {
         peersOf(member).filter(other -> other.runsEntity(path))
-                .forEach(other -> events.add(new ClusterEvent.EntityRunsTwice(nowNanos(), other)));
+                .forEach(other -> events.add(new ClusterEvent.EntityRunsTwice(nowNanos(), other, coordinator)));
         member.startsEntity(path, isRunning);
     }
 
@@ -53,10 +58,16 @@ public final class ClusterHistory {
     public void joinerPromotedItself(MemberHistory joiner) {
         boolean isBesideCluster = peersOf(joiner).filter(MemberHistory::isActive)
                 .filter(other -> other.state().status() == MemberState.OwnStatus.UP)
-                .anyMatch(other -> !other.knows(joiner) || (!joiner.knows(other) && !wasDowned(other)));
+                .anyMatch(other -> !other.knows(joiner) || hasMissedNewsOf(other, joiner));
         if (isBesideCluster) {
             events.add(new ClusterEvent.JoinerCameUpAlone());
         }
+    }
+
+    /** Returns true if a joiner has not heard of a member, and one that could have told it has failed. */
+    private boolean hasMissedNewsOf(MemberHistory member, MemberHistory joiner) {
+        boolean knowsFailedMember = members(joiner.state().known()).anyMatch(known -> !known.isActive());
+        return knowsFailedMember && !joiner.knows(member) && !wasDowned(member);
     }
 
     /** Returns true if a resolver has downed a member. The others then forget it. */

@@ -17,7 +17,7 @@ public final class MemberHistory {
     private final Probe probe;
     /** For the path of each singleton that has started here, a test of whether it still runs. */
     private final Map<String, BooleanSupplier> singletons = new HashMap<>();
-    /** The same for each sharded entity. */
+    /** For the path of each sharded entity that has started here, a test of whether it still runs. */
     private final Map<String, BooleanSupplier> entities = new HashMap<>();
     private long leftNanos = NEVER;
     private long exitedNanos = NEVER;

@@ -30,6 +30,6 @@ final class MinorityDownsItself implements Recognizer {
 
     private static boolean followsOutage(ResolverDecision decision, ClusterHistory history) {
         long gone = history.members(decision.members()).filter(member -> !member.wasActiveAt(decision.nanos())).count();
-        return decision.downed().contains(decision.decider()) && 2 * gone >= decision.members().size();
+        return decision.downsDecider() && 2 * gone >= decision.members().size();
     }
 }

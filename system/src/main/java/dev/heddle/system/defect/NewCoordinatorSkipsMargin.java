@@ -3,14 +3,17 @@ package dev.heddle.system.defect;
 import dev.heddle.harness.invariant.KnownDefect;
 
 /**
- * The immediate reallocation of a downed member's shards by a new coordinator of sharding. A coordinator waits for the
+ * The immediate reallocation of a downed member's shards by a new shard coordinator. A coordinator waits for the
  * removal margin only if that member has registered with it, which an unreachable member cannot do.
  */
 final class NewCoordinatorSkipsMargin implements Recognizer {
+    /** The longest time for which a member is unreachable before it is downed, in units of {@code stable-after}. */
+    private static final int UNREACHABLE_PERIODS = 2;
+
     @Override
     public KnownDefect defect() {
         return new KnownDefect("new-coordinator",
-                "a node was downed while the coordinator of sharding moved, and the new coordinator started that"
+                "a node was downed while the shard coordinator moved, and the new coordinator started that"
                         + " node's entities elsewhere without waiting for them to stop",
                 "guard what must not happen twice with a check in your database",
                 "docs/upstream/pekko-new-coordinator.md");
@@ -30,12 +33,12 @@ final class NewCoordinatorSkipsMargin implements Recognizer {
                 && sinceNanos >= 0 && sinceNanos < twice.earlierHost().timeouts().removalMargin().toNanos();
     }
 
-    /** Returns true if a singleton, as a coordinator is, has started while the earlier host was out of reach. */
+    /** Returns true if the entity's coordinator has started again while the earlier host was out of reach. */
     private static boolean hasMovedCoordinator(ClusterEvent.EntityRunsTwice twice, ResolverDecision decision,
             ClusterHistory history) {
-        // The failure detector needs time too, and each further failure restarts the resolver's wait.
-        long lostNanos = decision.nanos() - 2 * twice.earlierHost().timeouts().stableAfter().toNanos();
-        return history.events(SingletonStart.class)
+        long stableNanos = twice.earlierHost().timeouts().stableAfter().toNanos();
+        long lostNanos = decision.nanos() - UNREACHABLE_PERIODS * stableNanos;
+        return history.events(SingletonStart.class).filter(start -> start.path().equals(twice.coordinator())).skip(1)
                 .anyMatch(start -> start.nanos() >= lostNanos && start.nanos() <= twice.nanos());
     }
 }

@@ -22,7 +22,13 @@ final class PauseOutlastsRemoval implements Recognizer {
 
     private static boolean outlastsDowning(ClusterHistory history) {
         return history.events(ResolverDecision.class).anyMatch(decision -> history.survivorsOf(decision)
+                .filter(member -> !decision.downsDecider() || isRemoved(member, history))
                 .anyMatch(member -> member.hasRunUniqueActor() && wasStalledAround(decision.nanos(), member)));
+    }
+
+    /** Returns true if a member that is up has dropped this one. A decider that stops may never tell the others. */
+    private static boolean isRemoved(MemberHistory member, ClusterHistory history) {
+        return history.membersUp().anyMatch(other -> !other.known().contains(member.identity().uid()));
     }
 
     /** Returns true if a singleton has started beside that of a stalled member, which was already shutting down. */

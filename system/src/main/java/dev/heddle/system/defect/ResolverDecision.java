@@ -16,6 +16,10 @@ public record ResolverDecision(long nanos, long decider, boolean indirect, Set<L
     /** A record that says that one member cannot reach another. */
     public record Report(long observer, long subject) {}
 
+    boolean downsDecider() {
+        return downed.contains(decider);
+    }
+
     Set<Long> unreachable() {
         return reports.stream().map(Report::subject).filter(member -> member != decider).collect(Collectors.toSet());
     }

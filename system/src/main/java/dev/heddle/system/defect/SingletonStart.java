@@ -3,12 +3,14 @@ package dev.heddle.system.defect;
 import java.util.List;
 
 /**
- * The start of a singleton, which may be a coordinator of sharding.
+ * The start of a singleton, which may be a shard coordinator.
  *
  * @param nanos the simulated time
+ * @param path the singleton's actor path
  * @param alsoRunningOn the other nodes that were running it
  */
-public record SingletonStart(long nanos, Reason reason, List<String> alsoRunningOn) implements ClusterEvent {
+public record SingletonStart(long nanos, String path, Reason reason, List<String> alsoRunningOn)
+        implements ClusterEvent {
     /** The reason why a singleton's manager starts it. */
     public sealed interface Reason {}
 

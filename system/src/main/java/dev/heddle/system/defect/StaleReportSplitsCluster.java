@@ -18,7 +18,7 @@ final class StaleReportSplitsCluster implements Recognizer {
         // A node that was cut off only just now has not yet reported the others itself.
         return history.events(ResolverDecision.class)
                 .filter(decision -> decision.restsOnStaleReport() || decision.keepsOnlyMinority())
-                .filter(decision -> !decision.downed().contains(decision.decider()))
+                .filter(decision -> !decision.downsDecider())
                 .flatMap(history::survivorsOf).findAny().isPresent();
     }
 }

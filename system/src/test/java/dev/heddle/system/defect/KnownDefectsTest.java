@@ -148,6 +148,7 @@ class KnownDefectsTest {
     @CsvSource({"30, 2, new-coordinator", "60, 2, none", "30, 21, none"})
     void aNewCoordinatorThatDoesNotWaitForADownedMember(int secondsToDowning, int secondsToEntity, String defect) {
         start(3, 20);
+        startSingleton(1, new SingletonStart.OtherReason());
         startEntity(3);
         startSingleton(2, new SingletonStart.OtherReason());
         pass(secondsToDowning);
@@ -159,10 +160,23 @@ class KnownDefectsTest {
     }
 
     @Test
+    void theFirstCoordinatorDoesNotExplainThatAnEntityRunsTwice() {
+        start(3, 20);
+        startSingleton(1, new SingletonStart.OtherReason());
+        startEntity(3);
+        pass(30);
+        decide(2, false, Set.of(3L), new Report(1, 3), new Report(2, 3));
+        startEntity(1);
+        assertEquals(NONE, defect());
+    }
+
+    @Test
     void anAdmittedMemberThatComesUpWithoutKnowingAMemberThatKnowsIt() {
         start(3, 20);
-        member(1).life.exited(nowNanos);
         member(3).state = new MemberState(OwnStatus.JOINING, Set.of(1L, 3L));
+        history.joinerPromotedItself(member(3).life);
+        assertEquals(NONE, defect());
+        member(1).life.exited(nowNanos);
         history.joinerPromotedItself(member(3).life);
         assertEquals("stays-joining", defect());
     }
@@ -187,8 +201,9 @@ class KnownDefectsTest {
         decide(2, true, Set.of(1L, 2L), new Report(1, 2), new Report(2, 1));
         member(2).life.exited(nowNanos);
         pass(30);
-        assertEquals(NONE, defect());
         member(1).stalls.add(new Stall(0, nowNanos));
+        assertEquals(NONE, defect());
+        member(3).state = new MemberState(OwnStatus.UP, Set.of(3L));
         assertEquals("long-pause", defect());
     }
 
@@ -315,7 +330,7 @@ class KnownDefectsTest {
     }
 
     private void startEntity(int uid) {
-        history.entityStarted(member(uid).life, "/system/sharding/Cart/1/1", () -> true);
+        history.entityStarted(member(uid).life, "/system/sharding/Cart/1/1", "/system/job", () -> true);
     }
 
     private void pass(int seconds) {

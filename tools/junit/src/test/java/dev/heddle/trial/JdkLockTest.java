@@ -78,7 +78,8 @@ class JdkLockTest {
         assertTrue(message.contains("of 10 executions, a thread blocked on a JDK lock"), message);
 
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
-            if (!before.contains(thread) && thread.getName().matches("uploader|main|heddle-(watched|execution)")) {
+            if (!before.contains(thread)
+                    && thread.getName().matches("uploader|main|heddle-(watched|execution|unblock)")) {
                 thread.join(30_000);
                 assertFalse(thread.isAlive(), () -> thread + " is at " + List.of(thread.getStackTrace()));
             }

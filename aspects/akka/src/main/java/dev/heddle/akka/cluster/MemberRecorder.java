@@ -38,6 +38,9 @@ public final class MemberRecorder implements MemberHistory.Probe {
     /** The messages at which a manager asks again for a lease that it has lost: at once, or when its singleton ends. */
     private static final Set<String> LOST_LEASE = Set.of("LeaseLost", "Terminated");
 
+    /** The prefix of the names of a shard's own children, which are not entities. */
+    private static final String SHARD_HELPERS = "RememberEntities";
+
     private final Cluster cluster;
     private final Node node;
     private final ClusterHistory history;
@@ -95,10 +98,18 @@ public final class MemberRecorder implements MemberHistory.Probe {
     /** Records a singleton or an entity, which its parent is creating in the current handler. */
     public void started(UniqueActor.Kind kind, ActorCell actor, ActorCell parent) {
         if (kind == UniqueActor.Kind.ENTITY) {
-            history.entityStarted(member, ActorHost.pathOf(actor), () -> !actor.isTerminated());
+            entityStarted(actor, parent);
             return;
         }
         singletonStarted(actor, parent);
+    }
+
+    private void entityStarted(ActorCell entity, ActorCell shard) {
+        String path = ActorHost.pathOf(entity);
+        if (!entity.self().path().name().startsWith(SHARD_HELPERS)) {
+            String coordinator = shard.parent().path().toStringWithoutAddress() + "Coordinator/singleton";
+            history.entityStarted(member, path, coordinator, () -> !entity.isTerminated());
+        }
     }
 
     private void singletonStarted(ActorCell singleton, ActorCell manager) {

@@ -186,7 +186,7 @@ public final class ExecutionThreads {
      *
      * @param work may {@linkplain #visit visit} other threads
      */
-    public void standIn(Runnable work) {
+    public void runInPlaceOfBlocked(Runnable work) {
         Thread stuck = running;
         Waiter planned = next;
         running = Thread.currentThread();
