@@ -50,7 +50,12 @@ public final class Frames {
 
     static String methodOf(StackTraceElement frame) {
         return frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
-                + OriginalStack.originalName(frame.getMethodName());
+                + withoutHash(OriginalStack.originalName(frame.getMethodName()));
+    }
+
+    /** Removes the hash from the name of a serializable lambda, because it depends on the compiler's version. */
+    private static String withoutHash(String method) {
+        return method.startsWith("lambda$") ? method.replaceFirst("\\$[0-9a-f]{5,8}(?=\\$\\d+$)", "") : method;
     }
 
     /** Returns the frames of the application and its libraries. */
