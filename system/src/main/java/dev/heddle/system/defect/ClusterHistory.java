@@ -66,8 +66,12 @@ public final class ClusterHistory {
 
     /** Returns true if a joiner has not heard of a member, and one that could have told it has failed. */
     private boolean hasMissedNewsOf(MemberHistory member, MemberHistory joiner) {
-        boolean knowsFailedMember = members(joiner.state().known()).anyMatch(known -> !known.isActive());
-        return knowsFailedMember && !joiner.knows(member) && !wasDowned(member);
+        return knowsFailedMember(joiner) && !joiner.knows(member) && !wasDowned(member);
+    }
+
+    /** Returns true if an active member still lists one that is no longer active. */
+    boolean knowsFailedMember(MemberHistory member) {
+        return members(member.state().known()).anyMatch(known -> !known.isActive());
     }
 
     /** Returns true if a resolver has downed a member. The others then forget it. */

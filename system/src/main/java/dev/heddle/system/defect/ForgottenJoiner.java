@@ -45,9 +45,8 @@ final class ForgottenJoiner implements Recognizer {
     }
 
     private static boolean isForgotten(MemberHistory joiner, ClusterHistory history) {
-        boolean knowsFailedMember = history.members(joiner.state().known()).anyMatch(member -> !member.isActive());
         List<MemberState> up = history.membersUp().toList();
-        return knowsFailedMember && !up.isEmpty()
+        return history.knowsFailedMember(joiner) && !up.isEmpty()
                 && up.stream().noneMatch(other -> other.known().contains(joiner.identity().uid()));
     }
 }
