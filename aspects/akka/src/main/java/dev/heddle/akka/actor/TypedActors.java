@@ -4,10 +4,13 @@ import akka.actor.AbstractActor;
 import akka.actor.Actor;
 import akka.actor.Props;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.scaladsl.adapter.PropsAdapter;
+import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.internal.Supervisor$;
+import akka.actor.typed.internal.adapter.PropsAdapter$;
 import dev.heddle.akka.internal.PersistentActors;
 import dev.heddle.system.reflection.Internals;
 import java.util.function.Supplier;
+import scala.reflect.ClassTag$;
 
 /** Access to typed actors. Akka Typed may be missing from the classpath. */
 public final class TypedActors {
@@ -27,9 +30,18 @@ public final class TypedActors {
         return false;
     }
 
+    /**
+     * Returns the {@code Props} of a typed actor, like {@code Adapter.props} of Akka's Java API. That method takes a
+     * different interface in Pekko 2.0, and its Scala counterpart wraps a second supervisor around the actor's own.
+     */
     public static Props props(Supplier<Object> behavior) {
-        // The Java API takes a different interface in Pekko 2.0.
-        return PropsAdapter.apply(() -> (Behavior<?>) behavior.get(), akka.actor.typed.Props.empty());
+        return PropsAdapter$.MODULE$.apply(() -> stoppingOnException((Behavior<?>) behavior.get()),
+                akka.actor.typed.Props.empty(), /* rethrowTypedFailure= */ false);
+    }
+
+    private static <T> Behavior<T> stoppingOnException(Behavior<T> behavior) {
+        return Supervisor$.MODULE$.apply(Behavior.validateAsInitial(behavior), SupervisorStrategy.stop(),
+                ClassTag$.MODULE$.<Exception>apply(Exception.class));
     }
 
     /**
