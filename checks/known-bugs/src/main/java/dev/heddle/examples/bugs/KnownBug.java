@@ -53,6 +53,13 @@ record KnownBug(String report, String scenario, String affected, String unaffect
     /** The scenarios whose bug shows up as an exception. Others throw exceptions on purpose. */
     static final Set<String> SHOWN_BY_EXCEPTION = Set.of("StaleStoreAnswer");
 
+    /** The ids of the known defects as which Heddle recognizes some of these bugs, by scenario. */
+    static final Map<String, String> RECOGNIZED_AS = Map.of(
+            "LostMajority", "two-crashes",
+            "PrunedEntries", "pekko-pruning",
+            "RegainedLease", "pekko-lease",
+            "TwoCrashes", "two-crashes");
+
     private static KnownBug fixed(String report, String scenario) {
         return new KnownBug(report, scenario, OLD, NEW, Map.of());
     }

@@ -36,7 +36,7 @@ public final class KnownBugs {
     private final Path build;
     private final Map<String, TargetClassPath> versions = new HashMap<>();
 
-    /** The outcome of a search, with the number of executions that passed. */
+    /** The outcome of a search, with the number of executions that did not show the bug. */
     record Result(Outcome outcome, int passed) {
         boolean isFound() {
             return outcome instanceof Outcome.Violated;
@@ -63,13 +63,13 @@ public final class KnownBugs {
         KnownBugs search = new KnownBugs(Path.of(arguments[0]));
         boolean allRight = true;
         System.out.printf(
-                "%-12s %-20s %-42s %s%n", "report", "scenario", "affected version", "version without the bug");
+                "%-13s %-20s %-42s %s%n", "report", "scenario", "affected version", "version without the bug");
         List<KnownBug> all = Stream.of(KnownBug.OF_ACTORS, KnownBug.OF_CLUSTERS).flatMap(List::stream).toList();
         for (KnownBug bug : all) {
             Result affected = search.inAffected(bug);
             Result unaffected = search.inUnaffected(bug);
             allRight &= affected.isFound() && (bug.unaffected() == null || unaffected.isSilent());
-            System.out.printf("%-12s %-20s %-42s %s%n", bug.report(), bug.scenario(),
+            System.out.printf("%-13s %-20s %-42s %s%n", bug.report(), bug.scenario(),
                     bug.affected() + ": " + affected,
                     bug.unaffected() == null ? "none" : bug.unaffected() + ": " + unaffected);
         }
@@ -85,7 +85,7 @@ public final class KnownBugs {
         return bug.unaffected() == null ? null : search(bug.scenario(), bug.unaffected(), bug.remedy());
     }
 
-    /** Runs executions until one violates a property. */
+    /** Runs executions until one violates a property for a reason other than an unrelated known defect. */
     private Result search(String scenario, String version, Map<String, String> options) throws IOException {
         Target target = targets(scenario, version).create(1, NetworkKind.FIFO, List.of(), new TreeMap<>(options));
         FuzzSettings settings = new FuzzSettings(
@@ -99,12 +99,16 @@ public final class KnownBugs {
             for (int i = 0; i < EXECUTIONS; i++) {
                 NumberedExecution execution = new NumberedExecution(SEED, i);
                 Outcome outcome = execution.run(coordinator, settings, StepListener.NONE);
-                if (!(outcome instanceof Outcome.Passed)) {
+                if (!(outcome instanceof Outcome.Passed) && !followsOtherDefect(outcome, scenario)) {
                     return new Result(outcome, i);
                 }
             }
         }
         return new Result(new Outcome.Passed(), EXECUTIONS);
+    }
+
+    private static boolean followsOtherDefect(Outcome outcome, String scenario) {
+        return outcome.defect().filter(defect -> !defect.id().equals(KnownBug.RECOGNIZED_AS.get(scenario))).isPresent();
     }
 
     /** Replays the saved schedule of a cluster scenario against the given Akka version. */
