@@ -27,6 +27,7 @@ import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,20 @@ class CoordinatorTest {
         ToyTarget target = ToyTarget.of(3, Bug.NONE);
         try (Coordinator coordinator = new Coordinator(target, target.invariants(), FIFO)) {
             assertEquals(new Outcome.Passed(), coordinator.run(1, script("boot n1\n"), StepListener.NONE));
+        }
+    }
+
+    @Test
+    void abortingEndsARunningReferenceExecution() {
+        ToyTarget target = ToyTarget.of(3, Bug.NONE);
+        Strategy boot = script("boot n1\nboot n2\n");
+        try (Coordinator coordinator = new Coordinator(target, target.invariants(), FIFO)) {
+            Strategy aborting = world -> {
+                coordinator.abort(new UncontrolledBehavior("hangs", "do not", new Throwable()));
+                return boot.choose(world);
+            };
+            assertThrows(CancellationException.class,
+                    () -> coordinator.forReferences().run(1, aborting, StepListener.NONE));
         }
     }
 
