@@ -8,8 +8,12 @@ FROM debian:13
 
 RUN apt-get update \
     && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
-        ca-certificates default-jdk-headless gcc git libc6-dev maven postgresql \
+        ca-certificates gcc git libc6-dev openjdk-25-jdk-headless postgresql \
     && rm -rf /var/lib/apt/lists/*
+
+# Debian's Maven is too old.
+COPY --from=maven:3.10-eclipse-temurin-25 /usr/share/maven /opt/maven
+RUN ln -s /opt/maven/bin/mvn /usr/local/bin/mvn
 
 RUN useradd --create-home --shell /bin/bash heddle
 

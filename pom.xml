@@ -58,26 +58,29 @@
   </modules>
 
   <properties>
+    <!-- Heddle runs inside the JVM of the program under test, so it must load on the JDKs that such programs use. -->
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- The profile "lint" raises it. -->
+    <oldest.build.jdk>${maven.compiler.release}</oldest.build.jdk>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
     <akka.version>2.6.21</akka.version>
     <pekko.version>1.7.1</pekko.version>
     <scala.binary.version>2.13</scala.binary.version>
-    <aspectj.version>1.9.25.1</aspectj.version>
-    <junit.version>5.13.4</junit.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.21</logback.version>
+    <aspectj.version>1.9.27</aspectj.version>
+    <junit.version>6.1.3</junit.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
-    <jline.version>3.26.3</jline.version>
+    <jline.version>4.7.1</jline.version>
     <swagger.parser.version>2.1.49</swagger.parser.version>
     <!-- The version that swagger-parser needs. -->
-    <jackson.version>2.23.0</jackson.version>
-    <asm.version>9.9.1</asm.version>
-    <resolver.version>1.9.24</resolver.version>
-    <resolver.maven.version>3.9.10</resolver.maven.version>
-    <archunit.version>1.4.1</archunit.version>
+    <jackson.version>2.23.1</jackson.version>
+    <asm.version>9.11.1</asm.version>
+    <resolver.version>2.0.27</resolver.version>
+    <maven.release>3.10.3</maven.release>
+    <archunit.version>1.5.1</archunit.version>
     <!-- The JUnit tags of the tests that run. The profile "checks" runs the others. -->
     <test.tier>!long</test.tier>
     <!-- The profile "not-linux" sets it. -->
@@ -110,7 +113,7 @@
       <dependency>
         <groupId>org.jacoco</groupId>
         <artifactId>org.jacoco.core</artifactId>
-        <version>0.8.14</version>
+        <version>0.8.16</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
@@ -170,7 +173,7 @@
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.13.2</version>
+        <version>2.15.0</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
@@ -217,7 +220,7 @@
       <dependency>
         <groupId>org.testng</groupId>
         <artifactId>testng</artifactId>
-        <version>7.10.2</version>
+        <version>7.13.0</version>
       </dependency>
       <dependency>
         <groupId>org.scala-sbt</groupId>
@@ -337,7 +340,7 @@
       <dependency>
         <groupId>net.bytebuddy</groupId>
         <artifactId>byte-buddy-agent</artifactId>
-        <version>1.18.17</version>
+        <version>1.18.18</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -351,7 +354,7 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-      <version>1.0.0</version>
+      <version>1.0.1</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>
@@ -365,11 +368,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -380,7 +383,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>@{test.agent} ${heddle.test.jvm}</argLine>
             <groups>${test.tier}</groups>
@@ -399,27 +402,27 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>dev.aspectj</groupId>
@@ -452,7 +455,7 @@
         <plugin>
           <groupId>net.alchim31.maven</groupId>
           <artifactId>scala-maven-plugin</artifactId>
-          <version>4.10.0</version>
+          <version>4.10.3</version>
           <configuration>
             <recompileMode>all</recompileMode>
             <checkMultipleScalaVersions>false</checkMultipleScalaVersions>
@@ -474,7 +477,7 @@
           <!-- mvn -N spotless:apply formats the Java files of all modules. -->
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -496,14 +499,32 @@
         </plugin>
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion><version>3.10</version></requireMavenVersion>
+                <requireJavaVersion><version>${oldest.build.jdk}</version></requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>
@@ -596,6 +617,7 @@
       <properties>
         <!-- Only here, because the new warnings of a later JDK must not break a user's build. -->
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+        <oldest.build.jdk>25</oldest.build.jdk>
       </properties>
       <build>
         <plugins>
@@ -631,6 +653,8 @@
                       -Xep:EnumOrdinal:OFF
                       <!-- The futures are those of callbacks, which report their own results. -->
                       -Xep:FutureReturnValueIgnored:OFF
+                      <!-- A long SQL statement reads better as a named constant. -->
+                      -Xep:InlineFormatString:OFF
                       <!-- Heddle intercepts methods that take a Date. -->
                       -Xep:JavaUtilDate:OFF
                       <!-- It objects to each method reference to a SortedMap or a SortedSet. -->
@@ -639,21 +663,22 @@
                       -Xep:LongDoubleConversion:OFF
                       <!-- A comment may explain just one parameter, if a summary would only repeat the name. -->
                       -Xep:MissingSummary:OFF
+                      <!-- It objects to an early "return List.of()", but callers do not change such results. -->
+                      -Xep:MixedMutabilityReturnType:OFF
                       <!-- Equal events, notes and failures are still different occurrences, so identity matters. -->
                       -Xep:ReferenceEquality:OFF
                     </arg>
                   </compilerArgs>
                   <annotationProcessorPaths>
                     <path>
-                      <!-- The last version that runs on Java 17. -->
                       <groupId>com.google.errorprone</groupId>
                       <artifactId>error_prone_core</artifactId>
-                      <version>2.42.0</version>
+                      <version>2.54.0</version>
                     </path>
                     <path>
                       <groupId>com.uber.nullaway</groupId>
                       <artifactId>nullaway</artifactId>
-                      <version>0.12.10</version>
+                      <version>0.14.4</version>
                     </path>
                   </annotationProcessorPaths>
                 </configuration>
@@ -669,8 +694,7 @@
               <dependency>
                 <groupId>com.puppycrawl.tools</groupId>
                 <artifactId>checkstyle</artifactId>
-                <!-- Version 13 needs Java 21. -->
-                <version>12.3.1</version>
+                <version>14.6.0</version>
               </dependency>
             </dependencies>
             <configuration>
@@ -790,7 +814,7 @@
           </plugin>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals><goal>jar-no-fork</goal></goals>

@@ -24,6 +24,7 @@ known-bugs       nightly  the searches for Akka's known bugs, in affected and fi
 maven-plugin     nightly  the Maven plugin's nested builds
 ways-in          nightly  the table of the ways in, and the remaining builds
 postgres         nightly  PostgreSQL: searches, repeatability and kills
+jdk-17           nightly  the README's mvn verify on JDK 17
 jdk-21           nightly  the README's mvn verify on JDK 21, and PostgreSQL's tests with its newest release
 linux            nightly  the network inventory on real Linux, killed runs, and a full disk
 doc-commands     nightly  all commands of the documentation
@@ -89,12 +90,10 @@ job_end_to_end() {
 
     step "the command line and the scripts"
     mkdir "$work/default-jdk"
-    in_parallel ".ci/newest-jdk '$work/newest-jdk'" ".ci/end-to-end '$work/default-jdk' all" \
+    in_parallel ".ci/oldest-jdk '$work/oldest-jdk'" ".ci/end-to-end '$work/default-jdk' all" \
         'checks/scoreboard/run quick' .ci/scripts .ci/benchmark-figures .ci/debugger-terminal
-    if [ -d "$work/newest-jdk" ]; then
-        diff -r "$work/default-jdk" "$work/newest-jdk"
-        echo "schedules and traces are the same on both JDKs"
-    fi
+    diff -r "$work/default-jdk" "$work/oldest-jdk"
+    echo "schedules and traces are the same on both JDKs"
 }
 
 job_pages() {
@@ -217,7 +216,12 @@ job_postgres() {
     services/postgres/check
 }
 
-# The other jobs use the oldest and the newest JDK, and the PostgreSQL of the distribution.
+job_jdk_17() {
+    install_from_conda_forge "$work/jdk-17" openjdk=17
+    run_quick_tests_on "$work/jdk-17/lib/jvm"
+}
+
+# The other jobs use the PostgreSQL of the distribution.
 job_jdk_21() {
     step "JDK 21 and the newest PostgreSQL"
     # PostgreSQL's tests also need the C compiler.
@@ -226,14 +230,8 @@ job_jdk_21() {
     install_from_conda_forge "$work/postgres" postgresql
     # Under root, the server runs as nobody, who must reach its programs.
     chmod 711 "$work"
-    export JAVA_HOME=$work/jdk/lib/jvm HEDDLE_POSTGRES=$work/postgres/bin
-    PATH=$JAVA_HOME/bin:$PATH
-    # The other jobs must not get classes from this compiler.
-    copy_sources "$work/sources"
-    cd "$work/sources" || return
-
-    step "the quick tests ($(java -version 2>&1 | head -n 1))"
-    maven_tests -Dmaven.test.failure.ignore verify
+    export HEDDLE_POSTGRES=$work/postgres/bin
+    run_quick_tests_on "$work/jdk/lib/jvm"
     step "the rewritten JDK, and the long tests of $("$HEDDLE_POSTGRES/postgres" --version)"
     # Another major version of PostgreSQL takes other steps, so its explanations differ from the saved files. The tests
     # rewrite the files in this copy, and still check the cause that each explanation names.

@@ -33,6 +33,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - run: .ci/install-maven "$RUNNER_TEMP/maven" >> "$GITHUB_PATH"
       - name: The README's search, which must find its bug
         run: |
           status=0

@@ -46,16 +46,19 @@ jobs:
           distribution: temurin
           # The last one is the default.
           java-version: |
-            25
             17
+            25
           cache: maven
+      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
+        with: { node-version: 26 }
+      - run: .ci/install-maven "$RUNNER_TEMP/maven" >> "$GITHUB_PATH"
       # .ci/kills and checks/network/run need user namespaces, which Ubuntu 24.04 restricts.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      # checks/ways-in/run installs sbt with micromamba, and the job jdk-21 its JDK and PostgreSQL.
+      # checks/ways-in/run installs sbt with micromamba, and the jobs jdk-17 and jdk-21 their JDKs and PostgreSQL.
       - run: |
           "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/mamba" --override-channels -c conda-forge micromamba
           echo "$RUNNER_TEMP/mamba/bin" >> "$GITHUB_PATH"
-      - run: NEWEST_JDK=$JAVA_HOME_25_X64 .ci/run "$JOB"
+      - run: OLDEST_JDK=$JAVA_HOME_17_X64 .ci/run "$JOB"
         env:
           JOB: ${{ matrix.job }}
       # For a tag, the release does this, against the version before its own.

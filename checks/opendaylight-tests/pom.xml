@@ -87,7 +87,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <dependenciesToScan>
             <dependency>org.opendaylight.controller:sal-akka-raft:test-jar</dependency>

@@ -95,7 +95,7 @@ show_progress() {
 }
 
 build() {
-    mvn=$(command -v mvn) || fail 2 "Heddle has to be built and there is no mvn; install Apache Maven 3.8 or newer and put it on the PATH"
+    mvn=$(command -v mvn) || fail 2 "Heddle has to be built and there is no mvn; install Apache Maven 3.10 or newer and put it on the PATH"
     if [ -x "$java_home/bin/javac" ]; then
         export JAVA_HOME="$java_home"
     elif [ -n "${JAVA_HOME:-}" ]; then

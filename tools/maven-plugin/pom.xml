@@ -15,12 +15,11 @@
   <description>Replays regression schedules and fuzzes scenarios of Akka and Pekko actors.</description>
 
   <prerequisites>
-    <maven>3.8.1</maven>
+    <maven>3.10.0</maven>
   </prerequisites>
 
   <properties>
-    <maven.api.version>3.8.7</maven.api.version>
-    <maven.plugin-tools.version>3.15.1</maven.plugin-tools.version>
+    <maven.plugin-tools.version>3.16.0</maven.plugin-tools.version>
   </properties>
 
   <dependencies>
@@ -48,13 +47,13 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-plugin-api</artifactId>
-      <version>${maven.api.version}</version>
+      <version>${maven.release}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-core</artifactId>
-      <version>${maven.api.version}</version>
+      <version>${maven.release}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -112,7 +111,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-invoker-plugin</artifactId>
-            <version>3.9.1</version>
+            <version>3.11.0</version>
             <configuration>
               <scope>test</scope>
               <projectsDirectory>src/it</projectsDirectory>

@@ -74,7 +74,7 @@
     </dependency>
     <dependency>
       <groupId>org.apache.maven.resolver</groupId>
-      <artifactId>maven-resolver-supplier</artifactId>
+      <artifactId>maven-resolver-supplier-mvn3</artifactId>
       <version>${resolver.version}</version>
       <exclusions>
         <exclusion><groupId>org.eclipse.sisu</groupId><artifactId>*</artifactId></exclusion>
@@ -84,7 +84,7 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-settings-builder</artifactId>
-      <version>${resolver.maven.version}</version>
+      <version>${maven.release}</version>
       <exclusions>
         <exclusion><groupId>org.eclipse.sisu</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
@@ -92,7 +92,7 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-core</artifactId>
-      <version>${resolver.maven.version}</version>
+      <version>${maven.release}</version>
       <exclusions>
         <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
@@ -148,7 +148,7 @@
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.1</version>
+        <version>2.9.3</version>
         <configuration>
           <projectType>application</projectType>
           <includeProvidedScope>false</includeProvidedScope>
@@ -164,7 +164,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.7.1</version>
+        <version>3.8.0</version>
         <configuration>
           <descriptors><descriptor>src/archive/assembly.xml</descriptor></descriptors>
           <appendAssemblyId>false</appendAssemblyId>

@@ -50,6 +50,6 @@ sort_versions() { sed '/^$/d; s/-/~/' | sort -V -u | tr '~' -; }
 
 # Copies a tool into the directory $work, from the repositories that the user's Maven knows.
 fetch_tool() { # coordinates
-    (cd "$work" && mvn -B -q -Dstyle.color=never org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy \
+    (cd "$work" && mvn -B -q -Dstyle.color=never org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
         -Dartifact="$1" -DoutputDirectory=. > fetch.log 2>&1) || fail "cannot fetch $1: $(head -n 3 "$work/fetch.log")"
 }

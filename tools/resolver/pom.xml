@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>org.apache.maven.resolver</groupId>
-      <artifactId>maven-resolver-supplier</artifactId>
+      <artifactId>maven-resolver-supplier-mvn3</artifactId>
       <version>${resolver.version}</version>
       <scope>provided</scope>
       <exclusions>
@@ -28,7 +28,7 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-settings-builder</artifactId>
-      <version>${resolver.maven.version}</version>
+      <version>${maven.release}</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion><groupId>org.eclipse.sisu</groupId><artifactId>*</artifactId></exclusion>
@@ -37,7 +37,7 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-core</artifactId>
-      <version>${resolver.maven.version}</version>
+      <version>${maven.release}</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>

@@ -133,7 +133,7 @@ public final class CacheDirectory {
                     || WholeFile.isDraft(file))
                     .map(Path::toFile)
                     .map(file -> new Used(file.toPath(), file.lastModified(), file.length()))
-                    .sorted(Comparator.comparing(Used::lastModifiedMillis).reversed())
+                    .sorted(Comparator.comparingLong(Used::lastModifiedMillis).reversed())
                     .toList();
         }
         long total = 0;

@@ -107,7 +107,7 @@ public final class MavenArtifacts {
         Properties properties = new Properties();
         // heddle.jar also contains Logback, which would trigger an SLF4J warning.
         properties.put("slf4j.internal.verbosity", "ERROR");
-        properties.put("aether.connector.http.useSystemProperties", "true");
+        properties.put("aether.transport.apache.useSystemProperties", "true");
         Pattern.compile("-D([^=\\s]+)=(\\S*)").matcher(System.getenv().getOrDefault("MAVEN_OPTS", "")).results()
                 .forEach(option -> properties.put(option.group(1), option.group(2)));
         system.stringPropertyNames().stream().filter(INHERITED.asMatchPredicate())

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.BasicAuthenticator;
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MavenArtifactsTest {
     @TempDir
     Path home;
+
+    private final Properties system = new Properties();
 
     @BeforeEach
     void publishAll() throws IOException {
@@ -49,7 +52,6 @@ class MavenArtifactsTest {
     private List<Path> resolve(String artifact, String settings) throws IOException {
         Files.writeString(Files.createDirectories(home.resolve(".m2")).resolve("settings.xml"),
                 "<settings><localRepository>${user.home}/local</localRepository>" + settings + "</settings>");
-        Properties system = new Properties();
         system.put("user.home", home.toString());
         return MavenArtifacts.download(List.of(artifact), system, null);
     }
@@ -62,9 +64,17 @@ class MavenArtifactsTest {
         return "<mirrors><mirror><id>own</id><mirrorOf>*</mirrorOf><url>" + url + "</url></mirror></mirrors>";
     }
 
+    private void respond(HttpExchange exchange, boolean isAllowed) throws IOException {
+        Path file = home.resolve("remote" + exchange.getRequestURI().getPath());
+        boolean found = isAllowed && Files.exists(file);
+        exchange.sendResponseHeaders(found ? 200 : 404, 0);
+        exchange.getResponseBody().write(found ? Files.readAllBytes(file) : new byte[0]);
+        exchange.close();
+    }
+
     @Test
     void usesTheRepositoryOfAnActiveProfileAndKeepsMavensOrder() throws IOException {
-        assertEquals(local("app", "web", "json", "driver"), resolve("shop:app:1", """
+        assertEquals(local("app", "web", "driver", "json"), resolve("shop:app:1", """
                 <profiles><profile><id>company</id><activation><jdk>[17,)</jdk></activation><repositories>
                   <repository><id>own</id><url>file://${user.home}/remote</url></repository>
                 </repositories></profile></profiles>"""));
@@ -73,18 +83,14 @@ class MavenArtifactsTest {
     @Test
     void logsInToAMirror() throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        server.createContext("/", exchange -> {
-            Path file = home.resolve("remote" + exchange.getRequestURI().getPath());
-            boolean found = Files.exists(file) && "t".equals(exchange.getRequestHeaders().getFirst("Token"));
-            exchange.sendResponseHeaders(found ? 200 : 404, 0);
-            exchange.getResponseBody().write(found ? Files.readAllBytes(file) : new byte[0]);
-            exchange.close();
-        }).setAuthenticator(new BasicAuthenticator("shop") {
-            @Override
-            public boolean checkCredentials(String user, String password) {
-                return user.equals("ann") && password.equals("sesame");
-            }
-        });
+        server.createContext("/",
+                exchange -> respond(exchange, "t".equals(exchange.getRequestHeaders().getFirst("Token"))))
+                .setAuthenticator(new BasicAuthenticator("shop") {
+                    @Override
+                    public boolean checkCredentials(String user, String password) {
+                        return user.equals("ann") && password.equals("sesame");
+                    }
+                });
         server.start();
         try {
             String settings = mirror("http://127.0.0.1:" + server.getAddress().getPort()) + """
@@ -94,6 +100,20 @@ class MavenArtifactsTest {
             assertEquals(local("json"), resolve("shop:json:1", settings));
         } finally {
             server.stop(0);
+        }
+    }
+
+    @Test
+    void usesTheProxyOfTheSystemProperties() throws IOException {
+        HttpServer proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        proxy.createContext("/", exchange -> respond(exchange, true));
+        proxy.start();
+        try {
+            system.put("http.proxyHost", "127.0.0.1");
+            system.put("http.proxyPort", Integer.toString(proxy.getAddress().getPort()));
+            assertEquals(local("json"), resolve("shop:json:1", mirror("http://repository.invalid")));
+        } finally {
+            proxy.stop(0);
         }
     }
 

@@ -174,8 +174,8 @@ public final class RequestSearch {
                 candidates.add(localized);
             }
         }
-        return candidates.stream().max(Comparator.comparing(Localized::routed)
-                .thenComparing(candidate -> candidate.draft().active().size()));
+        return candidates.stream().max(Comparator.comparingLong(Localized::routed)
+                .thenComparingInt(candidate -> candidate.draft().active().size()));
     }
 
     private boolean isUsable(Path file, RequestDraft draft) {

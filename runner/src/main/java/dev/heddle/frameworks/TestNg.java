@@ -1,5 +1,7 @@
 package dev.heddle.frameworks;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.system.suite.TestFramework;
 import dev.heddle.system.suite.TestProgress;
@@ -141,7 +143,7 @@ final class TestNg implements TestFramework {
         /** Returns true if an invocation count, a factory or overloading repeats a test's name. */
         private static boolean isRepeated(ITestResult result) {
             ITestNGMethod method = result.getMethod();
-            return Stream.of(result.getTestContext().getAllTestMethods())
+            return Stream.of(requireNonNull(result.getTestContext()).getAllTestMethods())
                     .filter(other -> other.getMethodName().equals(method.getMethodName()))
                     .mapToInt(ITestNGMethod::getInvocationCount).sum() > 1;
         }

@@ -1,7 +1,5 @@
 package dev.heddle.frameworks;
 
-import static org.testng.Assert.fail;
-
 import org.testng.annotations.Test;
 
 /** Tests for {@link TestNgTest}. TestNG does not find the dependencies of a method in a nested class. */
@@ -14,7 +12,7 @@ public class DependentSteps {
 
     @Test(dependsOnMethods = "writes")
     public void reads() {
-        fail();
+        throw new AssertionError();
     }
 
     @Test(dependsOnMethods = "reads")

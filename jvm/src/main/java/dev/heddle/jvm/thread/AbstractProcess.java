@@ -46,6 +46,8 @@ public abstract class AbstractProcess {
      * @param node null for the background process
      * @param containerName null unless the process is a container
      */
+    // The parts only keep their process, and do not call it until it runs.
+    @SuppressWarnings("this-escape")
     protected AbstractProcess(ThreadRuntime runtime, Node node, String containerName) {
         this.runtime = runtime;
         this.node = node;

@@ -45,7 +45,7 @@ final class BadStateSearch {
     private static final Comparator<StateDifference> BY_PROMISE = Comparator
             .comparing((StateDifference one) -> !one.isSuspect()).thenComparing(one -> !one.isTelling())
             .thenComparing(one -> !one.isSteady())
-            .thenComparing(one -> one.value().origin().route().size());
+            .thenComparingInt(one -> one.value().origin().route().size());
 
     private final FailedRun failure;
     private final Sentences sentences;
@@ -109,7 +109,7 @@ final class BadStateSearch {
                 .filter(history -> history.reads.nextSetBit(halfway) >= 0)
                 .sorted(Comparator.comparing((VariableHistory history) -> history.since() < firstFault)
                         .thenComparing(history -> !isMentioned(history.difference.value().key()))
-                        .thenComparing(history -> -history.reads.get(halfway, end + 1).cardinality()))
+                        .thenComparingInt(history -> -history.reads.get(halfway, end + 1).cardinality()))
                 .toList();
         return VariableWords.of(strongest(read), "in " + String.join(" and ", byNode.keySet()), sentences);
     }

@@ -79,7 +79,8 @@ public record OperationTimeline(List<Bar> operations, List<Bar> leaders, List<Ba
 
     /** Returns a row for each operation of the proof, and a line for the leaders. */
     List<String> lines() {
-        List<Bar> proof = operations.stream().filter(Bar::isProof).sorted(Comparator.comparing(Bar::from)).toList();
+        List<Bar> proof =
+                operations.stream().filter(Bar::isProof).sorted(Comparator.comparingDouble(Bar::from)).toList();
         double begin = proof.get(0).from;
         double length = Math.max(1e-9, proof.stream().mapToDouble(Bar::to).max().orElse(begin) - begin);
         int nameWidth = proof.stream().mapToInt(span -> span.row.length()).max().orElse(0);

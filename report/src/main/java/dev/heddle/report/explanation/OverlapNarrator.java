@@ -112,7 +112,8 @@ final class OverlapNarrator {
         boolean hasStatements = own.stream().anyMatch(step -> !statementsOf(step).isEmpty());
         Comparator<Integer> aboutDifferenceFirst = Comparator.comparing(this::isAboutDifference).reversed();
         Comparator<Integer> mostTellingFirst = Comparator.comparing(this::roleOf).thenComparing(aboutDifferenceFirst)
-                .thenComparing(step -> -sentences.of(step).weight()).thenComparing(step -> Math.abs(step - meeting));
+                .thenComparingDouble(step -> -sentences.of(step).weight())
+                .thenComparingInt(step -> Math.abs(step - meeting));
         return own.stream().filter(step -> !hasStatements || mattersBesideStatements(step)).sorted(mostTellingFirst)
                 .limit(MAX_STEPS_PER_REQUEST).toList();
     }

@@ -112,7 +112,7 @@ final class Sentences {
     private List<Object> template(int step) {
         String text = texts.getOrDefault(step, "");
         return List.of(isAbsence(step), ShortForms.template(text), execution.record().nodes().stream()
-                .filter(text::contains).sorted(Comparator.comparing(text::indexOf)).toList());
+                .filter(text::contains).sorted(Comparator.comparingInt(text::indexOf)).toList());
     }
 
     AnnotatedExecution execution() {
@@ -346,8 +346,10 @@ final class Sentences {
     private String rarestLocation(int step) {
         Map<String, Double> rarity = locations(step).collect(Collectors.toMap(
                 EffectWords::file, location -> 1.0 / (visits.get(location) * visits.get(location)), Double::sum));
-        return locations(step).min(Comparator.comparing((String location) -> -rarity.get(EffectWords.file(location)))
-                .thenComparing(visits::get)).orElse("");
+        return locations(step)
+                .min(Comparator.comparingDouble((String location) -> -rarity.get(EffectWords.file(location)))
+                        .thenComparing(visits::get))
+                .orElse("");
     }
 
     /** Merges the node's previous change to the same value into this step's effects, if it happened just before. */

@@ -167,7 +167,7 @@ final class StepEffects {
         if (effects.isEmpty() && execution.event(step) instanceof Deliver) {
             // A handler that seems to ignore its message has read the reason, or has changed some hidden state.
             Stream.of(Kind.READ, Kind.WRITE).flatMap(kind -> lastAccess(step, kind).stream())
-                    .sorted(Comparator.comparing(execution.notes(step)::indexOf))
+                    .sorted(Comparator.comparingInt(execution.notes(step)::indexOf))
                     .forEach(access -> effects.add(variables.distinguished(access)));
         }
         return effects;

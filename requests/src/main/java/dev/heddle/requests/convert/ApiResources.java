@@ -96,7 +96,7 @@ record ApiResources(List<ApiOperation> operations, ApiLogin login) {
     List<ApiOperation> postsAbove(UrlPath path) {
         return operations.stream().filter(operation -> operation.has("POST") && operation.path().size() < path.size())
                 .filter(operation -> path.first(operation.path().size()).shape().equals(operation.path().shape()))
-                .sorted(Comparator.comparing(operation -> operation.path().size())).toList();
+                .sorted(Comparator.comparingInt(operation -> operation.path().size())).toList();
     }
 
     /** Returns true if an operation creates users other than the login's, whom paths identify by a credential. */
@@ -117,7 +117,7 @@ record ApiResources(List<ApiOperation> operations, ApiLogin login) {
     private Optional<ApiOperation> creator(Predicate<ApiOperation> wanted) {
         return operations.stream().filter(this::creates).filter(wanted).min(Comparator
                 .comparing((ApiOperation operation) -> !login.isPart(operation))
-                .thenComparing(operation -> operation.path().size()));
+                .thenComparingInt(operation -> operation.path().size()));
     }
 
     /** Returns true if other operations take the ids of the things that an operation creates, or list the things. */

@@ -70,7 +70,7 @@ public final class OpenApiRequests {
         }
         operations.sort(Comparator.comparing(converter::phase)
                 .thenComparing(converter::creationIndex, Comparator.reverseOrder())
-                .thenComparing(operation -> -operation.path().size()));
+                .thenComparingInt(operation -> -operation.path().size()));
         operations.forEach(converter::writeForEachThing);
         List<DraftRequest> requests = new ArrayList<>();
         converter.written.forEach((call, request) -> requests.add(converter.withCaptures(call, request)));

@@ -78,7 +78,7 @@ public record OwnServer(Optional<String> port, Optional<String> defaultPort, Str
             byHost.computeIfAbsent(url.group("host"), any -> new ArrayList<>()).add(local(request, url));
         }
         String host = byHost.keySet().stream().max(Comparator.comparing((String name) -> hasOwnPort(name))
-                .thenComparing(name -> byHost.get(name).size())).orElse("");
+                .thenComparingInt(name -> byHost.get(name).size())).orElse("");
         Shift shift = bestShift(byHost.getOrDefault(host, List.of()));
         Shift applied = showsUnknownPrefix(host, shift) ? Shift.NONE : shift;
         List<DraftRequest> requests = new ArrayList<>();

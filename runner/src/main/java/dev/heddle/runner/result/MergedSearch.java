@@ -41,7 +41,8 @@ public final class MergedSearch {
      */
     public static List<MergedSearch> byScenario(List<RunResult> results) {
         SortedMap<String, List<MergedSearch>> sums = new TreeMap<>();
-        for (RunResult result : results.stream().sorted(Comparator.comparing(one -> one.shard().number())).toList()) {
+        for (RunResult result : results.stream().sorted(Comparator.comparingInt(one -> one.shard().number()))
+                .toList()) {
             result.search().ifPresent(search -> {
                 List<MergedSearch> ofScenario =
                         sums.computeIfAbsent(search.setup().subject().target(), first -> new ArrayList<>());

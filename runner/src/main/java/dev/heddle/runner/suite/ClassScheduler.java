@@ -1,5 +1,7 @@
 package dev.heddle.runner.suite;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.heddle.runner.settings.InterleavingPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -116,8 +118,7 @@ final class ClassScheduler {
     }
 
     private void finish(Work done) {
-        assert handedOutNanos.containsKey(done) : "this work was not handed out: " + done;
-        long startNanos = handedOutNanos.remove(done);
+        long startNanos = requireNonNull(handedOutNanos.remove(done), () -> "this work was not handed out: " + done);
         Entry entry = entries.stream().filter(candidate -> candidate.run == done.run()).findFirst().orElseThrow();
         assert entry.judging == (entry.workers == 0) : "a class is judged only while none of its schedules runs";
         if (done instanceof RunSchedule schedule) {

@@ -114,7 +114,7 @@ final class ObjectShape {
                         each.getParameterTypes(), Arrays.copyOf(types, each.getParameterCount())))
                 .max(Comparator.<Constructor<?>, Boolean>comparing(
                         each -> hasMethod(type, "copy", each.getParameterTypes()))
-                        .thenComparing(Constructor::getParameterCount))
+                        .thenComparingInt(Constructor::getParameterCount))
                 .orElse(null);
     }
 

@@ -19,9 +19,9 @@ public final class ScenarioMethods {
     private static final Set<String> INITIALIZERS = Set.of("new", "init", "static");
     /** Declared methods first, then lambdas in the compiler's order. */
     private static final Comparator<Method> ORDER = Comparator.comparing(Method::isSynthetic)
-            .thenComparing(method -> method.getName().length())
+            .thenComparingInt(method -> method.getName().length())
             .thenComparing(Method::getName)
-            .thenComparing(Method::getParameterCount);
+            .thenComparingInt(Method::getParameterCount);
 
     private ScenarioMethods() {}
 

@@ -128,7 +128,7 @@ final class MultiJvmSystem extends TestSystem {
     @Override
     List<TestThread> waitingMains() {
         return jvms.stream().filter(one -> one.main != null && !one.isExiting)
-                .sorted(Comparator.comparing(one -> one.own.count()))
+                .sorted(Comparator.comparingInt(one -> one.own.count()))
                 .map(one -> new TestThread(one.process, one.main)).toList();
     }
 

@@ -75,7 +75,8 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
                 type, tests, executions, name -> context.getConfigurationParameter(name).orElse(null)));
     }
 
-    @SuppressWarnings("unchecked")
+    // JUnit 5 lacks the method that replaces the deprecated one.
+    @SuppressWarnings({"unchecked", "deprecation"})
     private static List<TestVerdict> once(Object key, ExtensionContext context, Supplier<List<TestVerdict>> run) {
         return (List<TestVerdict>) context.getRoot().getStore(VERDICTS).getOrComputeIfAbsent(key, any -> run.get());
     }

@@ -14,7 +14,6 @@ import org.apache.maven.model.building.DefaultModelBuildingRequest;
 import org.apache.maven.model.building.ModelBuildingException;
 import org.apache.maven.model.building.ModelBuildingRequest;
 import org.apache.maven.repository.internal.ArtifactDescriptorUtils;
-import org.apache.maven.repository.internal.MavenRepositorySystemUtils;
 import org.apache.maven.settings.Server;
 import org.apache.maven.settings.Settings;
 import org.apache.maven.settings.SettingsUtils;
@@ -28,13 +27,13 @@ import org.apache.maven.settings.crypto.SettingsDecryptionResult;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 import org.eclipse.aether.ConfigurationProperties;
 import org.eclipse.aether.DefaultRepositoryCache;
-import org.eclipse.aether.DefaultRepositorySystemSession;
 import org.eclipse.aether.RepositorySystem;
-import org.eclipse.aether.RepositorySystemSession;
+import org.eclipse.aether.RepositorySystemSession.CloseableSession;
+import org.eclipse.aether.RepositorySystemSession.SessionBuilder;
 import org.eclipse.aether.repository.Authentication;
-import org.eclipse.aether.repository.LocalRepository;
 import org.eclipse.aether.repository.Proxy;
 import org.eclipse.aether.repository.RemoteRepository;
+import org.eclipse.aether.supplier.SessionBuilderSupplier;
 import org.eclipse.aether.util.repository.AuthenticationBuilder;
 import org.eclipse.aether.util.repository.DefaultAuthenticationSelector;
 import org.eclipse.aether.util.repository.DefaultMirrorSelector;
@@ -87,7 +86,7 @@ record MavenSettings(Settings settings) {
                 .stream().map(ArtifactDescriptorUtils::toRemoteRepository).toList();
     }
 
-    RepositorySystemSession newSession(RepositorySystem system) {
+    CloseableSession newSession(RepositorySystem system) {
         DefaultMirrorSelector mirrors = new DefaultMirrorSelector();
         settings.getMirrors().forEach(mirror -> mirrors.add(mirror.getId(), mirror.getUrl(), mirror.getLayout(), false,
                 mirror.isBlocked(), mirror.getMirrorOf(), mirror.getMirrorOfLayouts()));
@@ -97,7 +96,7 @@ record MavenSettings(Settings settings) {
                         login(proxy.getUsername(), proxy.getPassword())),
                 proxy.getNonProxyHosts()));
         DefaultAuthenticationSelector logins = new DefaultAuthenticationSelector();
-        DefaultRepositorySystemSession session = MavenRepositorySystemUtils.newSession()
+        SessionBuilder session = new SessionBuilderSupplier(system).get()
                 .setSystemProperties(System.getProperties()).setConfigProperties(System.getProperties())
                 .setMirrorSelector(mirrors).setProxySelector(proxies).setAuthenticationSelector(logins)
                 .setOffline(settings.isOffline()).setCache(new DefaultRepositoryCache());
@@ -107,7 +106,7 @@ record MavenSettings(Settings settings) {
         }
         String local = System.getProperty("maven.repo.local",
                 Objects.toString(settings.getLocalRepository(), userFile("repository").getPath()));
-        return session.setLocalRepositoryManager(system.newLocalRepositoryManager(session, new LocalRepository(local)));
+        return session.withLocalRepositoryBaseDirectories(Path.of(local)).build();
     }
 
     private static Authentication login(String user, String password) {

@@ -12,7 +12,7 @@ import org.apache.maven.model.building.ModelBuildingException;
 import org.apache.maven.settings.building.SettingsBuildingException;
 import org.eclipse.aether.RepositoryException;
 import org.eclipse.aether.RepositorySystem;
-import org.eclipse.aether.RepositorySystemSession;
+import org.eclipse.aether.RepositorySystemSession.CloseableSession;
 import org.eclipse.aether.artifact.DefaultArtifact;
 import org.eclipse.aether.collection.CollectRequest;
 import org.eclipse.aether.graph.Dependency;
@@ -69,14 +69,16 @@ public final class ResolverMain {
     private static String classpath(List<Dependency> dependencies)
             throws RepositoryException, SettingsBuildingException, ModelBuildingException {
         MavenSettings settings = MavenSettings.read();
-        RepositorySystem system = new RepositorySystemSupplier().get();
-        RepositorySystemSession session = settings.newSession(system);
-        CollectRequest graph = new CollectRequest(
-                dependencies, List.of(), system.newResolutionRepositories(session, settings.repositories()));
-        DependencyRequest request =
-                new DependencyRequest(graph, DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME));
-        return system.resolveDependencies(session, request).getArtifactResults().stream()
-                .map(ArtifactResult::getArtifact).filter(artifact -> artifact.getExtension().equals("jar"))
-                .map(artifact -> artifact.getFile().getAbsolutePath()).collect(Collectors.joining(File.pathSeparator));
+        try (RepositorySystem system = new RepositorySystemSupplier().get();
+                CloseableSession session = settings.newSession(system)) {
+            CollectRequest graph = new CollectRequest(
+                    dependencies, List.of(), system.newResolutionRepositories(session, settings.repositories()));
+            DependencyRequest request =
+                    new DependencyRequest(graph, DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME));
+            return system.resolveDependencies(session, request).getArtifactResults().stream()
+                    .map(ArtifactResult::getArtifact).filter(artifact -> artifact.getExtension().equals("jar"))
+                    .map(artifact -> artifact.getPath().toAbsolutePath().toString())
+                    .collect(Collectors.joining(File.pathSeparator));
+        }
     }
 }

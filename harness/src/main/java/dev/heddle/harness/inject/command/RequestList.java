@@ -44,7 +44,7 @@ public record RequestList(List<ListedRequest> requests) {
         }
         // A name may begin with another one, so the longest is tried first.
         String names = requests.stream().map(ListedRequest::name)
-                .sorted(Comparator.comparing(String::length).reversed()).map(Pattern::quote)
+                .sorted(Comparator.comparingInt(String::length).reversed()).map(Pattern::quote)
                 .collect(Collectors.joining("|", "(?:", ")(?![\\w/?{-])"));
         return Pattern.compile(names).matcher(sentence).replaceAll(name -> {
             ListedRequest request = get(name.group());

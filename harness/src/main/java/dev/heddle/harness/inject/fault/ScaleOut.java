@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 /** A fault that starts a system without some of its nodes and adds them later. Exists only in simulated time. */
 public final class ScaleOut {
     private static final Move MOVE = new Move.Repair("scale-out", 0.005, 0.25) {
-        /** Holds back one or more of the highest-numbered application nodes, to be started later. */
+        // Holds back one or more of the highest-numbered application nodes, to be started later.
         @Override
         public List<Action> beforeBoot(World world, Rng rng) {
             List<Node> nodes = reservable(world.nodes());

@@ -192,7 +192,7 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
             // A whole record too many or too few says more than a changed value, so it comes first.
             for (Fact fact : ofSource(extra, source)) {
                 Optional<Fact> counterpart =
-                        unmatched.stream().min(Comparator.comparing(other -> differingFields(fact, other).size()));
+                        unmatched.stream().min(Comparator.comparingInt(other -> differingFields(fact, other).size()));
                 counterpart.ifPresent(unmatched::remove);
                 counterpart.ifPresentOrElse(other -> changes.add(changed(fact, other)), () -> clauses.add(added(fact)));
             }

@@ -305,7 +305,7 @@ public final class ScriptPlayer {
         private Routine conclude(List<Slot> slots, List<Attempt> attempts) {
             // The replies are captured in the same order in every run, or the reads would ask for different ids.
             Comparator<Slot> order =
-                    Comparator.comparing((Slot slot) -> slot.send().command()).thenComparing(Slot::copy);
+                    Comparator.comparing((Slot slot) -> slot.send().command()).thenComparingInt(Slot::copy);
             return Routine.later(() -> {
                 long repliedNanos = clock.nowNanos();
                 return Routine.of(clock.pause(pace), Routine.run(() -> {

@@ -105,7 +105,8 @@ final class Nemesis implements PerturbationSource {
         longestScaleNanos = Math.min(reactionNanos, roundNanos / LONGEST_WAIT);
         failoverNanos = longestScaleNanos;
         // Of two draws, the longer one is less often too short for the system to notice anything.
-        scaleNanos = Math.max(drawScale(), drawScale());
+        double firstDrawNanos = drawScale();
+        scaleNanos = Math.max(firstDrawNanos, drawScale());
         faultsLeft = maxFaults;
         changesLeft = CHANGES_PER_FAULT * maxFaults;
     }

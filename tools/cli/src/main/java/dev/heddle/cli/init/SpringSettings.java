@@ -123,7 +123,7 @@ final class SpringSettings {
         Stream<String> ofFiles = module.files().named(FILES).stream().map(Path::getFileName)
                 .map(name -> name.toString().replaceFirst(FILES, "$1"));
         Stream<String> ofDocuments = common.stream().flatMap(document -> wantedProfiles(document).stream());
-        return Stream.concat(ofFiles, ofDocuments).distinct().sorted(Comparator.comparing(SpringSettings::rank))
+        return Stream.concat(ofFiles, ofDocuments).distinct().sorted(Comparator.comparingInt(SpringSettings::rank))
                 .toList();
     }
 

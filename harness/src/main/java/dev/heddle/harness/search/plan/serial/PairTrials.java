@@ -116,7 +116,7 @@ record PairTrials(ComparisonPlanner plan, List<ListedSend> setup, Overlap pair) 
         }
         return held.points().stream().filter(point -> !isHousekeeping(point, calls))
                 .sorted(Comparator.comparing((HoldPoint point) -> !opensWindow.test(point))
-                        .thenComparing(PairTrials::rank))
+                        .thenComparingInt(PairTrials::rank))
                 .limit(MAX_POINTS).toList();
     }
 
