@@ -173,7 +173,8 @@
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.15.0</version>
+        <!-- 2.15 rejects a string with half of a surrogate pair, which a program's reply may contain. -->
+        <version>2.14.0</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -60,4 +60,16 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The classes for JUnit 4 and TestNG are the input of tests, and some of them fail on purpose. -->
+          <includeJUnit5Engines>junit-jupiter</includeJUnit5Engines>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

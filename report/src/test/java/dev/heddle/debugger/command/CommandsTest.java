@@ -113,7 +113,7 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             stepp            | unknown command 'stepp'; did you mean step?
             s x              | invalid number of steps 'x'
             step 0           | invalid number of steps 'x'

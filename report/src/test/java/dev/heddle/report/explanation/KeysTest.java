@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KeysTest {
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '~', quoteCharacter = '`', textBlock = """
             UPDATE latest SET value = 7 WHERE sensor = 'hall' # hall
             SELECT cents FROM wallets WHERE owner_id = 12     # 12
             GET /orders/7                                     # 7

@@ -41,7 +41,7 @@ class ServerFaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '~', quoteCharacter = '`', textBlock = """
             at 3s crash db; at 6s recover db                # error 08001
             at 3s shutdown db                               # error 57P01
             at 0.001s too-many-connections db 5s            # error 53300 FATAL: sorry, too many clients already

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Bad input: exit code 2, one line that says what to do, valid JSON. */
 class UsageTest {
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
         "fuz toy                              | unknown command 'fuz'; did you mean fuzz?",
         "--jsn                                | unknown option '--jsn'; did you mean --json?",
         "--seed 1 fuzz toy                    | put --seed after the command: heddle fuzz --seed",
@@ -30,7 +30,7 @@ class UsageTest {
         "minimize                             | missing required parameter",
         "minimize no.schedule                 | cannot find file 'no.schedule'",
         "minimize no.schedule --time soon     | --time",
-        "''                                   | missing command; use one of init, fuzz, test, merge, replay,"
+        "``                                   | missing command; use one of init, fuzz, test, merge, replay,"
                 + " minimize, debug, report, export, audit, list",
         "fuzz                                 | missing required parameter: 'TARGET'",
         "fuzz toi                             | unknown target 'toi'; did you mean toy?",

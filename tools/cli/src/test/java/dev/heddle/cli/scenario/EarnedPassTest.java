@@ -236,7 +236,7 @@ class EarnedPassTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             refused           | --executions 3                | 14 | the request 'POST /private/*' never succeeded
             refused           | --executions 3 --waive served |  0 | waived: served:POST /private/*
             refused           | --executions 3 --waive serve  |  2 | cannot waive the unknown obligation 'serve'
