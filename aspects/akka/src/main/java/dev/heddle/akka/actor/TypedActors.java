@@ -5,12 +5,11 @@ import akka.actor.Actor;
 import akka.actor.Props;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
-import akka.actor.typed.internal.Supervisor$;
 import akka.actor.typed.internal.adapter.PropsAdapter$;
+import akka.actor.typed.javadsl.Behaviors;
 import dev.heddle.akka.internal.PersistentActors;
 import dev.heddle.system.reflection.Internals;
 import java.util.function.Supplier;
-import scala.reflect.ClassTag$;
 
 /** Access to typed actors. Akka Typed may be missing from the classpath. */
 public final class TypedActors {
@@ -35,13 +34,9 @@ public final class TypedActors {
      * different interface in Pekko 2.0, and its Scala counterpart wraps a second supervisor around the actor's own.
      */
     public static Props props(Supplier<Object> behavior) {
-        return PropsAdapter$.MODULE$.apply(() -> stoppingOnException((Behavior<?>) behavior.get()),
+        return PropsAdapter$.MODULE$.apply(
+                () -> Behaviors.supervise((Behavior<?>) behavior.get()).onFailure(SupervisorStrategy.stop()),
                 akka.actor.typed.Props.empty(), /* rethrowTypedFailure= */ false);
-    }
-
-    private static <T> Behavior<T> stoppingOnException(Behavior<T> behavior) {
-        return Supervisor$.MODULE$.apply(Behavior.validateAsInitial(behavior), SupervisorStrategy.stop(),
-                ClassTag$.MODULE$.<Exception>apply(Exception.class));
     }
 
     /**
