@@ -74,7 +74,7 @@ class MavenArtifactsTest {
 
     @Test
     void usesTheRepositoryOfAnActiveProfileAndKeepsMavensOrder() throws IOException {
-        assertEquals(local("app", "web", "driver", "json"), resolve("shop:app:1", """
+        assertEquals(local("app", "web", "json", "driver"), resolve("shop:app:1", """
                 <profiles><profile><id>company</id><activation><jdk>[17,)</jdk></activation><repositories>
                   <repository><id>own</id><url>file://${user.home}/remote</url></repository>
                 </repositories></profile></profiles>"""));

@@ -98,6 +98,9 @@ record MavenSettings(Settings settings) {
         DefaultAuthenticationSelector logins = new DefaultAuthenticationSelector();
         SessionBuilder session = new SessionBuilderSupplier(system).get()
                 .setSystemProperties(System.getProperties()).setConfigProperties(System.getProperties())
+                // Maven orders a project's classpath depth first, which is not the resolver's default.
+                .setConfigProperty(ConfigurationProperties.REPOSITORY_SYSTEM_DEPENDENCY_VISITOR,
+                        ConfigurationProperties.REPOSITORY_SYSTEM_DEPENDENCY_VISITOR_PREORDER)
                 .setMirrorSelector(mirrors).setProxySelector(proxies).setAuthenticationSelector(logins)
                 .setOffline(settings.isOffline()).setCache(new DefaultRepositoryCache());
         for (Server server : settings.getServers()) {
