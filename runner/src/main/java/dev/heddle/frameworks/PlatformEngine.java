@@ -66,11 +66,12 @@ final class PlatformEngine implements TestFramework {
                 if (!INDIRECT.contains(engine.getId())) {
                     all.add(new PlatformEngine(engine, requests));
                 }
-            } catch (ServiceConfigurationError e) {
+            } catch (ServiceConfigurationError | NoClassDefFoundError e) {
                 // The engines on Heddle's classpath implement another class loader's copy of the interface. Heddle's
-                // own engines may also fail to link in this loader, and are not needed.
+                // own engines may also fail to link in this loader, and are not needed. JDK 17 wraps that error and
+                // names the engine; JDK 25 throws it as it is, with the name of the missing class.
                 String message = String.valueOf(e.getMessage());
-                if (!message.contains("not a subtype") && !message.contains("dev.heddle.junit.")) {
+                if (Stream.of("not a subtype", "dev.heddle.junit.", "dev/heddle/").noneMatch(message::contains)) {
                     throw e;
                 }
             }
