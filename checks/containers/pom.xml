@@ -69,7 +69,7 @@
     <dependency>
       <groupId>uk.org.webcompere</groupId>
       <artifactId>system-stubs-core</artifactId>
-      <version>2.1.7</version>
+      <version>2.1.8</version>
     </dependency>
     <!-- Needed by Testcontainers 1. -->
     <dependency>

@@ -64,12 +64,12 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>r2dbc-postgresql</artifactId>
-      <version>1.0.7.RELEASE</version>
+      <version>1.1.3.RELEASE</version>
     </dependency>
     <dependency>
       <groupId>io.r2dbc</groupId>
       <artifactId>r2dbc-pool</artifactId>
-      <version>1.0.2.RELEASE</version>
+      <version>1.0.3.RELEASE</version>
     </dependency>
     <dependency>
       <groupId>org.flywaydb</groupId>
@@ -84,7 +84,7 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-pg-client</artifactId>
-      <version>4.5.10</version>
+      <version>4.5.28</version>
     </dependency>
   </dependencies>
 </project>

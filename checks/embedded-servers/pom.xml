@@ -55,7 +55,7 @@
     <dependency>
       <groupId>org.wiremock</groupId>
       <artifactId>wiremock-standalone</artifactId>
-      <version>3.13.2</version>
+      <version>3.13.3</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.kafka</groupId>
