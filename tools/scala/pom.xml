@@ -14,7 +14,7 @@
   <description>Conversions and extension methods for scenarios in Scala 2.13 and 3.</description>
 
   <properties>
-    <scala.version>2.13.8</scala.version>
+    <scala.version>2.13.18</scala.version>
   </properties>
 
   <dependencies>

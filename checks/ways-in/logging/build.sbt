@@ -1,4 +1,4 @@
-scalaVersion := "2.13.16"
+scalaVersion := "2.13.18"
 libraryDependencies ++= Seq(
   "com.typesafe.akka" %% "akka-actor-testkit-typed" % "2.6.21" % Test,
   "ch.qos.logback" % "logback-classic" % "1.2.11" % Test,

@@ -31,7 +31,7 @@
     <dependency>
       <groupId>org.scala-lang</groupId>
       <artifactId>scala-library</artifactId>
-      <version>2.13.16</version>
+      <version>2.13.18</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -46,7 +46,7 @@
       <plugin>
         <groupId>net.alchim31.maven</groupId>
         <artifactId>scala-maven-plugin</artifactId>
-        <version>4.10.3</version>
+        <version>4.10.2</version>
         <executions>
           <execution><goals><goal>testCompile</goal></goals></execution>
         </executions>

@@ -20,9 +20,9 @@ import okhttp3.Request;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.TlsConfig;
-import org.apache.hc.client5.http.impl.classic.BasicHttpClientResponseHandler;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.core5.http.io.entity.EntityUtils;
 import org.apache.hc.core5.util.Timeout;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.http.javadsl.Http;
@@ -90,7 +90,8 @@ final class HttpClients {
                 .custom().setConnectTimeout(Timeout.of(limit)).setSocketTimeout(Timeout.of(limit)).build())
                 .setDefaultTlsConfig(TlsConfig.custom().setHandshakeTimeout(Timeout.of(limit)).build()).build();
         var client = HttpClientBuilder.create().setConnectionManager(pool).build();
-        return () -> client.execute(new HttpGet(URL), new BasicHttpClientResponseHandler());
+        return () -> client.execute(new HttpGet(URL),
+                response -> body(response.getCode(), EntityUtils.toString(response.getEntity())));
     }
 
     private static Callable<String> okHttp(Duration limit) {
