@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,6 @@ import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.TlsConfig;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
-import org.apache.hc.core5.http.io.entity.EntityUtils;
 import org.apache.hc.core5.util.Timeout;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.http.javadsl.Http;
@@ -90,8 +90,8 @@ final class HttpClients {
                 .custom().setConnectTimeout(Timeout.of(limit)).setSocketTimeout(Timeout.of(limit)).build())
                 .setDefaultTlsConfig(TlsConfig.custom().setHandshakeTimeout(Timeout.of(limit)).build()).build();
         var client = HttpClientBuilder.create().setConnectionManager(pool).build();
-        return () -> client.execute(new HttpGet(URL),
-                response -> body(response.getCode(), EntityUtils.toString(response.getEntity())));
+        return () -> client.execute(new HttpGet(URL), response -> body(response.getCode(),
+                new String(response.getEntity().getContent().readAllBytes(), StandardCharsets.UTF_8)));
     }
 
     private static Callable<String> okHttp(Duration limit) {
