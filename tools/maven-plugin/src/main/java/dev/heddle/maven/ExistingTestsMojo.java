@@ -38,7 +38,6 @@ import org.apache.maven.plugin.BuildPluginManager;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.project.MavenProject;
-import org.codehaus.plexus.util.FileUtils;
 
 /** The base class for the goals that run the project's existing tests. */
 abstract class ExistingTestsMojo extends HeddleMojo {
@@ -191,7 +190,16 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             TestLaunch launch = probed.get();
             return Optional.of(launch(launch, request(launch, classPath(launch, temporary), directory, remaining)));
         } finally {
-            FileUtils.deleteDirectory(temporary.toFile());
+            deleteTree(temporary);
+        }
+    }
+
+    /** Maven does not share its own file utilities, and a dependency would join the classpath of the tests' JVM. */
+    private static void deleteTree(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
         }
     }
 
