@@ -46,7 +46,7 @@
       <plugin>
         <groupId>net.alchim31.maven</groupId>
         <artifactId>scala-maven-plugin</artifactId>
-        <version>4.10.2</version>
+        <version>4.10.0</version>
         <executions>
           <execution><goals><goal>testCompile</goal></goals></execution>
         </executions>
