@@ -111,7 +111,7 @@ class MavenArtifactsTest {
         try {
             system.put("http.proxyHost", "127.0.0.1");
             system.put("http.proxyPort", Integer.toString(proxy.getAddress().getPort()));
-            assertEquals(local("json"), resolve("shop:json:1", mirror("http://repository.invalid")));
+            assertEquals(local("json"), resolve("shop:json:1", mirror("http://shop.invalid")));
         } finally {
             proxy.stop(0);
         }
