@@ -351,4 +351,10 @@ public sealed interface Scenario permits ScenarioBuilder {
      *     {@code served:GET /admin}. An unknown type aborts the search.
      */
     Scenario waives(String... obligations);
+
+    /**
+     * Accepts one finding, which is then only counted: a question, a known defect of Akka, or a failure. Copy the call
+     * from Heddle's output.
+     */
+    Scenario accepts(String signature);
 }

@@ -297,6 +297,12 @@ public abstract sealed class ScenarioBuilder<S extends Scenario> implements Scen
         return self();
     }
 
+    @Override
+    public S accepts(String signature) {
+        spec.accepted.add(Objects.requireNonNull(signature, "signature"));
+        return self();
+    }
+
     private static String named(@Nullable String id) {
         if (id == null) {
             throw new IllegalArgumentException(

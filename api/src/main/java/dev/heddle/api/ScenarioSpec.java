@@ -39,6 +39,8 @@ public final class ScenarioSpec {
     public final List<String> ignoredFields = new ArrayList<>();
     /** The names of the waived obligations. */
     public final List<String> waivers = new ArrayList<>();
+    /** The signatures of the accepted failures and questions. */
+    public final List<String> accepted = new ArrayList<>();
     /** The HTTP statuses that count as a success, by request. */
     public final Map<String, Integer> statuses = new TreeMap<>();
     public final Set<Fault> faults = EnumSet.noneOf(Fault.class);

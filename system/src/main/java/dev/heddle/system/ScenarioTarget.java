@@ -99,6 +99,11 @@ final class ScenarioTarget implements Target {
     }
 
     @Override
+    public List<String> accepted() {
+        return List.copyOf(definition.spec.accepted);
+    }
+
+    @Override
     public Declarations declarations() {
         List<String> processes = new ArrayList<>();
         List<String> upgraded = new ArrayList<>();

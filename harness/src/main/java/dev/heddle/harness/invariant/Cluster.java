@@ -159,4 +159,7 @@ public interface Cluster {
 
     /** Records a remark for the search summary. */
     default void remark(Remark remark) {}
+
+    /** Reports behavior that a correct program might show. The execution goes on; see {@code Port.question}. */
+    default void question(Violation violation) {}
 }

@@ -3,24 +3,32 @@ package dev.heddle.harness.invariant;
 import dev.heddle.harness.support.secret.Secrets;
 
 /**
- * A violation of a {@link SelfCheck}. It is known only once its execution is over, so it does not end a search.
+ * A violation that ends neither its execution nor its search: that of a {@link SelfCheck}, which is known only once
+ * the execution is over, a question, or one that a known defect excuses.
  *
  * @param difference the exact difference, by which the user can accept this finding and no other
  */
 public record Finding(Violation violation, Weight weight, String difference) {
     /** The effect of a finding on the verdict. */
     public enum Weight {
+        /** No correct program does this. */
         FAILURE,
-        /** The behavior may be intended. */
-        WARNING
+        /** A correct program might do this, so the search does not pass until the user has accepted it. */
+        QUESTION,
+        /** A known defect breaks a built-in property that the platform does not promise. */
+        EXCUSED
     }
 
+    /** Returns true for a question, and for an excused violation. */
     public boolean isWarning() {
-        return weight == Weight.WARNING;
+        return weight != Weight.FAILURE;
     }
 
     /** Returns the line that stands for this finding in a list of accepted failures. */
     public String signature() {
+        if (violation.defect().isPresent()) {
+            return violation.defect().get().signature();
+        }
         String line = violation.signature() + (difference.isEmpty() ? "" : ": " + difference);
         return Secrets.mask(line).replaceAll("\\s+", " ").strip();
     }

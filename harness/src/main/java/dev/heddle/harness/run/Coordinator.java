@@ -4,6 +4,7 @@ import dev.heddle.harness.inject.command.LoadRequests;
 import dev.heddle.harness.inject.command.WorkloadSample;
 import dev.heddle.harness.inject.fault.HitCalls;
 import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitors;
 import dev.heddle.harness.invariant.SelfCheck;
@@ -56,6 +57,7 @@ public final class Coordinator implements AutoCloseable {
     private Optional<Script> script = Optional.empty();
     private Optional<RecurrenceWatch> recurrenceWatch = Optional.empty();
     private BooleanSupplier cancellation = () -> false;
+    private String lastQuestion = "";
     private Consumer<StartFailure> onFailedStart = start -> {};
     private TargetSystem system;
 
@@ -111,6 +113,11 @@ public final class Coordinator implements AutoCloseable {
     /** Lets the following executions go on after a step whose violation has one of the given signatures. */
     public void goPast(List<String> signatures) {
         monitors.goPast(signatures);
+    }
+
+    /** Makes the following executions end at the question with the given signature, as if it were a failure. */
+    public void endAtQuestion(String signature) {
+        lastQuestion = signature;
     }
 
     /** Returns the signatures that were last given to {@link #goPast}. */
@@ -280,6 +287,16 @@ public final class Coordinator implements AutoCloseable {
                 outcome = new Outcome.Unsupported(world.uncontrolled());
             } else if (violated != null) {
                 outcome = new Outcome.Violated(attribute(violated.violation()), violated.liveness());
+            } else if (!lastQuestion.isEmpty()) {
+                endIfAsked();
+            }
+        }
+
+        private void endIfAsked() {
+            for (Finding finding : world.port().findings()) {
+                if (finding.weight() == Finding.Weight.QUESTION && finding.violation().sameSignature(lastQuestion)) {
+                    outcome = new Outcome.Violated(finding.violation(), driver.hasRecovered());
+                }
             }
         }
 

@@ -62,6 +62,11 @@ public interface Target {
         return Declarations.NONE;
     }
 
+    /** Returns the signatures of the failures and questions that the target itself accepts. */
+    default List<String> accepted() {
+        return List.of();
+    }
+
     /** Returns the number of clients. */
     default int clients() {
         return 1;

@@ -1,6 +1,5 @@
 package dev.heddle.harness.search;
 
-import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.replay.ReplayCost;
@@ -26,7 +25,9 @@ public record FailingExecution(long execution, Outcome outcome, Schedule schedul
         FATAL,
         /** A self-check has failed. The search goes on, so that it reports all such findings. */
         FINDING,
-        /** The behavior may be intended, or follows from a known defect. The search goes on. */
+        /** A known defect has broken a property that it does not excuse. The search goes on, for the user's bugs. */
+        DEFECT,
+        /** A question, or a violation that a known defect excuses. The search goes on. */
         WARNING
     }
 
@@ -50,8 +51,13 @@ public record FailingExecution(long execution, Outcome outcome, Schedule schedul
             return FailureKind.named(unsupported.uncontrolled().what());
         }
         Violation violation = ((Outcome.Violated) outcome).violation();
+        if (standing == Standing.WARNING && violation.defect().isPresent()) {
+            // It must not take the place of a failure that follows the same defect.
+            return FailureKind.named(signature + ", excused");
+        }
         if (standing != Standing.FATAL) {
-            return FailureKind.named(violation.defect().map(KnownDefect::signature).orElse(violation.signature()));
+            // Each question needs its own accepting line, but a failure needs only one example.
+            return FailureKind.named(standing == Standing.FINDING ? violation.signature() : signature);
         }
         return new FailureKind(symptomOf(violation), ScheduleNeeds.of(schedule).families(),
                 schedule.header().checks().goesPast());

@@ -135,8 +135,9 @@ final class JobReporter implements Reporter {
         if (accepts(finding) && job.isOwn()) {
             addSignatures(Map.of(finding.signature(), 1L));
         }
-        if (!(failing.outcome() instanceof Outcome.Violated) || outcome.defect().isPresent()) {
-            // A known defect takes the place of the finding, and so does an error in formatting the schedule.
+        boolean followsDefect = outcome.defect().isPresent() && !finding.isWarning();
+        if (!(failing.outcome() instanceof Outcome.Violated) || followsDefect) {
+            // An error in formatting the schedule takes the place of the finding.
             supervisor.found(job, failing);
             return;
         }
@@ -318,7 +319,7 @@ final class JobReporter implements Reporter {
             }
             if (violated.defect().isPresent()) {
                 return new FailingExecution(number, outcome, schedule, violated.defect().get().signature(),
-                        ReplayCost.of(coordinator), description, FailingExecution.Standing.WARNING);
+                        ReplayCost.of(coordinator), description, FailingExecution.Standing.DEFECT);
             }
             String step = violated.liveness() ? "" : coordinator.lastStep();
             String signature = naming.apply(FailureSignature.of(violated.violation(), step, schedule), schedule);

@@ -4,9 +4,11 @@ import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.support.random.NodeRandom;
 import dev.heddle.harness.support.text.Clause;
@@ -220,6 +222,19 @@ public final class Port {
     /** Reports a data race that counts as a failure. */
     public void raced(DataRace race) {
         failures.raced(race);
+    }
+
+    /**
+     * Reports behavior that a correct program might show. The execution goes on. The user accepts the question by the
+     * violation's signature, so its kind must tell it from other questions, and from each failure.
+     */
+    public void question(Violation violation) {
+        failures.found(new Finding(violation, Finding.Weight.QUESTION, ""));
+    }
+
+    /** Returns the {@linkplain #question questions} and the excused violations of this execution, in order. */
+    public List<Finding> findings() {
+        return failures.findings();
     }
 
     /** Lets the real part run in all executions. Must be called before the first one. */

@@ -12,6 +12,7 @@ import dev.heddle.harness.invariant.MonitoredSystem;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.RaftReport;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.delivery.Node;
 import java.util.List;
@@ -220,5 +221,10 @@ public final class WorldView implements MonitoredSystem.MonitorView {
     @Override
     public void remark(Remark remark) {
         world.port().remark(remark);
+    }
+
+    @Override
+    public void question(Violation violation) {
+        world.port().question(violation);
     }
 }

@@ -57,7 +57,7 @@ public record FuzzRun(RunContext context, ResolvedTarget target, RunFiles files,
         double secondsBefore = Launch.secondsSinceStart();
         target.source().remark().ifPresent(context.listener()::note);
         SearchSetup.Accepted accepted =
-                new SearchSetup.Accepted(plan.accepted.signatures(target.header().target()), plan.accepted.growing());
+                new SearchSetup.Accepted(plan.accepted.signatures(target), plan.accepted.growing());
         SearchSetup setup = SearchSetup.of(plan.options, target.target(), accepted);
         SearchFiles schedules = new SearchFiles(files, plan.failsOnWarnings, plan.options.keepGoing());
         ScenarioSearch.Result search = new ScenarioSearch(context, target, schedules, plan.distribution)

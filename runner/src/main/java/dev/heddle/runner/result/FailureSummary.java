@@ -8,6 +8,7 @@ import dev.heddle.harness.search.ledger.FailureKind;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.explanation.Explanation;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.save.AcceptingLine;
 import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.nio.file.Path;
@@ -26,10 +27,11 @@ import org.jspecify.annotations.Nullable;
 public record FailureSummary(Problem problem, Found found, Optional<MinimizerSummary> minimized, Explained explained) {
     /**
      * Orders failures so that the first one determines the exit code. Exceeding a limit depends on the machine's speed,
-     * so it is last.
+     * so it is last. The user's own failures precede those that follow a known defect.
      */
     public static final Comparator<FailureSummary> PRECEDENCE = Comparator.comparing(FailureSummary::exceedsLimit)
-            .thenComparingInt(failure -> ExitCode.rank(failure.status().exit()));
+            .thenComparingInt(failure -> ExitCode.rank(failure.status().exit()))
+            .thenComparing(failure -> failure.defect().isPresent());
 
     /**
      * The execution as the search found it.
@@ -131,10 +133,15 @@ public record FailureSummary(Problem problem, Found found, Optional<MinimizerSum
                 .toList();
     }
 
-    /** Returns the short form in which a warning is shown. Its page has the steps. */
+    /** Returns the line that accepts this finding in the given scenario. */
+    public AcceptingLine acceptingLine(String scenario) {
+        return new AcceptingLine(scenario, found.signature);
+    }
+
+    /** Returns the short form in which a question or an excused violation is shown. Its page has the steps. */
     public List<String> warningLines() {
         List<String> lines = new ArrayList<>(List.of(problem.headline()));
-        defect().ifPresent(defect -> defect.lines().forEach(line -> lines.add("  " + line)));
+        violation().orElseThrow().advice().lines().forEach(line -> lines.add("  " + line));
         explained.conclusion.forEach(sentence -> lines.add("  " + sentence));
         if (explained.page.isPresent()) {
             lines.add("  see " + explained.page.get());

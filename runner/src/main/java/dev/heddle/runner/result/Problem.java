@@ -24,10 +24,11 @@ public sealed interface Problem {
                     violation.headline(), violation.advice(), violation.defect());
         }
 
-        /** Returns a violation that does not fail its run. */
+        /** Returns a question, or a violation that a known defect excuses. */
         public static Violated ofWarning(Violation violation) {
+            String label = violation.defect().isPresent() ? "excused" : "question";
             return new Violated(violation.invariant(), violation.nodes(), violation.signature(), violation.detail(),
-                    "warning (" + violation.invariant() + "): " + violation.detail(), violation.advice(),
+                    label + " (" + violation.invariant() + "): " + violation.detail(), violation.advice(),
                     violation.defect());
         }
     }

@@ -12,6 +12,7 @@ import dev.heddle.report.page.UnreachedCode;
 import dev.heddle.runner.obligation.EvidenceLines;
 import dev.heddle.runner.obligation.ScenarioFacts;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.save.AcceptingLine;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.RunSummary;
 import java.time.Instant;
@@ -55,8 +56,9 @@ public record SearchPage(SearchSummary result, ReachedCode code, Stage stage) {
             // A killed search leaves this page behind.
             subject += " \u00b7 as of " + Instant.now().truncatedTo(ChronoUnit.SECONDS);
         }
-        String warnings = result.warnings().isEmpty() ? "" : ", " + Quantity.of(result.warnings().size(), "warning");
-        return new SummaryPage.Heading(subject, headline() + warnings, status());
+        String questions =
+                result.questions().isEmpty() ? "" : ", " + Quantity.of(result.questions().size(), "open question");
+        return new SummaryPage.Heading(subject, headline() + questions, status());
     }
 
     private SummaryPage.Progress status() {
@@ -95,13 +97,15 @@ public record SearchPage(SearchSummary result, ReachedCode code, Stage stage) {
                 .ifPresent(advice -> sections.add(new Section.Notes("Search length", List.of(advice))));
         if (result.failures().isEmpty()) {
             // The reasons for missing evidence assume that the time is up.
-            if (stage != Stage.RUNNING || result.exit() == ExitCode.OK) {
+            if (stage != Stage.RUNNING || result.missingEvidence().isEmpty()) {
                 sections.add(evidence());
             }
         } else {
             result.evidence().completeness().lost()
                     .ifPresent(lost -> sections.add(new Section.Notes("Incomplete", List.of(lost))));
         }
+        result.howToAccept().ifPresent(advice -> sections.add(new Section.Notes("How to accept", Stream
+                .concat(Stream.of(advice), result.acceptingLines().stream().map(AcceptingLine::toString)).toList())));
         result.rows().forEach(row -> sections.add(schedules(row, page)));
         if (!result.failures().isEmpty()) {
             sections.add(new Section.Table("Search profiles", List.of("execution", "profile"), result.failures()
@@ -137,10 +141,11 @@ public record SearchPage(SearchSummary result, ReachedCode code, Stage stage) {
     }
 
     private Section evidence() {
-        if (result.exit() == ExitCode.INCONCLUSIVE) {
-            return new Section.Notes("Missing evidence", result.whyInconclusive());
+        if (!result.missingEvidence().isEmpty()) {
+            return new Section.Notes("Missing evidence", result.missingEvidence());
         }
-        return new Section.Notes(stage == Stage.ENDED ? "Why it passes" : "Evidence so far", result.proof());
+        boolean passes = stage == Stage.ENDED && result.exit() == ExitCode.OK;
+        return new Section.Notes(passes ? "Why it passes" : "Evidence so far", result.proof());
     }
 
     private List<List<String>> counts(Remark.Topic topic, Collection<String> names) {

@@ -11,6 +11,8 @@ import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.obligation.EvidenceLines;
 import dev.heddle.runner.obligation.SearchEvidence;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.save.AcceptedFailures;
+import dev.heddle.runner.save.AcceptingLine;
 import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.Verdict;
@@ -22,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  *
  * @param evidence the facts that determine the verdict if there is no failure
  * @param failures the failures in execution order
- * @param warnings the known defects, and the findings that may be intended; they do not affect the verdict
+ * @param warnings the questions, and the violations that known defects excuse
  */
 public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<FailureSummary> failures,
         List<FailureSummary> warnings, Coverage coverage) {
@@ -129,21 +130,39 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         return warnings.stream().map(warning -> warning.verdict(setup.subject().target())).toList();
     }
 
-    /** Returns the line that counts the warnings, if there are any. */
-    public Optional<String> warningCount() {
-        if (warnings.isEmpty()) {
-            return Optional.empty();
-        }
-        String subjects = warnings.stream()
-                .map(warning -> warning.defect().isPresent() ? "known defects" : "behavior that may be intended")
-                .distinct().sorted().collect(Collectors.joining(" or "));
-        String them = warnings.size() == 1 ? "it" : "them";
-        return Optional.of(Quantity.of(warnings.size(), "warning") + " about " + subjects
-                + "; set failOnWarnings to fail on " + them + ", or writeAccepted to accept " + them);
+    /** Returns the findings that a correct program might have, and that the user has not accepted. */
+    public List<FailureSummary> questions() {
+        return warnings.stream().filter(warning -> warning.defect().isEmpty()).toList();
     }
 
-    /** Returns the status of the primary failure. Without a failure, the evidence decides. */
+    /** Returns the lines that accept the known defects among the failures, and then the questions. */
+    public List<AcceptingLine> acceptingLines() {
+        Stream<FailureSummary> defects = failures.stream().filter(failure -> failure.defect().isPresent());
+        return Stream.concat(defects, questions().stream()).map(one -> one.acceptingLine(setup.subject().target()))
+                .distinct().toList();
+    }
+
+    /** Returns the sentence that introduces the {@link #acceptingLines}, if there are any. */
+    public Optional<String> howToAccept() {
+        int count = acceptingLines().size();
+        if (count == 0) {
+            return Optional.empty();
+        }
+        String subject = count == 1 ? "it" : "one";
+        if (failures.stream().anyMatch(failure -> failure.defect().isPresent())) {
+            subject = questions().isEmpty() ? "a known defect" : "a known defect or a question";
+        } else if (!failures.isEmpty()) {
+            subject = "a question";
+        }
+        return Optional.of("to accept " + subject + ", add its line to the scenario or to "
+                + AcceptedFailures.FILE_NAME + ":");
+    }
+
+    /** Returns the status of the primary failure. Without a failure, the questions and the evidence decide. */
     public Status status() {
+        if (failures.isEmpty() && !questions().isEmpty()) {
+            return Status.INCONCLUSIVE;
+        }
         return primary().map(FailureSummary::status).orElseGet(() -> Verdict.ofSearch(evidence).status());
     }
 
@@ -163,9 +182,23 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
                 .map(Problem.Mistake.class::cast).toList();
     }
 
-    /** Returns the lines that say which evidence is missing; empty unless the search is inconclusive. */
-    public List<String> whyInconclusive() {
+    /** Returns the lines that say which evidence is missing; empty if the search has a failure. */
+    public List<String> missingEvidence() {
         return failures.isEmpty() ? new EvidenceLines(evidence).ofInconclusive() : List.of();
+    }
+
+    /** Returns the sentence that counts the open questions; empty if there is none, or the search has a failure. */
+    public Optional<String> openQuestions() {
+        if (questions().isEmpty() || !failures.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Quantity.of(questions().size(), "question is", "questions are")
+                + " open: a correct program might do this, so fix it or accept it");
+    }
+
+    /** Returns the reasons why a search without a failure does not pass. */
+    public List<String> whyInconclusive() {
+        return Stream.concat(openQuestions().stream(), missingEvidence().stream()).toList();
     }
 
     /** Returns the reasons, other than violations, why the search does not pass. */

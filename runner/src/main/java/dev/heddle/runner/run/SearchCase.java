@@ -39,7 +39,7 @@ record SearchCase(SearchSummary search, Path regressions, boolean keep, RunObser
             return CaseResult.invalid(search.mistakes().get(0));
         }
         if (search.status() == Status.INCONCLUSIVE) {
-            return CaseResult.inconclusive(search.whyInconclusive());
+            return CaseResult.inconclusive(search.whyInconclusive()).with(warningsAndAcceptance());
         }
         if (search.failures().isEmpty()) {
             return success();
@@ -49,7 +49,7 @@ record SearchCase(SearchSummary search, Path regressions, boolean keep, RunObser
         search.failures().stream().filter(other -> other != primary && !other.endsSearch())
                 .forEach(other -> others.add("also: " + other.problem().headline()));
         search.refusalsBesideFailure().ifPresent(others::add);
-        search.warningCount().ifPresent(others::add);
+        others.addAll(warningsAndAcceptance());
         if (search.failures().size() + search.warnings().size() > 1) {
             search.coverage().page().ifPresent(page -> others.add("all failures are in " + page));
         }
@@ -72,9 +72,16 @@ record SearchCase(SearchSummary search, Path regressions, boolean keep, RunObser
         List<String> notes = new ArrayList<>(search.reach());
         notes.add(0, search.conclusion() + " in " + Quantity.of(search.tally().executions(), "execution"));
         search.pointer().ifPresent(notes::add);
-        search.warnings().forEach(warning -> notes.addAll(warning.warningLines()));
-        search.warningCount().ifPresent(notes::add);
+        notes.addAll(warningsAndAcceptance());
         return CaseResult.passed(notes);
+    }
+
+    private List<String> warningsAndAcceptance() {
+        List<String> lines = new ArrayList<>();
+        search.warnings().forEach(warning -> lines.addAll(warning.warningLines()));
+        search.howToAccept().ifPresent(lines::add);
+        search.acceptingLines().forEach(line -> lines.add("  " + line));
+        return lines;
     }
 
     private CaseResult failure(FailureSummary failing) {

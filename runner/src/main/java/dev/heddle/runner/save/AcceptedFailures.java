@@ -5,6 +5,7 @@ import dev.heddle.harness.search.FailureSignature;
 import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.harness.support.file.WholeFile;
 import dev.heddle.harness.support.text.Quantity;
+import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.verdict.Status;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Known failures that do not fail the build. The file contains a line with the name of each test
  * or scenario, and a line for each of its failure signatures. A test's entry also includes an indented schedule in
- * which it fails.
+ * which it fails. An {@link AcceptingLine} may stand anywhere.
  *
  * @param entries the entries by test or scenario name
  * @param growing true if all violations and flaky tests are accepted, because they are about to be added to the file
@@ -75,9 +76,14 @@ public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> ent
         try {
             String name = null;
             List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
-            for (String line : lines) {
+            for (int i = 0; i < lines.size(); i++) {
+                String line = lines.get(i);
                 Entry entry = name == null ? null : entries.get(name);
-                if (entry != null && line.startsWith(FAILURE)) {
+                if (line.strip().startsWith(AcceptingLine.START)) {
+                    AcceptingLine accepting = acceptingLine(line, file + ":" + (i + 1));
+                    entries.put(accepting.subject(), entries.getOrDefault(accepting.subject(), Entry.EMPTY)
+                            .with(List.of(accepting.signature())));
+                } else if (entry != null && line.startsWith(FAILURE)) {
                     entries.put(name, entry.with(List.of(line.substring(FAILURE.length()).strip())));
                 } else if (entry != null && (line.isBlank() || line.startsWith(INDENT))) {
                     entries.put(name,
@@ -94,7 +100,12 @@ public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> ent
         return new AcceptedFailures(file, entries, growing);
     }
 
-    private static String key(String name) {
+    private static AcceptingLine acceptingLine(String line, String location) {
+        return AcceptingLine.parse(line).orElseThrow(() -> new UsageException(location + ": expected "
+                + new AcceptingLine("NAME", "SIGNATURE") + "; copy the whole line that Heddle has printed"));
+    }
+
+    static String key(String name) {
         return name.replaceAll("\\R", " ").strip();
     }
 
@@ -106,6 +117,12 @@ public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> ent
     /** Returns the listed failure signatures of a test or a scenario. */
     public Set<String> signatures(String name) {
         return entries.getOrDefault(key(name), Entry.EMPTY).failures;
+    }
+
+    /** Returns the signatures that are listed for a scenario, and those that the scenario itself accepts. */
+    public Set<String> signatures(ResolvedTarget scenario) {
+        return entries.getOrDefault(key(scenario.header().target()), Entry.EMPTY)
+                .with(scenario.target().accepted()).failures;
     }
 
     public boolean hasSchedule(String name) {

@@ -101,7 +101,8 @@ record ResultPrinter(Output output) {
                     output.detail("replay it with");
                     output.verbatim(replay.apply(failure));
                 });
-        search.warningCount().ifPresent(output::line);
+        search.howToAccept().ifPresent(output::line);
+        search.acceptingLines().forEach(line -> output.verbatim("  " + line));
     }
 
     /** Saves the JSON of a search next to its page. */

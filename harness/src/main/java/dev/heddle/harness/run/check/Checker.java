@@ -92,6 +92,7 @@ public final class Checker {
     public Outcome replay(Schedule schedule, Strategy strategy, StepListener listener) {
         long seed = schedule.header().seed();
         coordinator.goPast(schedule.header().checks().goesPast());
+        coordinator.endAtQuestion(schedule.header().violation());
         if (!Script.isScript(schedule.events())) {
             return withFindings(coordinator.run(seed, strategy, listener), schedule.header());
         }
@@ -155,7 +156,10 @@ public final class Checker {
         // Findings may take further executions, which a schedule for another property is not worth.
         String recorded = header.violation().split(" ", 2)[0];
         boolean isWanted = recorded.isEmpty() || SelfCheck.isId(recorded);
-        List<Finding> all = isWanted && outcome instanceof Outcome.Passed ? findings() : List.of();
+        if (!(outcome instanceof Outcome.Passed)) {
+            return outcome;
+        }
+        List<Finding> all = isWanted ? findings() : findingsOfSteps();
         boolean hasNoReplies = coordinator.loadWatch().filter(watch -> watch.result() == Result.ONE_WAY).isPresent();
         if (hasNoReplies && recorded.equals(SelfCheck.RECOVERS_UNDER_LOAD.id())) {
             LoadVerdict.undecided("no request gets a reply").remarks().forEach(coordinator.world().port()::remark);
@@ -174,7 +178,16 @@ public final class Checker {
         return Stream.of(ofOutcome.stream(), ofLoad.stream(), healthFindings().stream()).flatMap(some -> some).toList();
     }
 
+    /** Returns the questions and the excused violations that the last execution has gone past. */
+    public List<Finding> findingsOfSteps() {
+        return coordinator.world().port().findings().stream().filter(this::isEnabled).toList();
+    }
+
+    /** A question remains one after a known defect, so that the same line accepts it. */
     private Finding attributed(Finding finding) {
+        if (finding.isWarning()) {
+            return finding;
+        }
         return new Finding(coordinator.attribute(finding.violation()), finding.weight(), finding.difference());
     }
 
@@ -192,9 +205,9 @@ public final class Checker {
         return runCommands(events).loadWatch().orElseThrow();
     }
 
-    /** Returns those {@link #findings} that are about server errors and recurring exceptions. */
+    /** Returns those {@link #findings} that are neither about the outcome of requests nor about a load. */
     public List<Finding> healthFindings() {
-        List<Finding> findings = new ArrayList<>();
+        List<Finding> findings = new ArrayList<>(findingsOfSteps());
         // Under load, errors count against the share of successful replies instead.
         if (coordinator.checks(SelfCheck.NO_SERVER_ERROR.id()) && coordinator.world().load().flow().isEmpty()) {
             ErrorReply.in(coordinator.world(), workload.catalog())
@@ -257,7 +270,7 @@ public final class Checker {
         }
         return Optional.of(error.occasion().serial()
                 ? error.finding(Weight.FAILURE, "in a serial run without faults")
-                : error.finding(Weight.WARNING, "when requests overlap, without any fault"));
+                : error.finding(Weight.QUESTION, "when requests overlap, without any fault"));
     }
 
     private Optional<Finding> judgeInScript(ErrorReply error, Script script) {
@@ -269,12 +282,12 @@ public final class Checker {
             return Optional.empty();
         }
         if (!(script.perturbation() instanceof Perturbation.Overlap overlap)) {
-            return Optional.of(error.finding(Weight.WARNING, "when it is sent again"));
+            return Optional.of(error.finding(Weight.QUESTION, "when it is sent again"));
         }
         OverlapError inOverlap =
                 new OverlapError(script, overlap, ScriptClient.OF_PAIR.indexOf(client), error.status());
         ReferenceRuns serial = new ReferenceRuns(coordinator, referencesOfLastSeed());
-        return Optional.of(error.finding(Weight.WARNING, inOverlap.circumstance(serial::afterFreshStart)));
+        return Optional.of(error.finding(Weight.QUESTION, inOverlap.circumstance(serial::afterFreshStart)));
     }
 
     /** Returns true if the error also occurs if the whole execution happens later. */
@@ -289,7 +302,7 @@ public final class Checker {
     private Finding judge(Logged logged) {
         boolean needsFault = !coordinator.world().faultFree() && runWithoutFaults().recurringExceptions().stream()
                 .noneMatch(again -> again.kind().equals(logged.kind()));
-        return RecurrenceWatch.findingOf(logged, needsFault ? Weight.FAILURE : Weight.WARNING);
+        return RecurrenceWatch.findingOf(logged, needsFault ? Weight.FAILURE : Weight.QUESTION);
     }
 
     /** Runs the requests of the last execution for just as long, and returns the coordinator of that run. */

@@ -97,7 +97,7 @@ final class Atomicity extends SerialOrders {
         String claim = failed.send().name() + " " + exchange.result() + " when '" + call + "' fails ("
                 + failed.fault().words() + "), " + effect(references);
         Reference done = references.plain().get(references.plain().size() - 1);
-        return run.finding(new Headline(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), run.kindOf(failed.send()),
+        return run.finding(new Headline(SelfCheck.ATOMICITY, Finding.Weight.QUESTION, claim), run.kindOf(failed.send()),
                 lastDifference(done, references), sentences);
     }
 
@@ -110,7 +110,7 @@ final class Atomicity extends SerialOrders {
                 + failed.fault().words() + ") during " + failed.send().name();
         // The check for server errors exists only for processes.
         SelfCheck check = run.semanticsOf(broken.send()).isHttp() ? SelfCheck.NO_SERVER_ERROR : SelfCheck.ATOMICITY;
-        Finding.Weight weight = seconds < BROKEN_SECONDS ? Finding.Weight.WARNING : Finding.Weight.FAILURE;
+        Finding.Weight weight = seconds < BROKEN_SECONDS ? Finding.Weight.QUESTION : Finding.Weight.FAILURE;
         return new Finding(new Violation(check.id(), List.of(), "long after a fault", detail), weight,
                 run.kindOf(broken.send()));
     }

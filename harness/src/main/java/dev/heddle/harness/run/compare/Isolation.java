@@ -295,17 +295,17 @@ final class Isolation extends SerialOrders {
         if (healedAt(references).isPresent()) {
             String claim = "for " + samples.get(moment).seconds() + " to " + samples.get(moment + 1).seconds()
                     + " seconds after " + overlapping() + ", the outcome is that of no serial order";
-            return Verdict.of(Weight.WARNING, claim, " for a while");
+            return Verdict.of(Weight.QUESTION, claim, " for a while");
         }
         if (mayStillHeal(difference)) {
             String claim = "for at least " + run.transcript().last().seconds() + " seconds after " + overlapping()
                     + ", the reads are those of no serial order";
-            return Verdict.of(Weight.WARNING, claim, " for a while");
+            return Verdict.of(Weight.QUESTION, claim, " for a while");
         }
         Visibility visibility = new Visibility(difference, run.transcript());
         if (visibility.isInternal()) {
             String claim = overlapping() + ", and the replies are those of a serial order, but " + visibility.words();
-            return Verdict.of(Weight.WARNING, claim, " internally");
+            return Verdict.of(Weight.QUESTION, claim, " internally");
         }
         Optional<Exchange> refused = slots.stream()
                 .filter(slot -> !run.isRead(slot.send()) && mayBeLeftOut(slot, references)).map(this::exchangeOf)
@@ -313,7 +313,7 @@ final class Isolation extends SerialOrders {
         if (refused.isPresent()) {
             String claim = "when " + overlapping() + ", " + refused.get().send().name() + " "
                     + refused.get().result() + ", but is left half done";
-            return new Verdict(new Headline(SelfCheck.ATOMICITY, Weight.WARNING, claim), "");
+            return new Verdict(new Headline(SelfCheck.ATOMICITY, Weight.QUESTION, claim), "");
         }
         return Verdict.of(Weight.FAILURE, overlapping() + ", and the outcome is that of no serial order", "");
     }

@@ -66,12 +66,12 @@ final class NoEffect extends SerialOrders {
         if (isRefused()) {
             String claim = name + " " + exchange().result() + ", but is left half done";
             return run.finding(
-                    new Headline(SelfCheck.ATOMICITY, Finding.Weight.WARNING, claim), kind + " refused", difference,
+                    new Headline(SelfCheck.ATOMICITY, Finding.Weight.QUESTION, claim), kind + " refused", difference,
                     sentences);
         }
         boolean isRead = run.isRead(exchange().send());
         String claim = (isRead ? name : "repeating " + name) + " changes what is read";
         return run.finding(
-                new Headline(SelfCheck.IDEMPOTENCE, Finding.Weight.WARNING, claim), kind, difference, sentences);
+                new Headline(SelfCheck.IDEMPOTENCE, Finding.Weight.QUESTION, claim), kind, difference, sentences);
     }
 }

@@ -188,7 +188,8 @@ final class SurvivesRestart implements Expectation {
             String kind = (difference.isSurplus() ? "too much in " : "too little in ") + place;
             return new Loss(difference, crash + " and a restart undo an acknowledged request", kind, Weight.FAILURE);
         }
-        return new Loss(difference, "a crash loses state that is never stored", "state kept in memory", Weight.WARNING);
+        return new Loss(difference, "a crash loses state that is never stored", "state kept in memory",
+                Weight.QUESTION);
     }
 
     /** Returns the loss that a later request shows by failing. A refusal may be the rightful loss of a session. */
@@ -199,7 +200,7 @@ final class SurvivesRestart implements Expectation {
         if (isBroken || !missingRecords(reference).isEmpty()) {
             return new Loss(OutcomeDiff.NONE, claim, "later request", Weight.FAILURE);
         }
-        return new Loss(OutcomeDiff.NONE, claim, "later request kept in memory", Weight.WARNING);
+        return new Loss(OutcomeDiff.NONE, claim, "later request kept in memory", Weight.QUESTION);
     }
 
     /** Returns the loss of records that no reply shows. They may be written with best effort, as statistics are. */
@@ -208,7 +209,7 @@ final class SurvivesRestart implements Expectation {
         OutcomeDiff difference = references.masks()
                 .difference(storedAt(0, run.transcript()).only(isShort), storedAt(0, reference).only(isShort));
         String claim = "a crash loses what " + run.compared().get(0).send().name() + " stores after its reply";
-        return Optional.of(new Loss(difference, claim, "unread state", Weight.WARNING))
+        return Optional.of(new Loss(difference, claim, "unread state", Weight.QUESTION))
                 .filter(any -> !difference.isEmpty());
     }
 

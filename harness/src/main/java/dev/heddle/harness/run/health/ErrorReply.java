@@ -86,7 +86,7 @@ public record ErrorReply(String request, String kind, int status, String cause, 
 
     /** Returns the finding for this error. Only an error in a run of the user's own serial requests is a failure. */
     public Finding finding(Finding.Weight weight, String circumstance) {
-        String signature = status + " for " + kind + (weight == Finding.Weight.WARNING ? " at times" : "");
+        String signature = status + " for " + kind + (weight == Finding.Weight.QUESTION ? " at times" : "");
         String detail = Excerpt.ofValue(request) + " gets " + status + " " + circumstance + cause;
         return new Finding(new Violation(SelfCheck.NO_SERVER_ERROR.id(), List.of(), signature, detail), weight, "");
     }

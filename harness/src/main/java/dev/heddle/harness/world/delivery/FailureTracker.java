@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.ChangedMessage;
 import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.Deadlock;
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.Action;
@@ -23,6 +24,7 @@ public final class FailureTracker {
     private final FaultMarks marks;
     private final List<UncontrolledBehavior> refusals = new ArrayList<>();
     private final List<StartFailure> failedStarts = new ArrayList<>();
+    private final List<Finding> findings = new ArrayList<>();
     private @Nullable Failure failure;
     private @Nullable ChangedMessage changed;
     private List<LostMessage> lost = List.of();
@@ -46,6 +48,7 @@ public final class FailureTracker {
         uncontrolled = null;
         refusals.clear();
         failedStarts.clear();
+        findings.clear();
         faultFree = true;
         injecting = false;
         injected = false;
@@ -220,6 +223,18 @@ public final class FailureTracker {
     public void refused(UncontrolledBehavior refusal) {
         refusals.removeIf(known -> known.what().equals(refusal.what()));
         refusals.add(refusal);
+    }
+
+    /** Returns the questions and the excused violations of this execution, in order. */
+    public List<Finding> findings() {
+        return findings;
+    }
+
+    /** Records a violation after which the execution goes on, unless it repeats an earlier one. */
+    public void found(Finding finding) {
+        if (findings.stream().noneMatch(earlier -> earlier.violation().sameSignature(finding.violation()))) {
+            findings.add(finding);
+        }
     }
 
     public List<StartFailure> failedStarts() {

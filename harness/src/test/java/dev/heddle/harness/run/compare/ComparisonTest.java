@@ -280,7 +280,7 @@ class ComparisonTest {
 
     @Test
     void aChargeWithItsRefundOnlyWarns() {
-        assertEquals(Weight.WARNING, findingIfOnlyTheTrialHas(
+        assertEquals(Weight.QUESTION, findingIfOnlyTheTrialHas(
                 fact(SourceKind.EVENT, "cents", 500), fact(SourceKind.EVENT, "cents", -500)).weight());
     }
 
@@ -365,6 +365,6 @@ class ComparisonTest {
 
     @Test
     void aCounterBesideAJournalMayBeLost() {
-        assertEquals(Optional.of(Weight.WARNING), weightOfLostTotal());
+        assertEquals(Optional.of(Weight.QUESTION), weightOfLostTotal());
     }
 }

@@ -354,6 +354,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .map(failing -> found(failing, JsonParts.violation(failing.violation().orElseThrow()))
                         .put("minimized", minimized(failing))
                         .put("signature", failing.found().signature())
+                        .put("accept", failing.acceptingLine(result.setup().subject().target()).toString())
                         .put("report", failing.explained().page())
                         .put("explanation", failing.explanation()))
                 .toList();

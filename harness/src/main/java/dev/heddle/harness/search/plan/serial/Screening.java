@@ -140,7 +140,7 @@ final class Screening implements Inquiry {
         return transcript.compared().stream().filter(exchange -> exchange.status() > 0)
                 .filter(exchange -> exchange.fate() == Exchange.Fate.FAILED)
                 .filter(exchange -> !isOverlap || !comparison.failsOnItsOwn(exchange.send())).findFirst()
-                .map(failed -> serverError(batch.context().request(failed.send()).kind(), Finding.Weight.WARNING));
+                .map(failed -> serverError(batch.context().request(failed.send()).kind(), Finding.Weight.QUESTION));
     }
 
     private static Finding serverError(String kind, Finding.Weight weight) {

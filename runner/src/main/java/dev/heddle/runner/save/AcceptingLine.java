@@ -1,0 +1,35 @@
+package dev.heddle.runner.save;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The line that accepts one finding, such as {@code .accepts("known defect long-pause") // com.example.Billing}. It is
+ * valid both in a scenario's Java or Scala source and in the file of {@link AcceptedFailures}.
+ *
+ * @param subject the name of the scenario or test
+ */
+public record AcceptingLine(String subject, String signature) {
+
+    /** The beginning of each such line. */
+    static final String START = ".accepts(";
+
+    private static final Pattern LINE =
+            Pattern.compile("\\.accepts\\(\"((?:[^\"\\\\]++|\\\\[\"\\\\])*+)\"\\);?\\s*//(.+)");
+
+    /** Returns the line's parts, or nothing if it has another form. */
+    static Optional<AcceptingLine> parse(String line) {
+        Matcher parts = LINE.matcher(line.strip());
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(new AcceptingLine(parts.group(2).strip(), parts.group(1).translateEscapes()));
+    }
+
+    @Override
+    public String toString() {
+        String literal = signature.replace("\\", "\\\\").replace("\"", "\\\"");
+        return START + '"' + literal + "\") // " + AcceptedFailures.key(subject);
+    }
+}
