@@ -2,15 +2,11 @@ package dev.heddle.harness.run;
 
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.command.Workload;
-import dev.heddle.harness.inject.fault.Crash;
-import dev.heddle.harness.inject.fault.Recover;
-import dev.heddle.harness.inject.phase.Boot;
 import dev.heddle.harness.invariant.Goal;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.load.LoadWatch;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.world.World;
-import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Timer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -55,6 +51,7 @@ final class RecoveryPhaseStrategy implements Strategy {
         LASTING
     }
 
+    private final RecoveryStarts starts = new RecoveryStarts();
     private final RecoveryProbes probes;
     private final List<Goal> goals;
     private final Supplier<Optional<LoadWatch>> loadWatch;
@@ -65,7 +62,6 @@ final class RecoveryPhaseStrategy implements Strategy {
     private @Nullable GoalDeadlines deadlines;
     private long lastDelivery;
     private long overNanos;
-    private int nextNodeToStart;
     private boolean triedToEndEarly;
     private boolean completed;
     private @Nullable Violation missed;
@@ -105,26 +101,23 @@ final class RecoveryPhaseStrategy implements Strategy {
     @Override
     public @Nullable Action choose(World world) {
         assert world.phases().isRecovering() : "the recovery phase has not begun";
+        if (stage == Stage.NEW) {
+            lastDelivery = world.deliveries() + MAX_DELIVERIES;
+            stage = Stage.STARTING;
+        }
+        Action start = starts.next(world);
+        if (start != null) {
+            return start;
+        }
         return switch (stage) {
-            case NEW -> begin(world);
-            case STARTING -> startNodes(world);
+            case NEW, STARTING -> beginAftereffects(world);
             case AFTEREFFECTS -> awaitAftereffects(world);
             case UNDER_LOAD -> underLoad(world);
             case AWAITING, LASTING -> pursueGoals(world);
         };
     }
 
-    private @Nullable Action begin(World world) {
-        lastDelivery = world.deliveries() + MAX_DELIVERIES;
-        stage = Stage.STARTING;
-        return startNodes(world);
-    }
-
-    private @Nullable Action startNodes(World world) {
-        Action start = start(world);
-        if (start != null) {
-            return start;
-        }
+    private @Nullable Action beginAftereffects(World world) {
         aftereffects = world.port().marks().aftereffects();
         stage = Stage.AFTEREFFECTS;
         return awaitAftereffects(world);
@@ -148,6 +141,7 @@ final class RecoveryPhaseStrategy implements Strategy {
         }
         if (hasLoad) {
             stage = Stage.UNDER_LOAD;
+            starts.backlogIsOver();
             loadWatch.get().ifPresent(LoadWatch::faultsAreOver);
             return underLoad(world);
         }
@@ -220,22 +214,6 @@ final class RecoveryPhaseStrategy implements Strategy {
         return Objects.requireNonNull(deadlines, "the deadlines have not started");
     }
 
-    /** Returns the action that starts the next node that is down, or null. */
-    private @Nullable Action start(World world) {
-        while (nextNodeToStart < world.size()) {
-            Node node = world.nodes().get(nextNodeToStart);
-            // Without a fault, an actor that has stopped did so deliberately, and nothing would restart it.
-            if (world.terminated(node) && world.port().excuses().coverTroubleOn(node)) {
-                return new Crash(node.name());
-            }
-            nextNodeToStart++;
-            if (!node.up()) {
-                return node.incarnation() == 0 ? new Boot(node.name()) : new Recover(node.name());
-            }
-        }
-        return null;
-    }
-
     /** Returns the extra deliveries allowed for heartbeats and gossip: one for each simulated millisecond so far. */
     private long periodicDeliveries(World world) {
         long millis = TimeUnit.NANOSECONDS.toMillis(world.nowNanos() - world.phases().recoveryBeginNanos());
@@ -243,6 +221,7 @@ final class RecoveryPhaseStrategy implements Strategy {
     }
 
     private @Nullable Action awaitGoals(World world) {
+        starts.backlogIsOver();
         Optional<Workload.Draw> probe = probes.draw();
         // A goal may hold only because no probe has asked for anything yet.
         boolean owesFirstProbe = probe.isPresent() && !probes.hasSent();

@@ -181,7 +181,7 @@ public final class Excuses {
     }
 
     /** Returns true if a fault has recently failed an actor on a node, which explains that the actor is gone. */
-    boolean coverStoppedActor(Node node) {
+    public boolean coverStoppedActor(Node node) {
         return isFeltSince(node, Harm.ACTOR_FAILURE, marks.now());
     }
 
