@@ -59,8 +59,8 @@ public interface Property extends ActorScenario.ActorProperty, ProcessScenario.P
     /**
      * Returns {@code available}: after all faults have ended, each distinct command in the execution is sent again to
      * each ready node that may receive it, and must get a non-error reply. Every command must therefore produce a reply
-     * and be safe to repeat. A redirect or a follower's refusal counts if another node serves the command. A cluster
-     * whose majority is healthy must also run its singletons.
+     * and be safe to repeat. A {@linkplain Scenario#followersRefuseWith follower's refusal} counts if another node
+     * serves the command. A cluster whose majority is healthy must also run its singletons.
      *
      * @param within the time that the system needs to recover from a fault, and the time allowed for a reply
      */

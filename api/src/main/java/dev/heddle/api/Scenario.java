@@ -353,6 +353,14 @@ public sealed interface Scenario permits ScenarioBuilder {
     Scenario waives(String... obligations);
 
     /**
+     * Declares the replies by which a follower or a standby leaves a command to another node. For
+     * {@link Property#staysAvailable}, such a reply is enough if another node serves the command.
+     *
+     * @param refusal takes any reply, such as an {@link HttpReply}, a message, or the exception that ended a session
+     */
+    Scenario followersRefuseWith(Predicate<Object> refusal);
+
+    /**
      * Accepts one finding, which is then only counted: a question, a known defect of Akka, or a failure. Copy the call
      * from Heddle's output.
      */

@@ -298,6 +298,12 @@ public abstract sealed class ScenarioBuilder<S extends Scenario> implements Scen
     }
 
     @Override
+    public S followersRefuseWith(Predicate<Object> refusal) {
+        spec.followerRefusal = Objects.requireNonNull(refusal, "refusal");
+        return self();
+    }
+
+    @Override
     public S accepts(String signature) {
         spec.accepted.add(Objects.requireNonNull(signature, "signature"));
         return self();

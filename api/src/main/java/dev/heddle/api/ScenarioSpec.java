@@ -39,6 +39,8 @@ public final class ScenarioSpec {
     public final List<String> ignoredFields = new ArrayList<>();
     /** The names of the waived obligations. */
     public final List<String> waivers = new ArrayList<>();
+    /** The test for the replies by which a follower refuses a command, or null if the scenario declares none. */
+    public @Nullable Predicate<Object> followerRefusal;
     /** The signatures of the accepted failures and questions. */
     public final List<String> accepted = new ArrayList<>();
     /** The HTTP statuses that count as a success, by request. */

@@ -324,6 +324,7 @@ public final class DebugSession {
     private Outcome executed(Strategy strategy, StepListener listener) {
         interrupted = false;
         coordinator.goPast(header.checks().goesPast());
+        coordinator.endAt(header.violation());
         Outcome outcome;
         try {
             outcome = coordinator.run(header.seed(), world -> interrupted ? null : strategy.choose(world), listener);

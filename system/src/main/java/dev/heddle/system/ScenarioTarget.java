@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A scenario as an engine target. */
@@ -91,11 +90,6 @@ final class ScenarioTarget implements Target {
             return Workload.NONE;
         }
         return new ScenarioWorkload(commands, definition.clientCommands(), catalog, definition.load);
-    }
-
-    @Override
-    public boolean mayHaveKnownDefects() {
-        return definition.hasProcesses() && IntStream.range(0, nodes().size()).anyMatch(definition::canBeMember);
     }
 
     @Override

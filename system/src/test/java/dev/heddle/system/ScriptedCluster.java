@@ -10,6 +10,7 @@ import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.delivery.Stall;
 import dev.heddle.system.codec.Addresses;
 import dev.heddle.system.definition.Definition;
@@ -24,6 +25,7 @@ import java.util.Set;
 public final class ScriptedCluster implements Cluster {
     public final Definition scenario;
     public final List<Remark> remarks = new ArrayList<>();
+    public final List<Violation> questions = new ArrayList<>();
     private final NodeView[] views;
     private final List<ClientEvent> events = new ArrayList<>();
     private final Set<List<Integer>> cutLinks = new HashSet<>();
@@ -128,6 +130,11 @@ public final class ScriptedCluster implements Cluster {
 
     public void receive(ClientEvent command, Reply reply) {
         events.add(new ClientEvent.Replied(command.operation(), command.client(), command.node(), reply));
+    }
+
+    @Override
+    public void question(Violation violation) {
+        questions.add(violation);
     }
 
     @Override

@@ -3,8 +3,8 @@ package dev.heddle.harness.invariant;
 import java.util.List;
 
 /**
- * A defect or a documented limit of the platform on which the application runs. A violation that follows from one says
- * nothing about the application.
+ * A defect or a documented limit of the platform on which the application runs. It excuses only the built-in property
+ * that it breaks. Any other violation that follows it is a failure, which names it.
  *
  * @param id a short name, such as {@code two-crashes}
  * @param mechanism a clause that says what the platform has done

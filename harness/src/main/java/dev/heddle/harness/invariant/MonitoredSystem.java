@@ -14,6 +14,11 @@ public interface MonitoredSystem {
     /** Returns true if the system did something that cannot be controlled, which makes any check meaningless. */
     boolean isUncontrolled();
 
+    /** Returns true if a known defect excuses a violation that has just occurred, so that the execution goes on. */
+    default boolean excuses(Violation violation) {
+        return false;
+    }
+
     /** Reports an exception in an invariant's own code. Returns normally only if the invariant is not to blame. */
     void invariantThrew(String id, Throwable thrown);
 }

@@ -141,7 +141,7 @@ public final class Monitors {
     }
 
     private boolean isPassed(Violation violation) {
-        return passed.stream().anyMatch(violation::sameSignature);
+        return system.excuses(violation) || passed.stream().anyMatch(violation::sameSignature);
     }
 
     private Violation advised(int monitor, Violation violation) {

@@ -44,10 +44,12 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         OBSOLETE_COMMAND,
         /** The name of a fault that took effect. */
         FAULT,
-        /** The id of the {@link KnownDefect} at which an execution has ended. Such an execution has no other remark. */
+        /** The id of the {@link KnownDefect} at which an execution has ended. */
         KNOWN_DEFECT,
-        /** The execution had fewer faults than usual, to avoid a known defect. The text is empty. */
-        CAUTIOUS,
+        /** The id of an invariant that was violated, even if that is accepted, excused or only a question. */
+        VIOLATED,
+        /** The headline of a question that a replay has gone past. The subject is the question's signature. */
+        QUESTION,
         /** The execution has left out faults that earlier failures need. The text is empty. */
         STEERED,
         /** The name of a slow timer that had yet to fire when the execution ended. */

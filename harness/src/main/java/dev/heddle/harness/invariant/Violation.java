@@ -20,6 +20,7 @@ import java.util.Optional;
 public record Violation(String invariant, List<String> nodes, String kind, Description description) {
     /** The suffix of {@link #kind} for an exception without a stack trace. It matches any location. */
     public static final String NOWHERE = "@?";
+    private static final String REFINEMENT = ": ";
 
     /**
      * The wording of a violation, which is used only for output, and the facts behind it.
@@ -102,6 +103,16 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
     /** Returns a copy with different wording for the same facts. */
     public Violation withWords(String detail, String advice) {
         return new Violation(invariant, nodes, kind, new Description(detail, advice, evidence(), defect()));
+    }
+
+    /** Returns a copy whose kind is narrower, by a string without node names. */
+    public Violation refinedBy(String detail) {
+        return new Violation(invariant, nodes, kind + REFINEMENT + detail, description);
+    }
+
+    /** Returns true if this violation has a signature that a schedule has recorded, or {@link #refinedBy refines} it. */
+    public boolean isRecordedAs(String signature) {
+        return sameSignature(signature) || signature().startsWith(signature + REFINEMENT);
     }
 
     /** Returns a copy with the advice for a {@linkplain Invariant#builtIn built-in} invariant. */

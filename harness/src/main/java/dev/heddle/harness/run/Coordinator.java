@@ -57,7 +57,7 @@ public final class Coordinator implements AutoCloseable {
     private Optional<Script> script = Optional.empty();
     private Optional<RecurrenceWatch> recurrenceWatch = Optional.empty();
     private BooleanSupplier cancellation = () -> false;
-    private String lastQuestion = "";
+    private String lastFinding = "";
     private Consumer<StartFailure> onFailedStart = start -> {};
     private TargetSystem system;
 
@@ -115,9 +115,9 @@ public final class Coordinator implements AutoCloseable {
         monitors.goPast(signatures);
     }
 
-    /** Makes the following executions end at the question with the given signature, as if it were a failure. */
-    public void endAtQuestion(String signature) {
-        lastQuestion = signature;
+    /** Makes the following executions end at the question or excused violation with a signature, as at a failure. */
+    public void endAt(String signature) {
+        lastFinding = signature;
     }
 
     /** Returns the signatures that were last given to {@link #goPast}. */
@@ -287,14 +287,14 @@ public final class Coordinator implements AutoCloseable {
                 outcome = new Outcome.Unsupported(world.uncontrolled());
             } else if (violated != null) {
                 outcome = new Outcome.Violated(attribute(violated.violation()), violated.liveness());
-            } else if (!lastQuestion.isEmpty()) {
-                endIfAsked();
+            } else if (!lastFinding.isEmpty()) {
+                endAtLastFinding();
             }
         }
 
-        private void endIfAsked() {
+        private void endAtLastFinding() {
             for (Finding finding : world.port().findings()) {
-                if (finding.weight() == Finding.Weight.QUESTION && finding.violation().sameSignature(lastQuestion)) {
+                if (finding.violation().sameSignature(lastFinding)) {
                     outcome = new Outcome.Violated(finding.violation(), driver.hasRecovered());
                 }
             }

@@ -92,6 +92,7 @@ final class GoalDeadlines {
             return missed;
         }
         return missed.withWords(missed.detail()
-                + " (its deadline is " + Form.seconds(goal.within().toNanos()) + " after faults stop)", "");
+                + " (its deadline is " + Form.seconds(goal.within().toNanos()) + " after faults stop)",
+                missed.advice());
     }
 }

@@ -1,6 +1,7 @@
 package dev.heddle.harness.run;
 
 import dev.heddle.harness.invariant.MonitoredSystem;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldView;
 import dev.heddle.harness.world.error.HookError;
@@ -15,6 +16,11 @@ record MonitoredWorld(World world) implements MonitoredSystem {
     @Override
     public boolean isUncontrolled() {
         return world.uncontrolled() != null;
+    }
+
+    @Override
+    public boolean excuses(Violation violation) {
+        return world.excuse(violation);
     }
 
     @Override

@@ -52,11 +52,6 @@ public interface Target {
         return false;
     }
 
-    /** Returns true if the system {@linkplain TargetSystem#attribute attributes} some violations to known defects. */
-    default boolean mayHaveKnownDefects() {
-        return false;
-    }
-
     /** Returns the processes and clients for which a pass needs evidence, and the waivers. */
     default Declarations declarations() {
         return Declarations.NONE;

@@ -3,7 +3,8 @@ package dev.heddle.harness.search;
 import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Finding;
-import dev.heddle.harness.invariant.KnownDefect;
+import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Remark.Topic;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.check.Checker;
@@ -111,15 +112,12 @@ final class JobReporter implements Reporter {
         reportFindingsOf(PLANNED + trial);
     }
 
-    /** Reports and returns the findings of the last execution, which has passed. */
-    private List<Finding> reportFindingsOf(String description) {
+    /** Reports the findings of the last execution, which has passed. */
+    private void reportFindingsOf(String description) {
         try {
-            List<Finding> findings = sources.checker.findings();
-            findings.forEach(finding -> reportFinding(finding, description));
-            return findings;
+            sources.checker.findings().forEach(finding -> reportFinding(finding, description));
         } catch (HookError inReference) {
             supervisor.found(job, asRandomFailure(new Outcome.Faulty(inReference), description));
-            return List.of();
         }
     }
 
@@ -211,24 +209,24 @@ final class JobReporter implements Reporter {
     }
 
     @Override
-    public RandomResult runRandom(Supplier<Outcome> execution, String purpose) {
+    public Optional<FailureKind> runRandom(Supplier<Outcome> execution, String purpose) {
         Outcome outcome = TrialContext.orFaulty(() -> profile(execution));
         if (outcome instanceof Outcome.Passed) {
             if (!coordinator.undecided().isEmpty()) {
                 supervisor.undecided(job, () -> asRandomFailure(outcome, purpose).schedule());
             }
-            Optional<KnownDefect> defect = reportFindingsOf(purpose).stream()
-                    .flatMap(finding -> finding.violation().defect().stream()).findFirst();
-            count(defect.map(this::discardLast).orElseGet(() -> tallyOfLast("")));
-            return new RandomResult(defect, Optional.empty());
+            reportFindingsOf(purpose);
+            count(tallyOfLast(""));
+            return Optional.empty();
         }
         FailingExecution failing = asRandomFailure(outcome, purpose);
         supervisor.found(job, failing);
-        count(tallyOfLast(failing));
-        if (!supervisor.keepsGoingAfter(failing)) {
-            return new RandomResult(failing.outcome().defect(), Optional.empty());
+        if (outcome instanceof Outcome.Violated) {
+            // The search may go on, so the failure must not hide the findings before it.
+            sources.checker.findingsOfSteps().forEach(finding -> reportFinding(finding, purpose));
         }
-        return new RandomResult(Optional.empty(), goPast(failing, execution, purpose));
+        count(tallyOfLast(failing));
+        return supervisor.keepsGoingAfter(failing) ? goPast(failing, execution, purpose) : Optional.empty();
     }
 
     /**
@@ -283,15 +281,9 @@ final class JobReporter implements Reporter {
     }
 
     private Tally tallyOfLast(FailingExecution failing) {
-        return failing.outcome().defect().map(this::discardLast).orElseGet(() -> tallyOfLast(failing.signature()));
-    }
-
-    /** Drops the evidence of the last execution, and returns a tally that counts only its known defect. */
-    private Tally discardLast(KnownDefect defect) {
-        coordinator.world().port().takeRemarks();
-        // As with a finding, the signature is counted only for the list of accepted failures.
-        Map<String, Long> accepted = supervisor.accepts(defect.signature()) ? Map.of(defect.signature(), 1L) : Map.of();
-        return Tally.uncounted(SearchStatistics.ofDiscarded(defect, accepted));
+        failing.outcome().defect()
+                .ifPresent(defect -> coordinator.world().port().remark(new Remark(Topic.KNOWN_DEFECT, defect.id())));
+        return tallyOfLast(failing.signature());
     }
 
     private Tally tallyOfLast(String signature) {

@@ -328,9 +328,12 @@ public final class Search {
 
     private void stopGoingPastViolations(Job hung) {
         hangsPastViolations = true;
-        Remark gap = new Remark(Remark.Topic.SOUGHT, "what follows a violation, as one execution hung after it");
-        SearchCoverage coverage = new SearchCoverage(Set.of(gap), RequestResults.NONE);
-        count(hung, Tally.uncounted(SearchStatistics.uncounted(Ledger.EMPTY, Map.of(), coverage)));
+        remark(hung, new Remark(Remark.Topic.SOUGHT, "what follows a violation, as one execution hung after it"));
+    }
+
+    private void remark(Job job, Remark remark) {
+        SearchCoverage coverage = new SearchCoverage(Set.of(remark), RequestResults.NONE);
+        count(job, Tally.uncounted(SearchStatistics.uncounted(Ledger.EMPTY, Map.of(), coverage)));
     }
 
     /** Records a hang. Returns true if a new worker must take over. */
@@ -478,16 +481,21 @@ public final class Search {
         return job.priority() == Priority.AWAITED || !options.time().isLimited();
     }
 
-    /** Returns true for a violation that is more than a warning. */
+    /** Returns true for a violation that is neither a question nor excused. */
     private static boolean isViolation(FailingExecution failing) {
         return failing.outcome() instanceof Outcome.Violated && failing.standing() != FailingExecution.Standing.WARNING;
     }
 
     /** Records a failure, unless it is accepted or superseded. Returns true if it ends the search. */
     private boolean found(Job job, FailingExecution failing) {
-        boolean isAccepted = failing.outcome() instanceof Outcome.Violated && accepted.test(failing.signature());
-        if (isAccepted || failures.supersede(job.id())) {
+        if (failures.supersede(job.id())) {
             return false;
+        }
+        if (failing.outcome() instanceof Outcome.Violated violated) {
+            remark(job, new Remark(Remark.Topic.VIOLATED, violated.violation().invariant()));
+            if (accepted.test(failing.signature())) {
+                return false;
+            }
         }
         failures.add(job.id(), failing);
         // Even empty results mark the batch as begun.

@@ -1,7 +1,5 @@
 package dev.heddle.harness.search;
 
-import dev.heddle.harness.inject.command.RequestResults;
-import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionEnd;
@@ -14,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -69,19 +66,9 @@ public record SearchStatistics(
     /** Returns the statistics for an execution that blocked on an unsimulated lock. */
     static SearchStatistics ofAbandoned(long nowNanos) {
         long millis = TimeUnit.NANOSECONDS.toMillis(nowNanos - World.EPOCH_NANOS);
-        Remark caveat = new Remark(
-                Remark.Topic.SOUGHT,
-                "executions in which a thread blocked on a JDK lock that Heddle does not simulate");
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(ExecutionEnd.ABANDONED, 1L)), 0,
-                new TreeMap<>(), new TreeMap<>(), Ledger.EMPTY,
-                new SearchCoverage(Set.of(caveat), RequestResults.NONE), Pressure.NONE, FailureHistory.EMPTY);
-    }
-
-    /** Returns the statistics for an execution that has ended at a known defect. It counts for nothing else. */
-    static SearchStatistics ofDiscarded(KnownDefect defect, Map<String, Long> signatures) {
-        Remark discarded = new Remark(Remark.Topic.KNOWN_DEFECT, defect.id());
-        return new SearchStatistics(0, 0, 0, new TreeMap<>(), 0, new TreeMap<>(Map.of(discarded, 1L)),
-                new TreeMap<>(signatures), Ledger.EMPTY, SearchCoverage.NONE, Pressure.NONE, FailureHistory.EMPTY);
+                new TreeMap<>(), new TreeMap<>(), Ledger.EMPTY, SearchCoverage.NONE, Pressure.NONE,
+                FailureHistory.EMPTY);
     }
 
     SearchStatistics plus(SearchStatistics other) {
@@ -137,14 +124,9 @@ public record SearchStatistics(
         return countsByText(Remark.Topic.UNDECIDED);
     }
 
-    /** Returns the number of executions that ended at each known defect, by its id. No other count includes them. */
-    public SortedMap<String, Long> discardedByDefect() {
+    /** Returns the number of executions that ended at each known defect, by its id. */
+    public SortedMap<String, Long> endsByDefect() {
         return countsByText(Remark.Topic.KNOWN_DEFECT);
-    }
-
-    /** Returns the number of executions that ended at any known defect. */
-    public long discarded() {
-        return discardedByDefect().values().stream().mapToLong(Long::longValue).sum();
     }
 
     private SortedMap<String, Long> countsByText(Remark.Topic topic) {

@@ -1,5 +1,6 @@
 package dev.heddle.harness.world;
 
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.support.text.StableText;
@@ -52,6 +53,11 @@ public interface TargetSystem extends AutoCloseable {
     /** Returns a violation that has just occurred, with its cause if that is a known behavior of the platform. */
     default Violation attribute(Violation violation) {
         return violation;
+    }
+
+    /** Returns the known defect whose lasting effect excuses a violation of a built-in property that has just occurred. */
+    default Optional<KnownDefect> excuse(Violation violation) {
+        return Optional.empty();
     }
 
     /** Runs the engine's code, which may call the scenario's functions and read the application's objects. */

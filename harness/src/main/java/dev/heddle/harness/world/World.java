@@ -2,9 +2,12 @@ package dev.heddle.harness.world;
 
 import dev.heddle.harness.invariant.ClientEvent;
 import dev.heddle.harness.invariant.Cluster;
+import dev.heddle.harness.invariant.Finding;
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.RaftReport;
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.event.Action;
@@ -324,6 +327,13 @@ public final class World {
 
     public Preemptions preemptions() {
         return preemptions;
+    }
+
+    /** Records a violation that has just occurred if a known defect excuses it, and returns true in that case. */
+    public boolean excuse(Violation violation) {
+        Optional<KnownDefect> defect = system.excuse(violation);
+        defect.ifPresent(cause -> failures.found(new Finding(violation.causedBy(cause), Finding.Weight.EXCUSED, "")));
+        return defect.isPresent();
     }
 
     /** Returns the port for the adapter of the system under test. */

@@ -7,12 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.run.Limits;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.RunOptions;
+import dev.heddle.harness.run.StepListener;
+import dev.heddle.harness.run.replay.Replayer;
+import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
+import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.schedule.Timing;
+import dev.heddle.harness.search.FailingExecution.Standing;
 import dev.heddle.harness.support.random.NodeRandom;
 import dev.heddle.harness.toy.Bug;
 import dev.heddle.harness.toy.ToyTarget;
@@ -21,9 +28,10 @@ import dev.heddle.harness.world.delivery.Node;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A search in which some executions end at a known defect. */
+/** A search that goes on after known defects and questions. */
 class KnownDefectSearchTest {
     private static final int EXECUTIONS = 100;
     /** The toy with a defect that shows whenever a node restarts. */
@@ -35,18 +43,74 @@ class KnownDefectSearchTest {
             });
 
     @Test
-    void theDefectIsOneWarningAndItsExecutionsAreReplaced() {
+    void aDefectThatBreaksAPropertyIsOneFailureAndTheSearchGoesOn() {
         SearchResult result = search(DEFECTIVE, 1);
         SearchStatistics statistics = result.tally().statistics();
 
         assertEquals(List.of("known defect toy-defect"),
                 result.failures().stream().map(FailingExecution::signature).toList());
-        assertEquals(FailingExecution.Standing.WARNING, result.failures().get(0).standing());
+        assertEquals(List.of(Standing.DEFECT), standings(result));
         assertEquals(EXECUTIONS, result.tally().executions());
-        assertEquals(0, statistics.count(ExecutionEnd.FAILURE));
-        assertEquals(Map.of(), statistics.signatures());
-        assertTrue(statistics.discarded() > 0 && statistics.discarded() <= EXECUTIONS / 10,
-                statistics.discarded() + " were discarded");
+        assertEquals(Map.of("toy-defect", statistics.count(ExecutionEnd.FAILURE)), statistics.endsByDefect());
+    }
+
+    @Test
+    void anExcusedViolationIsNamedAndItsExecutionGoesOn() {
+        SearchResult result = search(DEFECTIVE.withOnStart((world, node) -> fail(world, node, ToyTarget.EXCUSED)), 1);
+
+        assertEquals(List.of(Standing.WARNING), standings(result));
+        assertEquals(Optional.of(ToyTarget.DEFECT), result.failures().get(0).outcome().defect());
+        assertEquals(EXECUTIONS, result.tally().executions());
+        assertEquals(0, result.tally().statistics().count(ExecutionEnd.FAILURE));
+    }
+
+    @Test
+    void anExcusedViolationHidesNoLaterOneOfItsExecution() {
+        ToyTarget target = DEFECTIVE.withOnStart(
+                (world, node) -> fail(world, node, node.index() == 0 ? ToyTarget.EXCUSED : "the application's bug"));
+        FailingExecution first = search(target, 1).failures().get(0);
+
+        assertEquals(Standing.FATAL, first.standing());
+        assertEquals(0, first.execution());
+    }
+
+    @Test
+    void eachQuestionIsAskedOnceAndHidesNoFailure() {
+        ToyTarget target = DEFECTIVE.withOnStart((world, node) -> {
+            world.port().question(question(node.index() == 0 ? "first" : "other"));
+            if (world.seed() == NodeRandom.seedOfExecution(1, 5)) {
+                fail(world, node, "the application's bug");
+            }
+        });
+        SearchResult result = search(target, 1);
+
+        assertEquals(List.of(Standing.FATAL, Standing.WARNING, Standing.WARNING), standings(result));
+        assertEquals(5, result.failures().get(0).execution());
+    }
+
+    @Test
+    void anAcceptedQuestionCoversNoOtherAndItsPropertyHasNotHeld() {
+        ToyTarget target = DEFECTIVE
+                .withOnStart((world, node) -> world.port().question(question(node.index() == 0 ? "first" : "other")));
+        SearchResult result = prepare(target, 1).accepting(question("first").signature()::equals).run(NO_TICK);
+
+        assertEquals(List.of(question("other").signature()),
+                result.failures().stream().map(FailingExecution::signature).toList());
+        assertEquals(List.of(question("").invariant()), result.tally().statistics().texts(Remark.Topic.VIOLATED));
+    }
+
+    @Test
+    void aReplayEndsAtTheQuestionThatItHasRecordedAndGoesPastAnyOther() {
+        ToyTarget target = DEFECTIVE.withOnStart((world, node) -> world.port().question(question("first")));
+        Schedule found = search(target, 1).failures().get(0).schedule();
+        try (Replayer replayer = new Replayer(target, target.invariants(), found.header())) {
+            assertEquals(new Outcome.Violated(question("first")), replayer.strict(found, StepListener.NONE).outcome());
+
+            Schedule unrecorded = new Schedule(found.header().withViolation(""), found.events());
+            assertEquals(new Outcome.Passed(), replayer.strict(unrecorded, StepListener.NONE).outcome());
+            assertEquals(List.of("may be intended"),
+                    Remark.Topic.QUESTION.textsIn(replayer.coordinator().world().port().takeRemarks()));
+        }
     }
 
     @Test
@@ -55,7 +119,8 @@ class KnownDefectSearchTest {
         SearchStatistics statistics = result.tally().statistics();
 
         assertEquals(List.of(), result.failures());
-        assertEquals(Map.of(ToyTarget.DEFECT.signature(), statistics.discarded()), statistics.signatures());
+        assertEquals(Map.of(ToyTarget.DEFECT.signature(), statistics.count(ExecutionEnd.FAILURE)),
+                statistics.signatures());
     }
 
     @Test
@@ -65,7 +130,7 @@ class KnownDefectSearchTest {
 
         assertEquals(bytes(one), bytes(three));
         assertEquals(one.tally().deliveries(), three.tally().deliveries());
-        assertEquals(one.tally().statistics().discardedByDefect(), three.tally().statistics().discardedByDefect());
+        assertEquals(one.tally().statistics().endsByDefect(), three.tally().statistics().endsByDefect());
     }
 
     @Test
@@ -78,8 +143,7 @@ class KnownDefectSearchTest {
             }
         });
 
-        assertEquals(List.of(FailingExecution.Standing.FATAL, FailingExecution.Standing.WARNING),
-                search(target, 1).failures().stream().map(FailingExecution::standing).toList());
+        assertEquals(List.of(Standing.FATAL, Standing.DEFECT), standings(search(target, 1)));
     }
 
     /** Otherwise the minimizer could turn the user's failure into the defect. */
@@ -90,6 +154,14 @@ class KnownDefectSearchTest {
 
         assertFalse(known.sameSignature(own));
         assertTrue(known.sameSignature(own.signature()));
+    }
+
+    private static Violation question(String kind) {
+        return new Violation(DEFECTIVE.invariants().get(0).id(), List.of(), kind, "may be intended");
+    }
+
+    private static List<Standing> standings(SearchResult result) {
+        return result.failures().stream().map(FailingExecution::standing).toList();
     }
 
     private static void fail(World world, Node node, String message) {
@@ -104,7 +176,8 @@ class KnownDefectSearchTest {
         SearchOptions usual = SearchSetup.of(Bug.NONE, EXECUTIONS).with(target).options();
         RunOptions run = RunOptions.on(NetworkKind.FIFO).withTiming(Timing.SIMULATED)
                 .withLimits(Limits.ofTime(Duration.ofSeconds(2)));
-        return new Search(() -> target, new SearchOptions(usual.header(), usual.invariants(), run, usual.settings(),
+        Header header = usual.header().withTiming(Timing.SIMULATED);
+        return new Search(() -> target, new SearchOptions(header, usual.invariants(), run, usual.settings(),
                 EXECUTIONS, usual.time(), jobs, false));
     }
 }

@@ -1,5 +1,6 @@
 package dev.heddle.harness.toy;
 
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.world.TargetSystem;
@@ -7,6 +8,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Message;
 import dev.heddle.harness.world.delivery.Node;
+import java.util.Optional;
 
 /** The toy's nodes in one world. */
 final class ToySystem implements TargetSystem {
@@ -45,6 +47,11 @@ final class ToySystem implements TargetSystem {
     @Override
     public Violation attribute(Violation violation) {
         return violation.detail().contains(ToyTarget.DEFECT.id()) ? violation.causedBy(ToyTarget.DEFECT) : violation;
+    }
+
+    @Override
+    public Optional<KnownDefect> excuse(Violation violation) {
+        return Optional.of(ToyTarget.DEFECT).filter(defect -> violation.detail().contains(ToyTarget.EXCUSED));
     }
 
     @Override

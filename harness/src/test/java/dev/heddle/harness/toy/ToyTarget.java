@@ -32,6 +32,8 @@ public record ToyTarget(
         Preferences preferences, int recoveryMillis) implements Target {
     /** The cause of each violation whose detail contains this defect's id. */
     public static final KnownDefect DEFECT = new KnownDefect("toy-defect", "the toy broke", "mend it", "toys.md");
+    /** The word by which a violation's detail makes that defect excuse it. */
+    public static final String EXCUSED = "unpromised";
 
     public static ToyTarget of(int nodes, Bug bug) {
         List<String> names = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i).toList();
@@ -75,11 +77,6 @@ public record ToyTarget(
                 return new Draw("put probe " + count);
             }
         };
-    }
-
-    @Override
-    public boolean mayHaveKnownDefects() {
-        return true;
     }
 
     @Override

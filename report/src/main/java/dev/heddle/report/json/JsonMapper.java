@@ -149,7 +149,8 @@ public record JsonMapper(Path directory) {
         Object[] values = new Object[components.length];
         for (int i = 0; i < values.length; i++) {
             String name = components[i].getName();
-            if (!members.containsKey(name)) {
+            // Files that were stored before an optional component was added lack it.
+            if (!members.containsKey(name) && components[i].getType() != Optional.class) {
                 throw new IllegalArgumentException("missing member " + name);
             }
             values[i] = fromTree(members.get(name), components[i].getGenericType());

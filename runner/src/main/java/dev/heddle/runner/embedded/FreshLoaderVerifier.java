@@ -16,6 +16,7 @@ import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.verdict.Status;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Verifies schedules with newly loaded classes. */
@@ -34,7 +35,8 @@ final class FreshLoaderVerifier implements Verifier {
         // Each replay has its own classes, because the static state of a library outlives an execution.
         try (ScenarioSource source = EmbeddedHost.guarded(() -> new ScenarioSource(scenario, classPath))) {
             ResolvedTarget target = EmbeddedHost.open(source, schedule.header());
-            ReplayJudge judge = new ReplayJudge(ScheduleFile.of(file, schedule), Waivers.NONE, false).comparingHashes();
+            ReplayJudge judge =
+                    new ReplayJudge(ScheduleFile.of(file, schedule), Waivers.NONE, Set.of(), false).comparingHashes();
             Replay replay = judge.comparesHashes() ? Replay.recording(schedule) : Replay.strict(schedule);
             return verification(judge, replay.run(target.target(), target.invariants()));
         } catch (Exception | HookError e) {

@@ -1,5 +1,6 @@
 package dev.heddle.runner.obligation;
 
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.search.ledger.Claim;
 import dev.heddle.harness.search.ledger.Ledger;
 import dev.heddle.harness.support.text.Excerpt;
@@ -21,8 +22,11 @@ public record EvidenceLines(SearchEvidence evidence) {
         subjects(all, ObligationType.STARTED).ifPresent(names -> clauses.add(names + " came up"));
         subjects(all, ObligationType.SESSIONS).ifPresent(names -> clauses.add(names + " completed sessions"));
         subjects(all, ObligationType.SERVED).ifPresent(names -> clauses.add(names + " succeeded"));
-        subjects(all, ObligationType.DECIDED).ifPresent(names -> clauses.add(names + " held"));
         Observed observed = new Observed(evidence.tally());
+        List<String> violated = observed.texts(Remark.Topic.VIOLATED);
+        subjects(all.stream().filter(one -> !violated.contains(one.subject())).toList(), ObligationType.DECIDED)
+                .ifPresent(names -> clauses.add(names + " held"));
+        list(violated.stream()).ifPresent(names -> clauses.add(names + " did not always hold"));
         comparisons(observed).ifPresent(clauses::add);
         List<Assessment> calls = ofType(all, ObligationType.SWEPT).toList();
         if (!calls.isEmpty()) {

@@ -11,6 +11,8 @@ public enum ObligationType {
     SERVED,
     CONNECTED,
     EXERCISED,
+    /** Few executions were cut short. Its subject is the reason. */
+    FINISHED,
     DECIDED,
     REPEATABLE,
     /** The outcome shows an effect of a listed write. Its subject is the request. */

@@ -45,6 +45,11 @@ record PropertyDecided(ScenarioFacts.Check property) implements Obligation {
         return checks.undecided() > MAX_UNDECIDED_SHARE * (checks.undecided() + checks.decided());
     }
 
+    /** Returns how many of some executions a pass may leave undecided. */
+    static long toleratedAmong(long executions) {
+        return Math.max(MIN_UNDECIDED - 1, (long) (MAX_UNDECIDED_SHARE * executions));
+    }
+
     @Override
     public String subject() {
         return property.id();

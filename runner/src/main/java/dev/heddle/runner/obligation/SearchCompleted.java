@@ -19,10 +19,6 @@ record SearchCompleted(Optional<String> lost) implements Obligation {
         if (lost.isPresent()) {
             return Assessment.refuted(this, lost.get());
         }
-        if (observed.executions() == 0 && observed.tally().statistics().discarded() > 0) {
-            return Assessment.missing(this, Observed.NOTHING + "every execution ended at a known defect; apply the"
-                    + " remedy that its warning names");
-        }
         if (observed.executions() == 0) {
             return Assessment.missing(this, "the time ran out before the first random execution had ended; increase"
                     + " the time limit, or shorten the executions with simulatedTime"
@@ -32,11 +28,6 @@ record SearchCompleted(Optional<String> lost) implements Obligation {
         if (observed.count(ExecutionEnd.FAILURE) == observed.executions()) {
             return Assessment.missing(
                     this, Observed.NOTHING + "every execution ended at an accepted failure; fix that bug first");
-        }
-        long abandoned = observed.count(ExecutionEnd.ABANDONED);
-        if (observed.isAtLeastHalf(abandoned)) {
-            return Assessment.refuted(this, "in " + observed.share(abandoned) + ", a thread blocked on a JDK lock that"
-                    + " Heddle does not simulate; guard the shared object with a separate lock");
         }
         return Assessment.met(this);
     }

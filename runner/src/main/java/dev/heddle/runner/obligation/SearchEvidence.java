@@ -49,6 +49,7 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
                 .map(RequestServed::new).forEach(all::add);
         observed.texts(Remark.Topic.DATABASE).stream().map(DatabaseConnected::new).forEach(all::add);
         all.add(new SystemExercised(scenario));
+        all.addAll(ExecutionsFinished.allOf(observed));
         scenario.properties().stream().map(PropertyDecided::new).forEach(all::add);
         if (demands.hasList()) {
             Repeatable.allOf(observed).forEach(all::add);

@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.system.defect.KnownDefects;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,9 +25,14 @@ public sealed interface Problem {
                     violation.headline(), violation.advice(), violation.defect());
         }
 
+        /** Returns true if a known defect has broken a property that Akka does not promise. */
+        boolean isExcusable() {
+            return defect.isPresent() && KnownDefects.canExcuse(invariant);
+        }
+
         /** Returns a question, or a violation that a known defect excuses. */
         public static Violated ofWarning(Violation violation) {
-            String label = violation.defect().isPresent() ? "excused" : "question";
+            String label = of(violation).isExcusable() ? "excused" : "question";
             return new Violated(violation.invariant(), violation.nodes(), violation.signature(), violation.detail(),
                     label + " (" + violation.invariant() + "): " + violation.detail(), violation.advice(),
                     violation.defect());

@@ -18,7 +18,9 @@ import java.util.Map;
  */
 public final class ResultFile {
     /** The format version. Increase it whenever a record that is part of a result changes. */
-    private static final int VERSION = 12;
+    private static final int VERSION = 13;
+    /** The oldest version that {@link Migration} can bring up to date. */
+    private static final int OLDEST_VERSION = 12;
     private static final String VERSION_KEY = "heddleResult";
 
     private ResultFile() {}
@@ -50,7 +52,7 @@ public final class ResultFile {
     /**
      * Reads a result. The files that it names are not opened.
      *
-     * @throws UsageException if the file is unreadable or malformed, or has a different version
+     * @throws UsageException if the file is unreadable or malformed, or has an unknown version
      */
     public static RunResult read(Path file) {
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
@@ -60,12 +62,12 @@ public final class ResultFile {
             Map<String, Object> json = JsonMapper.parse(Files.readString(file));
             if (!(json.get(VERSION_KEY) instanceof Integer version)) {
                 throw new IllegalArgumentException("missing version");
-            } else if (version != VERSION) {
+            } else if (version < OLDEST_VERSION || version > VERSION) {
                 throw new UsageException(file + " has format version " + version
-                        + ", but this release of Heddle requires version " + VERSION
+                        + ", but this release of Heddle reads versions " + OLDEST_VERSION + " to " + VERSION
                         + "; use the same version of Heddle for all shards and for 'merge'");
             }
-            return new JsonMapper(file.resolveSibling("")).convert(json.get("result"), RunResult.class);
+            return new JsonMapper(file.resolveSibling("")).convert(Migration.of(json.get("result")), RunResult.class);
         } catch (IOException e) {
             throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
         } catch (IllegalArgumentException e) {

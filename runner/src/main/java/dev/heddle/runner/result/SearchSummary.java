@@ -1,5 +1,7 @@
 package dev.heddle.runner.result;
 
+import static java.util.function.Predicate.not;
+
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
 import dev.heddle.harness.search.Pressure;
@@ -11,7 +13,6 @@ import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.runner.obligation.EvidenceLines;
 import dev.heddle.runner.obligation.SearchEvidence;
 import dev.heddle.runner.process.ExitCode;
-import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.save.AcceptingLine;
 import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -132,7 +134,7 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
 
     /** Returns the findings that a correct program might have, and that the user has not accepted. */
     public List<FailureSummary> questions() {
-        return warnings.stream().filter(warning -> warning.defect().isEmpty()).toList();
+        return warnings.stream().filter(warning -> !warning.violation().orElseThrow().isExcusable()).toList();
     }
 
     /** Returns the lines that accept the known defects among the failures, and then the questions. */
@@ -144,18 +146,13 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
 
     /** Returns the sentence that introduces the {@link #acceptingLines}, if there are any. */
     public Optional<String> howToAccept() {
-        int count = acceptingLines().size();
-        if (count == 0) {
+        if (acceptingLines().isEmpty()) {
             return Optional.empty();
         }
-        String subject = count == 1 ? "it" : "one";
-        if (failures.stream().anyMatch(failure -> failure.defect().isPresent())) {
-            subject = questions().isEmpty() ? "a known defect" : "a known defect or a question";
-        } else if (!failures.isEmpty()) {
-            subject = "a question";
-        }
-        return Optional.of("to accept " + subject + ", add its line to the scenario or to "
-                + AcceptedFailures.FILE_NAME + ":");
+        boolean hasDefects = failures.stream().anyMatch(failure -> failure.defect().isPresent());
+        String subject = Stream.of(hasDefects ? "a known defect" : "", questions().isEmpty() ? "" : "a question")
+                .filter(not(String::isEmpty)).collect(Collectors.joining(" or "));
+        return Optional.of(AcceptingLine.advice(subject));
     }
 
     /** Returns the status of the primary failure. Without a failure, the questions and the evidence decide. */
@@ -173,7 +170,8 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
 
     /** Returns a short summary of a search that found no failures, or only accepted ones. */
     public String conclusion() {
-        return tally().statistics().signatures().isEmpty() ? "no violation" : "no other violation";
+        boolean isClean = tally().statistics().signatures().isEmpty() && warnings.isEmpty();
+        return isClean ? "no violation" : "no other violation";
     }
 
     /** Returns the mistakes in the scenario or the settings, for which the exit code is {@link ExitCode#USAGE}. */
@@ -217,7 +215,6 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
             lines.addAll(pressure());
         }
         if (failures.isEmpty() || setup.budget().keepGoing()) {
-            discarded().ifPresent(lines::add);
             steered().ifPresent(lines::add);
         }
         if (exit() == ExitCode.OK) {
@@ -258,17 +255,6 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
     /** Returns the line about refused requests, which a violation would hide because it decides the result. */
     public Optional<String> refusalsBesideFailure() {
         return exit() == ExitCode.VIOLATION ? evidence.refusedInList() : Optional.empty();
-    }
-
-    /** Returns the line that says what known defects have cost the search, if there were any. */
-    private Optional<String> discarded() {
-        long discarded = tally().statistics().discarded();
-        long cautious = tally().statistics().count(new Remark(Remark.Topic.CAUTIOUS, ""));
-        if (discarded == 0) {
-            return Optional.empty();
-        }
-        return Optional.of("not counted: " + Quantity.of(discarded, "execution") + " that ended at a known defect; "
-                + Quantity.of(cautious) + " of the counted ones had fewer faults for that reason");
     }
 
     private Optional<String> steered() {

@@ -79,7 +79,8 @@ record RegressionCase(ReplayJudge judge, ResolvedTarget target, RunContext conte
 
     private CaseResult inconclusive(CaseResult judged, String origin) {
         if (judged.problem().filter(Problem.Stale.class::isInstance).isEmpty()) {
-            return CaseResult.inconclusive(List.of(judged.message(), origin)).with(CaseResult.replaying(command()));
+            return CaseResult.inconclusive(List.of(judged.message(), origin)).with(judged.lines())
+                    .with(CaseResult.replaying(command()));
         }
         String remove = "rm " + Launch.quoted(file().toString());
         return CaseResult.inconclusive(List.of(judged.message(),

@@ -1,5 +1,6 @@
 package dev.heddle.runner.run;
 
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.Divergence;
@@ -16,6 +17,7 @@ import dev.heddle.runner.obligation.Waivers;
 import dev.heddle.runner.result.CaseResult;
 import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.result.ReplaySummary;
+import dev.heddle.runner.save.AcceptingLine;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.verdict.Status;
@@ -25,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -34,17 +37,19 @@ import java.util.stream.Stream;
  * ask whether the recorded violation occurs: {@link #asReproduction}. A regression schedule asks whether any violation
  * occurs: {@link #asRegression}. Both answers start from the same judgment of the execution.
  *
+ * @param accepted the signatures of the questions and known defects that the user has accepted
  * @param comparesHashes true if the execution must match the {@link SecondHashes} beside the schedule
  */
-public record ReplayJudge(ScheduleFile saved, Waivers waivers, boolean comparesHashes) {
-    /** Returns a judge that accepts what the user and the scenario have waived, and that compares no hashes. */
+public record ReplayJudge(ScheduleFile saved, Waivers waivers, Set<String> accepted, boolean comparesHashes) {
+    /** Returns a judge that accepts what the user and the scenario allow, and that compares no hashes. */
     public static ReplayJudge of(ScheduleFile saved, ResolvedTarget target, SettingValues settings) {
-        return new ReplayJudge(saved, settings.waivers(target.target().declarations()), false);
+        return new ReplayJudge(
+                saved, settings.waivers(target.target().declarations()), settings.accepted().signatures(target), false);
     }
 
     /** Returns a judge that compares the hashes if the schedule has any. It then needs a recorded replay. */
     public ReplayJudge comparingHashes() {
-        return new ReplayJudge(saved, waivers, Files.exists(SecondHashes.beside(saved.path())));
+        return new ReplayJudge(saved, waivers, accepted, Files.exists(SecondHashes.beside(saved.path())));
     }
 
     /** Judges whether a replay shows the recorded violation. If none is recorded, any violation counts. */
@@ -63,7 +68,7 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, boolean comparesH
         if (recorded().isEmpty()) {
             return result.as(Status.FAILED, "violated " + what);
         }
-        if (violation.sameSignature(recorded())) {
+        if (violation.isRecordedAs(recorded())) {
             return result.as(Status.FAILED, "violated as recorded, " + what);
         }
         return result.as(Status.NOT_REPRODUCED,
@@ -121,11 +126,16 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, boolean comparesH
                 List.of("  expected: " + divergence.expected()));
     }
 
-    /** A known defect is not the user's bug, so it fails only the schedule that has recorded it. */
+    /** An accepted defect fails only the schedule that has recorded it, and leaves the rest of any other unchecked. */
     private CaseResult judgeUnlessAtDefect(Replay.Result replay) {
-        if (replay.outcome() instanceof Outcome.Violated violated && violated.defect().isPresent()
-                && !violated.violation().sameSignature(recorded())) {
-            return stale("it now ends at the " + violated.defect().get().signature());
+        if (replay.outcome() instanceof Outcome.Violated violated && !violated.violation().sameSignature(recorded())) {
+            Optional<String> defect = violated.defect().map(KnownDefect::signature).filter(accepted::contains);
+            if (defect.isPresent()) {
+                return stale("it now ends at the " + defect.get());
+            }
+            if (violated.violation().isRecordedAs(recorded()) && accepted.contains(violated.violation().signature())) {
+                return byEvidence(replay);
+            }
         }
         return judge(replay);
     }
@@ -165,6 +175,14 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, boolean comparesH
     }
 
     private CaseResult byEvidence(Replay.Result replay) {
+        Optional<Remark> question = replay.caveats().remarks().stream()
+                .filter(remark -> remark.topic() == Remark.Topic.QUESTION && !accepted.contains(remark.subject()))
+                .sorted().findFirst();
+        if (question.isPresent()) {
+            AcceptingLine line = new AcceptingLine(saved.schedule().header().target(), question.get().subject());
+            return CaseResult.of(Status.INCONCLUSIVE, "a question is open: " + question.get().text(),
+                    List.of(AcceptingLine.advice("it"), "  " + line));
+        }
         Verdict verdict = Verdict.ofReplay(replay.caveats().remarks(), waivers);
         if (!verdict.passed()) {
             return CaseResult.of(verdict.status(), verdict.reason(), List.of());

@@ -18,6 +18,11 @@ public record AcceptingLine(String subject, String signature) {
     private static final Pattern LINE =
             Pattern.compile("\\.accepts\\(\"((?:[^\"\\\\]++|\\\\[\"\\\\])*+)\"\\);?\\s*//(.+)");
 
+    /** Returns the sentence that introduces such lines for a scenario, given a noun phrase for the findings. */
+    public static String advice(String finding) {
+        return "to accept " + finding + ", add its line to the scenario or to " + AcceptedFailures.FILE_NAME + ":";
+    }
+
     /** Returns the line's parts, or nothing if it has another form. */
     static Optional<AcceptingLine> parse(String line) {
         Matcher parts = LINE.matcher(line.strip());

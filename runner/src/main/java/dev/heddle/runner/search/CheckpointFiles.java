@@ -15,6 +15,7 @@ import dev.heddle.report.json.Json;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.result.LastGrowth;
+import dev.heddle.runner.result.Migration;
 import dev.heddle.runner.result.SearchPlan;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -44,7 +45,7 @@ public final class CheckpointFiles implements AutoCloseable {
     private static final String FAILURE_PREFIX = "failure-";
 
     /** The format version. Increase it whenever a record that is part of a checkpoint changes. */
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
     private static final String VERSION_KEY = "heddleCheckpoint";
     private static final String CONTENT_KEY = "content";
 
@@ -177,11 +178,11 @@ public final class CheckpointFiles implements AutoCloseable {
     private static <T extends Record> T read(Path file, Class<T> type) {
         try {
             Map<String, Object> json = JsonMapper.parse(Files.readString(file));
-            if (!Integer.valueOf(VERSION).equals(json.get(VERSION_KEY))) {
-                throw new UsageException(file + " was written by another release of Heddle; resume the search with"
+            if (!(json.get(VERSION_KEY) instanceof Integer version && version <= VERSION)) {
+                throw new UsageException(file + " was written by a later release of Heddle; resume the search with"
                         + " that release, or start a new one in another directory");
             }
-            return JsonMapper.DEFAULT.convert(json.get(CONTENT_KEY), type);
+            return JsonMapper.DEFAULT.convert(Migration.of(json.get(CONTENT_KEY)), type);
         } catch (IOException e) {
             throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
         } catch (IllegalArgumentException e) {

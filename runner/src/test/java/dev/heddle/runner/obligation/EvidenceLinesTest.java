@@ -61,6 +61,17 @@ class EvidenceLinesTest {
     }
 
     @Test
+    void aPropertyWhoseFailureIsAcceptedHasNotHeld() {
+        for (String id : List.of("durable", "unique")) {
+            search.checks.add(FakeSearch.occasionalProperty(id));
+            search.remark(Topic.CHECKED, id);
+        }
+        search.remark(Topic.VIOLATED, "unique");
+
+        assertEquals(List.of("evidence: durable held; unique did not always hold"), ofPass());
+    }
+
+    @Test
     void eachTypeOfEvidenceHasAClause() {
         startProcesses("n1", "n2");
         search.clients.add("shopper");

@@ -1,10 +1,13 @@
 package dev.heddle.runner.obligation;
 
 import static dev.heddle.runner.obligation.FakeSearch.EXECUTIONS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.search.ledger.Matrix.Stage;
 import dev.heddle.harness.search.ledger.TrialStatus;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -49,12 +52,23 @@ class SearchCompletedTest {
     }
 
     @Test
-    void fewerThanHalfOfTheExecutionsMayBeAbandoned() {
-        search.end(ExecutionEnd.ABANDONED, 4);
-        search.assertMet(completed);
+    void noExecutionMayBeAbandoned() {
+        assertEquals(List.of(), ExecutionsFinished.allOf(search.observed()));
 
-        search.end(ExecutionEnd.ABANDONED, 5);
-        search.assertRefuted(completed, "in 5 of 10 executions, a thread blocked on a JDK lock that Heddle does not"
-                + " simulate; guard the shared object with a separate lock");
+        search.end(ExecutionEnd.ABANDONED, 1);
+        search.assertRefuted(ExecutionsFinished.allOf(search.observed()).get(0), "in 1 of 10 executions, a thread"
+                + " blocked on a JDK lock that Heddle does not simulate; guard the shared object with a separate lock");
+    }
+
+    @Test
+    void aFifthOfTheExecutionsMayEndAtAnAcceptedDefect() {
+        Remark longPause = new Remark(Remark.Topic.KNOWN_DEFECT, "long-pause");
+        search.count(longPause, 2);
+        search.assertMet(ExecutionsFinished.allOf(search.observed()).get(0));
+
+        search.count(longPause, 3);
+        search.assertRefuted(ExecutionsFinished.allOf(search.observed()).get(0), "in 3 of 10 executions, the accepted"
+                + " known defect long-pause broke a property, so the rest was not checked; apply its remedy, or leave"
+                + " out its faults");
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.fault.Crash;
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.invariant.coverage.Caveats;
@@ -17,6 +18,7 @@ import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.obligation.Waivers;
+import dev.heddle.runner.result.CaseResult;
 import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.result.ResultFile;
 import dev.heddle.runner.result.RunResult;
@@ -27,6 +29,7 @@ import dev.heddle.runner.verify.SecondHashes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,9 +58,11 @@ class ReplayJudgeTest {
         return new Schedule(Header.of("toy", 1, 1).withViolation(recorded), List.of(new Crash("n1")));
     }
 
+    private final Set<String> accepted = new HashSet<>();
+
     private ReplayJudge judge(String recorded, String... waived) {
         ScheduleFile saved = ScheduleFile.of(directory.resolve("kept.schedule"), schedule(recorded));
-        return new ReplayJudge(saved, new Waivers(List.of(waived)), false);
+        return new ReplayJudge(saved, new Waivers(List.of(waived)), accepted, false);
     }
 
     private static Replay.Result replay(Outcome outcome, Remark... remarks) {
@@ -104,6 +109,39 @@ class ReplayJudgeTest {
         assertEquals(Status.FAILED, ofAnotherBug.asRegression(replay(VIOLATED)).status());
         assertEquals(Status.NOT_REPRODUCED, ofAnotherBug.asReproduction(replay(PASSED)).status());
         assertEquals(Status.PASSED, ofAnotherBug.asRegression(replay(PASSED)).status());
+    }
+
+    @Test
+    void aQuestionKeepsAReplayFromPassingUntilItIsAccepted() {
+        Replay.Result asks = replay(PASSED, new Remark(Remark.Topic.QUESTION, "exit 1", "n1 exits"));
+        CaseResult open = judge("one-leader").asRegression(asks);
+        assertEquals(Status.INCONCLUSIVE, open.status());
+        assertTrue(open.lines().contains("  .accepts(\"exit 1\") // toy"), open.lines().toString());
+
+        accepted.add("exit 1");
+        assertEquals(Status.PASSED, judge("one-leader").asRegression(asks).status());
+    }
+
+    @Test
+    void aKnownDefectFailsARegressionUntilItIsAcceptedAndThenMakesItStale() {
+        KnownDefect defect = new KnownDefect("long-pause", "a node slept", "wake it", "clusters.md");
+        Replay.Result atDefect = replay(new Outcome.Violated(LOST_UPDATE.causedBy(defect)));
+        assertEquals(Status.FAILED, judge("one-leader").asRegression(atDefect).status());
+
+        accepted.add(defect.signature());
+        assertEquals(Status.INCONCLUSIVE, judge("one-leader").asRegression(atDefect).status());
+    }
+
+    @Test
+    void aQuestionThatRefinesTheRecordedViolationCountsUntilItIsAccepted() {
+        Violation recorded = new Violation("available", List.of("n1"), "node", "n1 does not serve");
+        Violation refined = recorded.refinedBy("refuses with status 500");
+        Replay.Result asks = replay(new Outcome.Violated(refined));
+        assertEquals(Status.FAILED, judge(recorded.signature()).asReproduction(asks).status());
+        assertEquals(Status.FAILED, judge(recorded.signature()).asRegression(asks).status());
+
+        accepted.add(refined.signature());
+        assertEquals(Status.PASSED, judge(recorded.signature()).asRegression(asks).status());
     }
 
     @Test

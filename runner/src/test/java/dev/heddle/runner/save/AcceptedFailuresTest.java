@@ -1,7 +1,9 @@
 package dev.heddle.runner.save;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,5 +22,25 @@ class AcceptedFailuresTest {
                   fails with paid-once
                 """);
         assertEquals(Set.of("in-stock", "paid-once"), AcceptedFailures.read(file, false).signatures("Shop#sells"));
+    }
+
+    @Test
+    void aPrintedLineAcceptsItsFindingOnlyForItsSubject(@TempDir Path directory) throws IOException {
+        String signature = "atomicity GET /a//b: \"C:\\u\") // differs";
+        AcceptingLine line = new AcceptingLine("ShopSpec#it sells // all", signature);
+        Path file = Files.writeString(directory.resolve(AcceptedFailures.FILE_NAME),
+                "Shop#sells\n" + "      " + line + " \r\n" + "  fails with in-stock\n");
+        AcceptedFailures accepted = AcceptedFailures.read(file, false);
+
+        assertEquals(Set.of(signature), accepted.signatures(line.subject()));
+        assertEquals(Set.of("in-stock"), accepted.signatures("Shop#sells"));
+    }
+
+    @Test
+    void aLineWithoutItsSubjectIsRefused(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve(AcceptedFailures.FILE_NAME), "\n.accepts(\"in-stock\")\n");
+
+        assertEquals(file + ":2: expected .accepts(\"SIGNATURE\") // NAME; copy the whole line that Heddle has printed",
+                assertThrows(UsageException.class, () -> AcceptedFailures.read(file, false)).getMessage());
     }
 }

@@ -36,12 +36,14 @@ public record OneAtATime(String id, UniqueActor.Kind kind) implements Invariant 
                 ClusterView view = acted < 0 ? null : ClusterView.of(cluster, acted);
                 List<UniqueActor> runs = view == null ? List.of() : view.runs();
                 List<UniqueActor> before = checked.put(acted, runs);
-                // Only a node that has started an instance can have created a duplicate.
                 if (view == null || runs.equals(before)) {
                     return null;
                 }
                 seen |= runs.stream().anyMatch(actor -> actor.kind() == kind);
-                return duplicate(cluster, acted, view);
+                // Only a new instance is a new duplicate. An execution may have gone past the older ones.
+                List<UniqueActor> started =
+                        runs.stream().filter(actor -> before == null || !before.contains(actor)).toList();
+                return duplicate(cluster, acted, view.dataCenter(), started);
             }
 
             @Override
@@ -51,16 +53,16 @@ public record OneAtATime(String id, UniqueActor.Kind kind) implements Invariant 
         };
     }
 
-    private Violation duplicate(Cluster cluster, int acted, ClusterView first) {
+    private Violation duplicate(Cluster cluster, int acted, String dataCenter, List<UniqueActor> started) {
         for (int other = 0; other < cluster.size(); other++) {
             if (other == acted) {
                 continue;
             }
             ClusterView second = ClusterView.of(cluster, other);
-            if (second == null || !second.dataCenter().equals(first.dataCenter())) {
+            if (second == null || !second.dataCenter().equals(dataCenter)) {
                 continue;
             }
-            UniqueActor shared = shared(first.runs(), second.runs());
+            UniqueActor shared = shared(started, second.runs());
             if (shared != null) {
                 List<String> nodes = List.of(cluster.name(other), cluster.name(acted));
                 return new Violation(id, nodes, "", String.join(" and ", nodes) + " are both running the " + shared)

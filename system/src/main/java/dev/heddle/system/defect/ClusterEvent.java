@@ -1,5 +1,6 @@
 package dev.heddle.system.defect;
 
+import dev.heddle.harness.invariant.KnownDefect;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
@@ -7,12 +8,15 @@ import java.util.function.Predicate;
 public sealed interface ClusterEvent
         permits ClusterEvent.SecondCluster, ResolverDecision, SingletonStart, ClusterEvent.LeaseRegained,
         ClusterEvent.ProxyStart, ClusterEvent.PrunedByDelta, ClusterEvent.JoinerCameUpAlone,
-        ClusterEvent.EntityRunsTwice {
+        ClusterEvent.EntityRunsTwice, ClusterEvent.Excused {
     /** A seed node has formed a cluster, although an older cluster of that name was running. */
     record SecondCluster() implements ClusterEvent {}
 
     /** An admitted member has moved itself to {@code Up}, beside one that is up. One does not know the other. */
-    record JoinerCameUpAlone() implements ClusterEvent {}
+    record JoinerCameUpAlone(MemberHistory joiner) implements ClusterEvent {}
+
+    /** A singleton or an entity has run twice because of a defect. The harm that it did may show only later. */
+    record Excused(KnownDefect defect) implements ClusterEvent {}
 
     /**
      * An entity has started while it was still running on another member.

@@ -33,7 +33,7 @@ public final class ClusterHistory {
         List<String> alsoRunningOn = peersOf(member).filter(other -> other.runsSingleton(path))
                 .map(other -> other.identity().node()).toList();
         events.add(new SingletonStart(nowNanos(), path, reason, alsoRunningOn));
-        member.startsSingleton(path, isRunning);
+        member.startsSingleton(path, nowNanos(), isRunning);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class ClusterHistory {
                 .filter(other -> other.state().status() == MemberState.OwnStatus.UP)
                 .anyMatch(other -> !other.knows(joiner) || hasMissedNewsOf(other, joiner));
         if (isBesideCluster) {
-            events.add(new ClusterEvent.JoinerCameUpAlone());
+            events.add(new ClusterEvent.JoinerCameUpAlone(joiner));
         }
     }
 

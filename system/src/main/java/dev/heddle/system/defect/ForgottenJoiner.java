@@ -2,6 +2,7 @@ package dev.heddle.system.defect;
 
 import dev.heddle.harness.invariant.KnownDefect;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The loss of a new member whose admission no running member has heard of. It stays {@code Joining}, until it downs
@@ -21,8 +22,14 @@ final class ForgottenJoiner implements Recognizer {
 
     @Override
     public boolean hasOccurred(ClusterHistory history) {
-        return history.events(ClusterEvent.JoinerCameUpAlone.class).findAny().isPresent() || isStillJoining(history)
-                || history.members().filter(MemberHistory::isActive).anyMatch(one -> isUpButUnknown(one, history));
+        return isStillJoining(history) || strays(history).findAny().isPresent();
+    }
+
+    @Override
+    public Stream<MemberHistory> strays(ClusterHistory history) {
+        return Stream.concat(
+                history.events(ClusterEvent.JoinerCameUpAlone.class).map(ClusterEvent.JoinerCameUpAlone::joiner),
+                history.members().filter(MemberHistory::isActive).filter(one -> isUpButUnknown(one, history)));
     }
 
     private static boolean isUpButUnknown(MemberHistory member, ClusterHistory history) {

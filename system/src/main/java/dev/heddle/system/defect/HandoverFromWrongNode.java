@@ -1,6 +1,7 @@
 package dev.heddle.system.defect;
 
 import dev.heddle.harness.invariant.KnownDefect;
+import java.util.stream.Stream;
 
 /** The singleton manager's request for a handover from a former owner, whose new incarnation confirms it. */
 final class HandoverFromWrongNode implements Recognizer {
@@ -16,6 +17,18 @@ final class HandoverFromWrongNode implements Recognizer {
     @Override
     public boolean hasOccurred(ClusterHistory history) {
         return history.events(SingletonStart.class).anyMatch(HandoverFromWrongNode::bypassesOwner);
+    }
+
+    /** A bypassed owner may stay in its cluster, so the effect ends with its instance of the singleton. */
+    @Override
+    public Stream<MemberHistory> strays(ClusterHistory history) {
+        return history.events(SingletonStart.class).filter(HandoverFromWrongNode::bypassesOwner)
+                .flatMap(start -> history.members().filter(member -> isOwnerSince(start, member)));
+    }
+
+    private static boolean isOwnerSince(SingletonStart start, MemberHistory member) {
+        return start.alsoRunningOn().contains(member.identity().node())
+                && member.runsSingletonSince(start.path(), start.nanos());
     }
 
     private static boolean bypassesOwner(SingletonStart start) {

@@ -17,6 +17,8 @@ public final class MemberHistory {
     private final Probe probe;
     /** For the path of each singleton that has started here, a test of whether it still runs. */
     private final Map<String, BooleanSupplier> singletons = new HashMap<>();
+    /** The simulated time at which each singleton has last started here. */
+    private final Map<String, Long> singletonStartNanos = new HashMap<>();
     /** For the path of each sharded entity that has started here, a test of whether it still runs. */
     private final Map<String, BooleanSupplier> entities = new HashMap<>();
     private long leftNanos = NEVER;
@@ -70,6 +72,16 @@ public final class MemberHistory {
         return leftNanos == NEVER;
     }
 
+    /** Returns true until the member's process has ended. */
+    boolean isRunning() {
+        return exitedNanos == NEVER;
+    }
+
+    /** Returns true if both members are active, and each has the other in its list of members. */
+    boolean sharesClusterWith(MemberHistory other) {
+        return isActive() && other.isActive() && knows(other) && other.knows(this);
+    }
+
     /** Returns true if the member was still active at a simulated time that is not in the future. */
     boolean wasActiveAt(long nanos) {
         return leftNanos >= nanos;
@@ -99,8 +111,14 @@ public final class MemberHistory {
         return exitedNanos == NEVER ? probe.stalls() : stallsAtExit;
     }
 
-    void startsSingleton(String path, BooleanSupplier isRunning) {
+    void startsSingleton(String path, long nanos, BooleanSupplier isRunning) {
         singletons.put(path, isRunning);
+        singletonStartNanos.put(path, nanos);
+    }
+
+    /** Returns true if the member runs an instance of a singleton that it had already started by a simulated time. */
+    boolean runsSingletonSince(String path, long nanos) {
+        return runsSingleton(path) && singletonStartNanos.get(path) <= nanos;
     }
 
     /** Returns the paths of the singletons that run here, in no particular order. */

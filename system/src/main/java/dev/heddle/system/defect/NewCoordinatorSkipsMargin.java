@@ -1,6 +1,7 @@
 package dev.heddle.system.defect;
 
 import dev.heddle.harness.invariant.KnownDefect;
+import java.util.stream.Stream;
 
 /**
  * The immediate reallocation of a downed member's shards by a new shard coordinator. A coordinator waits for the
@@ -20,11 +21,12 @@ final class NewCoordinatorSkipsMargin implements Recognizer {
     }
 
     @Override
-    public boolean hasOccurred(ClusterHistory history) {
+    public Stream<MemberHistory> strays(ClusterHistory history) {
         return history.events(ClusterEvent.EntityRunsTwice.class)
-                .anyMatch(twice -> history.events(ResolverDecision.class)
+                .filter(twice -> history.events(ResolverDecision.class)
                         .anyMatch(decision -> isWithinMargin(twice, decision)
-                                && hasMovedCoordinator(twice, decision, history)));
+                                && hasMovedCoordinator(twice, decision, history)))
+                .map(ClusterEvent.EntityRunsTwice::earlierHost);
     }
 
     private static boolean isWithinMargin(ClusterEvent.EntityRunsTwice twice, ResolverDecision decision) {

@@ -1,6 +1,7 @@
 package dev.heddle.system.defect;
 
 import dev.heddle.harness.invariant.KnownDefect;
+import java.util.stream.Stream;
 
 /**
  * The singleton manager's immediate start on a member that comes up just after all older ones were removed. It has not
@@ -17,17 +18,19 @@ final class NewMemberSkipsMargin implements Recognizer {
     }
 
     @Override
-    public boolean hasOccurred(ClusterHistory history) {
+    public Stream<MemberHistory> strays(ClusterHistory history) {
         return history.events(SingletonStart.class)
                 .filter(start -> start.reason() instanceof SingletonStart.OldestOnArrival)
-                .anyMatch(start -> history.events(ResolverDecision.class)
-                        .anyMatch(decision -> isTooSoonAfter(decision, start.nanos(), history)));
+                .flatMap(start -> history.events(ResolverDecision.class)
+                        .flatMap(decision -> stillStopping(decision, start.nanos(), history)));
     }
 
-    private static boolean isTooSoonAfter(ResolverDecision decision, long startNanos, ClusterHistory history) {
+    /** Returns the downed members that were still within their removal margin when a singleton started. */
+    private static Stream<MemberHistory> stillStopping(
+            ResolverDecision decision, long startNanos, ClusterHistory history) {
         long sinceNanos = startNanos - decision.nanos();
-        return sinceNanos >= 0 && history.members(decision.downed()).filter(member -> member.wasRunningAt(startNanos))
+        return history.members(decision.downed()).filter(member -> member.wasRunningAt(startNanos))
                 .filter(MemberHistory::hasRunUniqueActor)
-                .anyMatch(member -> sinceNanos < member.timeouts().removalMargin().toNanos());
+                .filter(member -> sinceNanos >= 0 && sinceNanos < member.timeouts().removalMargin().toNanos());
     }
 }

@@ -2,6 +2,7 @@ package dev.heddle.system.defect;
 
 import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.world.delivery.Stall;
+import java.util.stream.Stream;
 
 /** The limit of any failure detector: a stalled member cannot stop in time, as it learns of its downing too late. */
 final class PauseOutlastsRemoval implements Recognizer {
@@ -16,14 +17,14 @@ final class PauseOutlastsRemoval implements Recognizer {
     }
 
     @Override
-    public boolean hasOccurred(ClusterHistory history) {
-        return outlastsDowning(history) || outlastsLeaving(history);
+    public Stream<MemberHistory> strays(ClusterHistory history) {
+        return Stream.concat(outlastingDowning(history), outlastingLeaving(history));
     }
 
-    private static boolean outlastsDowning(ClusterHistory history) {
-        return history.events(ResolverDecision.class).anyMatch(decision -> history.survivorsOf(decision)
+    private static Stream<MemberHistory> outlastingDowning(ClusterHistory history) {
+        return history.events(ResolverDecision.class).flatMap(decision -> history.survivorsOf(decision)
                 .filter(member -> !decision.downsDecider() || isRemoved(member, history))
-                .anyMatch(member -> member.hasRunUniqueActor() && wasStalledAround(decision.nanos(), member)));
+                .filter(member -> member.hasRunUniqueActor() && wasStalledAround(decision.nanos(), member)));
     }
 
     /** Returns true if a member that is up has dropped this one. A decider that stops may never tell the others. */
@@ -31,12 +32,12 @@ final class PauseOutlastsRemoval implements Recognizer {
         return history.membersUp().anyMatch(other -> !other.known().contains(member.identity().uid()));
     }
 
-    /** Returns true if a singleton has started beside that of a stalled member, which was already shutting down. */
-    private static boolean outlastsLeaving(ClusterHistory history) {
-        return history.events(SingletonStart.class).anyMatch(start -> history.members()
+    /** Returns the stalled members that were already shutting down when a singleton started beside theirs. */
+    private static Stream<MemberHistory> outlastingLeaving(ClusterHistory history) {
+        return history.events(SingletonStart.class).flatMap(start -> history.members()
                 .filter(member -> start.alsoRunningOn().contains(member.identity().node()))
                 .filter(member -> member.wasRunningAt(start.nanos()) && isOnItsWayOut(member))
-                .anyMatch(member -> wasStalledAround(start.nanos() - member.timeouts().removalMargin().toNanos(),
+                .filter(member -> wasStalledAround(start.nanos() - member.timeouts().removalMargin().toNanos(),
                         member)));
     }
 

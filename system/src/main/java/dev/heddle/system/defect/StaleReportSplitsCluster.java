@@ -1,6 +1,7 @@
 package dev.heddle.system.defect;
 
 import dev.heddle.harness.invariant.KnownDefect;
+import java.util.stream.Stream;
 
 /** The resolver's failure to check for a majority if old reports make cut-off members seem connected (akka 32875). */
 final class StaleReportSplitsCluster implements Recognizer {
@@ -14,11 +15,11 @@ final class StaleReportSplitsCluster implements Recognizer {
     }
 
     @Override
-    public boolean hasOccurred(ClusterHistory history) {
+    public Stream<MemberHistory> strays(ClusterHistory history) {
         // A node that was cut off only just now has not yet reported the others itself.
         return history.events(ResolverDecision.class)
                 .filter(decision -> decision.restsOnStaleReport() || decision.keepsOnlyMinority())
                 .filter(decision -> !decision.downsDecider())
-                .flatMap(history::survivorsOf).findAny().isPresent();
+                .flatMap(history::survivorsOf);
     }
 }

@@ -2,6 +2,7 @@ package dev.heddle.system.process;
 
 import dev.heddle.api.Client;
 import dev.heddle.api.ProcessSpec;
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Replacement;
@@ -165,6 +166,11 @@ public final class ProcessSystem extends ScenarioSystem {
     @Override
     public Violation attribute(Violation violation) {
         return KnownDefects.attribute(violation, cluster.history());
+    }
+
+    @Override
+    public Optional<KnownDefect> excuse(Violation violation) {
+        return KnownDefects.excuse(violation, cluster.history());
     }
 
     @Override

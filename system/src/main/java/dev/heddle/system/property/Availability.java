@@ -10,6 +10,7 @@ import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Query;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.Violation;
+import dev.heddle.harness.run.load.ReplyKind;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.world.load.LoadGenerator;
@@ -34,9 +35,13 @@ import java.util.stream.IntStream;
  * The invariant behind {@link Property#staysAvailable}.
  *
  * @param serves accepts the replies that count
+ * @param isFollowerRefusal accepts the replies by which a follower refuses; empty if the scenario declares none
  */
-record Availability(Definition scenario, Duration limit,
-        Predicate<ClientEvent.Replied> serves) implements Invariant {
+record Availability(Definition scenario, Duration limit, Predicate<ClientEvent.Replied> serves,
+        Optional<Predicate<ClientEvent.Replied>> isFollowerRefusal) implements Invariant {
+
+    private static final String HOW_TO_DECLARE =
+            "if this is how a follower refuses, declare it in the scenario with followersRefuseWith(reply -> ...)";
 
     @Override
     public String id() {
@@ -65,6 +70,8 @@ record Availability(Definition scenario, Duration limit,
         private final List<String> servedSessions = new ArrayList<>();
         /** The retries that were sent, by operation. If a scenario names its operations, several have the same. */
         private final Map<Integer, List<ClientEvent>> sent = new HashMap<>();
+        /** The commands that were sent before the first fault, by operation. */
+        private final Map<Integer, ClientEvent> sentWithoutFaults = new HashMap<>();
         /** The nodes that must serve: those that are ready, and became so in time. */
         private final BitSet required = new BitSet();
         /** The time at which each singleton was last seen running. */
@@ -79,10 +86,15 @@ record Availability(Definition scenario, Duration limit,
         /** The time in this round after which a node that becomes ready has too little time left to serve. */
         private long latestArrivalNanos;
         private int seen;
+        /** The number of client events before the first fault. */
+        private int eventsWithoutFaults;
 
         /** Checks the nodes and the singletons once per second. */
         @Override
         public Violation afterStep(Cluster cluster, int acted) {
+            if (cluster.faultFree()) {
+                eventsWithoutFaults = cluster.clients().size();
+            }
             long now = cluster.nowNanos();
             if (!scenario.hasProcesses() || now - checkedNanos < TimeUnit.SECONDS.toNanos(1)) {
                 return null;
@@ -152,8 +164,22 @@ record Availability(Definition scenario, Duration limit,
                 } else {
                     onSent(event);
                 }
+                if (seen < eventsWithoutFaults) {
+                    noteWithoutFaults(event);
+                }
             }
             assert retries.size() == commands.size() : "a command is retried that no client has sent";
+        }
+
+        private void noteWithoutFaults(ClientEvent event) {
+            if (!(event instanceof ClientEvent.Replied reply)) {
+                sentWithoutFaults.put(event.operation(), event);
+                return;
+            }
+            ClientEvent command = sentWithoutFaults.remove(reply.operation());
+            if (command != null && retries.containsKey(command.text()) && !reply.error() && serves.test(reply)) {
+                retries.get(command.text()).servedWithoutFaultsBy(command.node());
+            }
         }
 
         private void onSent(ClientEvent event) {
@@ -173,8 +199,7 @@ record Availability(Definition scenario, Duration limit,
         }
 
         private Retries newRetries(ClientEvent command) {
-            return new Retries(command.text(),
-                    scenario.receiversLike(command).stream().map(scenario.nodes()::indexOf).toList());
+            return new Retries(scenario.receiversLike(command).stream().map(scenario.nodes()::indexOf).toList());
         }
 
         private void onRetry(ClientEvent retry) {
@@ -224,11 +249,12 @@ record Availability(Definition scenario, Duration limit,
         private void noteRetry(ClientEvent.Replied reply) {
             // The reply may come from a node to which the receiver has forwarded the command.
             for (ClientEvent retry : sent.getOrDefault(reply.operation(), List.of())) {
-                if (serves.test(reply)) {
+                boolean asFollower = isFollowerRefusal.filter(declared -> declared.test(reply)).isPresent();
+                if (!asFollower && serves.test(reply)) {
                     retries.get(retry.text()).servedBy(retry.node());
                     confirmed = true;
                 } else {
-                    retries.get(retry.text()).refusedBy(retry.node(), reply.reply());
+                    retries.get(retry.text()).refusedBy(retry.node(), reply.reply(), asFollower);
                 }
             }
         }
@@ -248,15 +274,6 @@ record Availability(Definition scenario, Duration limit,
         @Override
         public boolean judged() {
             return confirmed || !singletons.isEmpty();
-        }
-
-        @Override
-        public List<String> notCovered() {
-            if (retries.values().stream().noneMatch(Retries::assumesFollower)) {
-                return List.of();
-            }
-            return List.of("whether a node that refused without a reason is a follower or is stuck; if all nodes"
-                    + " must serve, check that with an eventually property");
         }
 
         @Override
@@ -354,9 +371,13 @@ record Availability(Definition scenario, Duration limit,
             }
             for (Map.Entry<String, Retries> command : retries.entrySet()) {
                 Retries ofCommand = command.getValue();
-                Optional<Integer> stuck = pendingNodes(ofCommand).stream().filter(ofCommand::wasSentTo).findFirst();
-                if (stuck.isPresent()) {
-                    return stuck(stuck.get(), command.getKey(), cluster);
+                for (int node : pendingNodes(ofCommand).stream().filter(ofCommand::wasSentTo).toList()) {
+                    Violation stuck = stuck(node, command.getKey(), cluster);
+                    if (isFollowerRefusal.isPresent() || !ofCommand.mayBeFollower(node)) {
+                        return stuck;
+                    }
+                    cluster.question(stuck.refinedBy(
+                            "refuses with " + ReplyKind.of(ofCommand.refusalOf(node).orElseThrow())));
                 }
             }
             return null;
@@ -381,7 +402,9 @@ record Availability(Definition scenario, Duration limit,
             // The nodes are no evidence, because the same bug can hit any of them.
             String detail = "unlike " + cluster.name(ofCommand.server()) + ", " + cluster.name(node) + " "
                     + rest.words();
-            return new Violation(id(), List.of(cluster.name(node)), "node", detail).with(Evidence.in(rest));
+            String advice = ofCommand.refusalOf(node).isPresent() ? HOW_TO_DECLARE : "";
+            return new Violation(id(), List.of(cluster.name(node)), "node",
+                    new Violation.Description(detail, advice, Evidence.in(rest)));
         }
     }
 }

@@ -14,6 +14,7 @@ import dev.heddle.invariants.raft.ReportedInvariants;
 import dev.heddle.system.command.KeptReply;
 import dev.heddle.system.definition.Definition;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -67,7 +68,9 @@ public final class PropertyCompiler {
                 throw new IllegalArgumentException("staysAvailable would repeat all operations of the workload; use"
                         + " the workload's everyNodeServes() instead");
             }
-            return new Availability(scenario, available.limit(), reply -> isServed(reply, available));
+            return new Availability(scenario, available.limit(), reply -> isServed(reply, available),
+                    Optional.ofNullable(scenario.spec.followerRefusal)
+                            .map(declared -> reply -> isRefusal(reply.reply(), declared)));
         } else if (property instanceof PropertySpec.CommandsSurvive survive) {
             // Availability has to wait for this invariant's queries.
             scenario.readBacks = new AcknowledgedCommands(scenario, survive.acknowledgements());
@@ -108,6 +111,10 @@ public final class PropertyCompiler {
             return !event.error();
         }
         return available.serves().test(KeptReply.in(event.reply()));
+    }
+
+    private static boolean isRefusal(Reply reply, Predicate<Object> declared) {
+        return (reply.error() || !KeptReply.isAbsent(reply)) && declared.test(KeptReply.in(reply));
     }
 
     private <S> Invariant linearizability(PropertySpec.Model<S> model) {

@@ -1,43 +1,36 @@
 package dev.heddle.system.property;
 
 import dev.heddle.harness.invariant.Reply;
-import java.net.HttpURLConnection;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The retries of one command in one recovery phase, and what each node has made of them. */
 final class Retries {
-    /** Matches the words by which a reply refers to the roles of nodes, as in {@code NotLeader[leader=n2]}. */
-    private static final Pattern ROLE = Pattern.compile("\\b((not|non)?leader(ship)?|follower|redirect\\w*|moved"
-            + "|primary(?! key)|secondary|master|standby|passive|read only replica)\\b");
-    private static final Pattern WORD_BOUNDARY =
-            Pattern.compile("[^a-zA-Z]+|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
-
-    private final String command;
     /** The nodes to which clients may send the command. */
     final List<Integer> receivers;
     private final BitSet asked = new BitSet();
     private final BitSet serving = new BitSet();
+    /** The nodes whose last reply was a refusal that the scenario has declared. */
+    private final BitSet followers = new BitSet();
     /** The last reply of each node that did not count as serving. */
     private final Map<Integer, Reply> refusals = new HashMap<>();
     private Optional<Reply> lastRefusal = Optional.empty();
-    /** True if all receivers have served the command in an earlier recovery phase. */
-    private boolean hasEqualReceivers;
+    /** The nodes that have served the command before the first fault. */
+    private final BitSet servingWithoutFaults = new BitSet();
+    /** True if several nodes have served the command without a fault in between. */
+    private boolean hasSeveralServers;
 
-    Retries(String command, List<Integer> receivers) {
-        this.command = command;
+    Retries(List<Integer> receivers) {
         this.receivers = receivers;
     }
 
     /** Returns the retries of the same command in the next recovery phase. */
     Retries forNextRound() {
-        Retries next = new Retries(command, receivers);
-        next.hasEqualReceivers = hasEqualReceivers || (refusals.isEmpty() && receivers.stream().allMatch(serving::get));
+        Retries next = new Retries(receivers);
+        next.hasSeveralServers = hasSeveralServers;
         return next;
     }
 
@@ -47,10 +40,19 @@ final class Retries {
 
     void servedBy(int node) {
         serving.set(node);
+        hasSeveralServers |= serving.cardinality() > 1;
     }
 
-    void refusedBy(int node, Reply reply) {
+    /** Records that a node has served the command itself, and not a retry, before the first fault. */
+    void servedWithoutFaultsBy(int node) {
+        servingWithoutFaults.set(node);
+        hasSeveralServers |= servingWithoutFaults.cardinality() > 1;
+    }
+
+    /** @param asFollower true if the scenario has declared the reply to be a follower's refusal */
+    void refusedBy(int node, Reply reply, boolean asFollower) {
         refusals.put(node, reply);
+        followers.set(node, asFollower);
         lastRefusal = Optional.of(reply);
     }
 
@@ -79,41 +81,13 @@ final class Retries {
         return Optional.ofNullable(refusals.get(node));
     }
 
-    /** Returns true if a node has served the command, or has left it to another node that did. */
+    /** Returns true if a node has served the command, or is a follower of another node that did. */
     boolean isSatisfiedWith(int node) {
-        if (serving.get(node)) {
-            return true;
-        }
-        return isServed() && refusalOf(node).filter(this::leavesItToOthers).isPresent();
+        return serving.get(node) || (isServed() && followers.get(node));
     }
 
-    /** Returns true if a node is excused as a follower, although its refusal does not say that it is one. */
-    boolean assumesFollower() {
-        return refusals.keySet().stream()
-                .anyMatch(node -> !serving.get(node) && isSatisfiedWith(node) && !givesReason(refusals.get(node)));
-    }
-
-    private boolean givesReason(Reply reply) {
-        return isRedirect(reply) || namesRole(reply);
-    }
-
-    private boolean leavesItToOthers(Reply reply) {
-        if (givesReason(reply)) {
-            return true;
-        }
-        // A follower need not give its reason. But if several nodes serve, then there is no leader to follow.
-        boolean isDeliberate = !reply.error() || reply.status() == HttpURLConnection.HTTP_UNAVAILABLE;
-        return isDeliberate && serving.cardinality() == 1 && !hasEqualReceivers;
-    }
-
-    /** Returns true if a reply names a role, other than by quoting the command. */
-    private boolean namesRole(Reply reply) {
-        String words = WORD_BOUNDARY.matcher(reply.text().replace(command, "")).replaceAll(" ");
-        return ROLE.matcher(words.toLowerCase(Locale.ROOT)).find();
-    }
-
-    private static boolean isRedirect(Reply reply) {
-        return reply.status() >= HttpURLConnection.HTTP_MULT_CHOICE
-                && reply.status() < HttpURLConnection.HTTP_BAD_REQUEST;
+    /** Returns true if a node has replied, and only one node has ever served at a time, as a leader would. */
+    boolean mayBeFollower(int node) {
+        return refusals.containsKey(node) && !hasSeveralServers;
     }
 }

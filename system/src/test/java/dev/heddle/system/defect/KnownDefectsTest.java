@@ -297,6 +297,63 @@ class KnownDefectsTest {
         assertTrue(attributed().advice().contains("Cluster Bootstrap"), attributed().advice());
     }
 
+    @Test
+    void aDefectExcusesOnlyADuplicateAndOnlyWhileItsMemberRuns() {
+        start(3, 20);
+        startEntity(1);
+        decide(2, false, Set.of(1L), new Report(2, 1), new Report(3, 1));
+        pass(30);
+        member(1).stalls.add(new Stall(0, nowNanos));
+        member(2).state = new MemberState(OwnStatus.UP, Set.of(2L, 3L));
+        member(3).state = member(2).state;
+        assertEquals("long-pause", excuse("one-entity", "n1", "n2"));
+        assertEquals(NONE, excuse("numbers-are-unique", "n1", "n2"));
+        assertEquals(NONE, excuse("one-entity", "n2", "n3"));
+
+        member(1).life.exited(nowNanos);
+        members.add(new FakeMember(1, Duration.ofSeconds(20)));
+        assertEquals(NONE, excuse("one-entity", "n1", "n2"));
+        Violation later = KnownDefects.attribute(Violation.of("one-entity", List.of("n1", "n2"), "twice"), history);
+        assertEquals("one-entity beyond a defect", later.signature());
+    }
+
+    @Test
+    void aSplitExcusesDuplicatesOnlyBetweenItsSides() {
+        start(4, 20);
+        decide(3, true, Set.of(1L), new Report(1, 3), new Report(2, 1), new Report(3, 1), new Report(4, 1));
+        pass(20);
+        member(1).state = new MemberState(OwnStatus.UP, Set.of(1L, 2L));
+        member(2).state = member(1).state;
+        member(3).state = new MemberState(OwnStatus.UP, Set.of(3L, 4L));
+        member(4).state = member(3).state;
+        assertEquals("second-failure", excuse("one-singleton", "n2", "n4"));
+        assertEquals(NONE, excuse("one-singleton", "n3", "n4"));
+    }
+
+    @Test
+    void aBypassedOwnerExcusesNoLaterInstance() {
+        start(3, 20);
+        startSingleton(2, new SingletonStart.OtherReason());
+        startSingleton(3, new SingletonStart.HandedOver("n1"));
+        assertEquals("rolling-update", excuse("one-singleton", "n2", "n3"));
+        pass(60);
+        startSingleton(2, new SingletonStart.OtherReason());
+        assertEquals(NONE, excuse("one-singleton", "n2", "n3"));
+    }
+
+    @Test
+    void aShortStableAfterExcusesNothing() {
+        start(3, 5);
+        downOnStaleReports();
+        pass(60);
+        assertEquals(NONE, excuse("one-singleton", "n1", "n3"));
+    }
+
+    private String excuse(String invariant, String... nodes) {
+        return KnownDefects.excuse(Violation.of(invariant, List.of(nodes), "twice"), history).map(KnownDefect::id)
+                .orElse(NONE);
+    }
+
     private void loseMajority() {
         start(3, 20);
         member(1).life.exited(nowNanos);

@@ -26,9 +26,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AvailabilityTest {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    private final ScriptedCluster cluster = new ScriptedCluster(Scenario.processes(3, () -> {})
-            .clientsSend(random -> "buy").check(Property.staysAvailable(LIMIT, "ok"::equals)));
-    private final Monitor monitor = cluster.monitor("available");
+    private ScriptedCluster cluster = new ScriptedCluster(shop());
+    private Monitor monitor = cluster.monitor("available");
+
+    private static Scenario shop() {
+        return Scenario.processes(3, () -> {}).clientsSend(random -> "buy")
+                .check(Property.staysAvailable(LIMIT, "ok"::equals));
+    }
+
+    /** Returns the verdict at the end of the recovery phase. */
+    private String verdict() {
+        if (monitor.atEnd(cluster, true) != null) {
+            return "failure";
+        }
+        return cluster.questions.isEmpty() ? "pass" : "question";
+    }
 
     /** A cluster member that is up, and runs these singletons. */
     private record Member(List<String> singletons) implements ProcessView {
@@ -134,34 +146,67 @@ class AvailabilityTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ok ok 307                                   | true
-            ok ok NotLeader                             | true
-            ok NotLeaderException NotLeaderException    | true
-            ok busy busy                                | true
-            ok 503 503                                  | true
-            ok ok busy                                  | false
-            ok ok 503                                   | false
-            ok 500 500                                  | false
-            ok AskTimeoutException AskTimeoutException  | false
-            ok ok LeaderboardException                  | false
-            ok ok NotALeaderException                   | true
-            ok ok NOTLEADER                             | true
-            ok ok NOT_LEADER                            | true
-            ok NotLeader -                              | false
-            307 NotLeader NotLeader                     | false
+            ok ok ok                                    | pass
+            ok busy busy                                | question
+            ok 503 503                                  | question
+            ok 500 500                                  | question
+            ok 307 307                                  | question
+            ok NotLeaderException NotLeaderException    | question
+            ok AskTimeoutException AskTimeoutException  | question
+            ok ok busy                                  | failure
+            ok ok 503                                   | failure
+            ok ok NotLeaderException                    | failure
+            ok NotLeader -                              | failure
+            307 NotLeader NotLeader                     | failure
             """)
-    void aRefusalCountsOnlyIfItLeavesTheCommandToANodeThatServes(String replies, boolean holds) {
+    void aNodeThatRefusesBesideASingleServerIsAQuestionWhateverItsWords(String replies, String verdict) {
         cluster.send(0, "buy");
         retryAll(replies.split(" "));
-        assertEquals(holds, !monitor.awaits(cluster));
-        assertEquals(holds, monitor.atEnd(cluster, true) == null);
+        assertEquals(verdict.equals("pass"), !monitor.awaits(cluster));
+        assertEquals(verdict, verdict());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ok standby standby       | pass
+            ok ok standby            | pass
+            ok standby busy          | failure
+            ok standby -             | failure
+            standby standby standby  | failure
+            """)
+    void aDeclaredRefusalCountsIfAnotherNodeServes(String replies, String verdict) {
+        cluster = new ScriptedCluster(shop().followersRefuseWith("standby"::equals));
+        monitor = cluster.monitor("available");
+        cluster.send(0, "buy");
+        retryAll(replies.split(" "));
+        assertEquals(verdict.equals("pass"), !monitor.awaits(cluster));
+        assertEquals(verdict, verdict());
     }
 
     @Test
-    void anErrorThatQuotesARoleInTheCommandIsNoRedirect() {
-        cluster.send(0, "add follower");
-        retryAll("ok", "ok", "add follower: TimeoutException");
-        assertNotNull(monitor.atEnd(cluster, true));
+    void eachKindOfRefusalIsAQuestionOfItsOwnThatAnOlderScheduleHasRecordedAsAFailure() {
+        cluster.send(0, "buy");
+        retryAll("ok", "503", "NotLeaderException");
+        assertEquals("question", verdict());
+        assertEquals(
+                List.of("available node: refuses with status 503", "available node: refuses with NotLeaderException"),
+                cluster.questions.stream().map(Violation::signature).toList());
+        assertTrue(cluster.questions.get(1).isRecordedAs("available node"));
+        assertFalse(cluster.questions.get(1).sameSignature("available node"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, failure", "true, question"})
+    void twoNodesThatHaveServedBeforeAnyFaultHaveNoLeader(boolean hasFaultBetween, String verdict) {
+        cluster.reply(cluster.send(0, "buy"), "ok");
+        monitor.afterStep(cluster, 0);
+        if (hasFaultBetween) {
+            cluster.crash(0);
+        }
+        cluster.reply(cluster.send(1, "buy"), "ok");
+        monitor.afterStep(cluster, 1);
+        retryAll("ok", "500", "500");
+        assertEquals(verdict, verdict());
     }
 
     @Test
@@ -187,15 +232,6 @@ class AvailabilityTest {
         retryAll("ok", "-", "ok");
 
         assertEquals(holds, monitor.atEnd(cluster, true) == null);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"ok 503 503, 1", "ok busy NotLeader, 1", "ok 307 NotLeader, 0", "ok ok ok, 0"})
-    void aPassSaysThatItTookANodeForAFollower(String replies, int gaps) {
-        cluster.send(0, "buy");
-        retryAll(replies.split(" "));
-        assertNull(monitor.atEnd(cluster, true));
-        assertEquals(gaps, monitor.notCovered().size());
     }
 
     @Test

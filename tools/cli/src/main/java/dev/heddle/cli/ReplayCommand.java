@@ -66,7 +66,7 @@ final class ReplayCommand extends Subcommand {
     private boolean asTest;
 
     ReplayCommand() {
-        super(Settings.about(Setting.Topic.CHECKS), Settings.BUGS, Settings.WAIVE);
+        super(Settings.about(Setting.Topic.CHECKS), Settings.BUGS, Settings.WAIVE, Settings.ACCEPT);
     }
 
     /** Accepts the former name of {@code --no-explanation}. */

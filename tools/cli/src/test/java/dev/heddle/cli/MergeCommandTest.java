@@ -168,7 +168,7 @@ class MergeCommandTest {
     void aPartOfAnotherVersionIsRefusedInOneLine() throws IOException {
         Path part = onlyPart();
         Files.writeString(part, "{\"heddleResult\":99,\"outcome\":{}}");
-        assertRefused(part + " has format version 99, but this release of Heddle requires version 12;"
+        assertRefused(part + " has format version 99, but this release of Heddle reads versions 12 to 13;"
                 + " use the same version");
         assertEquals(1, merge().err().lines().count());
     }

@@ -11,6 +11,7 @@ import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.Finding.Weight;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Divergence;
@@ -92,7 +93,7 @@ public final class Checker {
     public Outcome replay(Schedule schedule, Strategy strategy, StepListener listener) {
         long seed = schedule.header().seed();
         coordinator.goPast(schedule.header().checks().goesPast());
-        coordinator.endAtQuestion(schedule.header().violation());
+        coordinator.endAt(schedule.header().violation());
         if (!Script.isScript(schedule.events())) {
             return withFindings(coordinator.run(seed, strategy, listener), schedule.header());
         }
@@ -160,11 +161,14 @@ public final class Checker {
             return outcome;
         }
         List<Finding> all = isWanted ? findings() : findingsOfSteps();
+        all.stream().filter(finding -> finding.weight() == Weight.QUESTION)
+                .map(question -> new Remark(Remark.Topic.QUESTION, question.signature(), question.violation().detail()))
+                .forEach(coordinator.world().port()::remark);
         boolean hasNoReplies = coordinator.loadWatch().filter(watch -> watch.result() == Result.ONE_WAY).isPresent();
         if (hasNoReplies && recorded.equals(SelfCheck.RECOVERS_UNDER_LOAD.id())) {
             LoadVerdict.undecided("no request gets a reply").remarks().forEach(coordinator.world().port()::remark);
         }
-        return all.stream().filter(finding -> finding.violation().sameSignature(header.violation())).findFirst()
+        return all.stream().filter(finding -> finding.violation().isRecordedAs(header.violation())).findFirst()
                 .or(() -> all.stream().filter(finding -> !finding.isWarning()).findFirst())
                 .<Outcome>map(finding -> Outcome.Violated.ofLiveness(finding.violation())).orElse(outcome);
     }

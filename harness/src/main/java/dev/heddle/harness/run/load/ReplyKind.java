@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  *
  * @param isRefusal true if the reply's type says that it turns its request away
  */
-record ReplyKind(String name, boolean isRefusal) implements Comparable<ReplyKind> {
+public record ReplyKind(String name, boolean isRefusal) implements Comparable<ReplyKind> {
     /** The kind of all successful HTTP replies. */
     static final ReplyKind HTTP = new ReplyKind("HTTP", false);
 
@@ -25,7 +25,7 @@ record ReplyKind(String name, boolean isRefusal) implements Comparable<ReplyKind
     private static final Pattern NAME = Pattern.compile("(?<![\\w-])\\p{Lu}[\\p{L}_]+(?![\\w-])");
     private static final Pattern FIRST_WORD = Pattern.compile("[^\\w]*(\\p{L}[\\p{L}_]*+)(?![\\w-])");
 
-    static ReplyKind of(Reply reply) {
+    public static ReplyKind of(Reply reply) {
         if (reply.status() >= HttpURLConnection.HTTP_BAD_REQUEST) {
             return new ReplyKind("status " + reply.status(), false);
         }

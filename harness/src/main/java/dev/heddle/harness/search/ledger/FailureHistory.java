@@ -1,8 +1,6 @@
 package dev.heddle.harness.search.ledger;
 
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -33,27 +31,13 @@ public record FailureHistory(SortedMap<FailureKind, Occurrences> kinds, SortedMa
     /**
      * The results of some random executions.
      *
-     * @param ordinary the executions that were not cautious
-     * @param defectFaults the ids of the faults that acted in discarded cautious executions
      * @param failures the number of executions that each kind of failure has ended
      */
-    public record Period(Counts all, Counts ordinary, Set<String> defectFaults, SortedMap<FailureKind, Long> failures) {
-        public static final Period EMPTY = new Period(Counts.NONE, Counts.NONE, Set.of(), new TreeMap<>());
+    public record Period(long executions, SortedMap<FailureKind, Long> failures) {
+        public static final Period EMPTY = new Period(0, new TreeMap<>());
 
         public Period plus(Period other) {
-            Set<String> faults = new HashSet<>(defectFaults);
-            faults.addAll(other.defectFaults);
-            return new Period(all.plus(other.all), ordinary.plus(other.ordinary), faults,
-                    sum(failures, other.failures, Long::sum));
-        }
-    }
-
-    /** The numbers of executions that have not ended at a known defect, and of those that have. */
-    public record Counts(long counted, long discarded) {
-        public static final Counts NONE = new Counts(0, 0);
-
-        Counts plus(Counts other) {
-            return new Counts(counted + other.counted, discarded + other.discarded);
+            return new Period(executions + other.executions, sum(failures, other.failures, Long::sum));
         }
     }
 

@@ -56,7 +56,7 @@ public final class Planners {
         }
         // Executions without a time limit are too short to wait for, and a joined search does not know them all.
         boolean canLearn = run.limits().timed() && options.conditions().hasFixedShard();
-        boolean learns = canLearn && (target.mayHaveKnownDefects() || options.conditions().keepsGoing());
+        boolean learns = canLearn && options.conditions().keepsGoing();
 
         List<Planner> all = new ArrayList<>(surveyed.stream().map(SurveyedPlanner::survey).toList());
         all.add(BurstPlanner.of(target, settings, run, sweepPriority));

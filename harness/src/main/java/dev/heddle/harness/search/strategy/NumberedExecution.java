@@ -16,16 +16,10 @@ import java.time.Duration;
  * An execution identified by the search seed and an execution number. It is reproducible everywhere.
  *
  * @param number the 0-based execution number
- * @param cautious true if each round has only one serious fault, which keeps clear of most known defects
  */
-public record NumberedExecution(long seed, long number, boolean cautious) {
+public record NumberedExecution(long seed, long number) {
     /** The time between two rounds if the target specifies neither a recovery time nor a reaction time. */
     private static final int DEFAULT_RECOVERY_MILLIS = 10_000;
-
-    /** Creates an execution with any combination of faults. */
-    public NumberedExecution(long seed, long number) {
-        this(seed, number, false);
-    }
 
     /** Returns the generator for all of the strategy's choices. */
     public Rng rng() {
@@ -34,8 +28,7 @@ public record NumberedExecution(long seed, long number, boolean cautious) {
 
     /** Returns the profile of the round with the given 0-based number. Later rounds are larger. */
     public Profile profile(int round) {
-        Profile drawn = Profile.draw(number + round, Rng.ofExecution(Mix64.mix(seed, round), number));
-        return cautious ? drawn.withOneSeriousFault() : drawn;
+        return Profile.draw(number + round, Rng.ofExecution(Mix64.mix(seed, round), number));
     }
 
     /** Returns the execution's strategy. */

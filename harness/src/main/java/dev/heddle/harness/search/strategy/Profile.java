@@ -138,11 +138,6 @@ public record Profile(long number, int size, Turn turn, double stallRate, double
                 nemesisFaults);
     }
 
-    /** Returns this profile with a nemesis of one fault, beside which only minor faults happen. */
-    Profile withOneSeriousFault() {
-        return new Profile(number, size, turn, stallRate, preemptionRate, timerRate, callRate, packetRate, 1);
-    }
-
     /** Returns the turn at the given 0-based position in the portfolio's cycle. */
     static Turn turn(long number) {
         int slot = (int) (number % PORTFOLIO.size());

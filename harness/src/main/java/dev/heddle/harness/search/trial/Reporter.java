@@ -2,7 +2,6 @@ package dev.heddle.harness.search.trial;
 
 import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.invariant.Finding;
-import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.search.ledger.FailureHistory;
 import dev.heddle.harness.search.ledger.FailureKind;
@@ -15,14 +14,6 @@ import java.util.function.Supplier;
  * has just ended, and their strings describe its trial in one line.
  */
 public interface Reporter {
-    /**
-     * The way in which a random execution has ended.
-     *
-     * @param defect the known defect for which it is discarded
-     * @param failure the failure that has cut it short, if the search keeps going after that
-     */
-    record RandomResult(Optional<KnownDefect> defect, Optional<FailureKind> failure) {}
-
     /** Returns false if the rest of the batch is not needed. */
     boolean wantsMore();
 
@@ -53,8 +44,9 @@ public interface Reporter {
      *
      * @param execution runs the execution; it may be called again, to go past a violation
      * @param purpose empty if the execution's number says everything
+     * @return the failure that has cut the execution short, if the search keeps going after that
      */
-    RandomResult runRandom(Supplier<Outcome> execution, String purpose);
+    Optional<FailureKind> runRandom(Supplier<Outcome> execution, String purpose);
 
     /** Runs an execution, and tells the user where its time goes if it is slow. */
     Outcome profile(Supplier<Outcome> execution);

@@ -4,6 +4,7 @@ import dev.heddle.harness.inject.command.RequestResults;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.search.ledger.FailureHistory;
+import dev.heddle.harness.search.ledger.FailureKind;
 import dev.heddle.harness.search.ledger.Ledger;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,8 +73,8 @@ public final class RecordingReporter implements Reporter {
     }
 
     @Override
-    public RandomResult runRandom(Supplier<Outcome> execution, String purpose) {
-        return new RandomResult(execution.get().defect(), Optional.empty());
+    public Optional<FailureKind> runRandom(Supplier<Outcome> execution, String purpose) {
+        return Optional.empty();
     }
 
     @Override

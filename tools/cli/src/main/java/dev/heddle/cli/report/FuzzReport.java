@@ -87,7 +87,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
                 .put("violations", reportsSeveral() ? violations(result.failures()) : List.of())
                 .put("distinct", result.rows().stream().map(FuzzReport::row).toList())
                 .put("warnings", violations(result.warnings()))
-                .put("knownDefects", tally().statistics().discardedByDefect())
+                .put("knownDefects", tally().statistics().endsByDefect())
                 .put("masks", tally().ledger().lenienciesByRule().getOrDefault(Leniency.Rule.VARYING_FIELD, List.of()))
                 .put("leniencies", leniencies())
                 .put("signatures", tally().statistics().signatures())

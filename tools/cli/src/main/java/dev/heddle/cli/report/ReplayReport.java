@@ -118,6 +118,7 @@ public record ReplayReport(String file, CaseResult result) {
         if (result.status() == Status.DIVERGED) {
             lines.addAll(divergenceLines(replay.progress()));
         }
+        lines.addAll(result.lines());
         lines.addAll(skippedLines(replay.progress().skipped()));
         explanation.stream().skip(1).forEach(lines::add);
         result.violation().ifPresent(violation -> {

@@ -1,9 +1,7 @@
 package dev.heddle.harness.search.plan.random;
 
 import dev.heddle.harness.inject.fault.FaultKind;
-import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.search.ledger.FailureHistory;
-import dev.heddle.harness.search.ledger.FailureHistory.Counts;
 import dev.heddle.harness.search.ledger.FailureHistory.Period;
 import dev.heddle.harness.search.ledger.FailureKind;
 import dev.heddle.harness.search.strategy.FuzzSettings;
@@ -24,20 +22,13 @@ import java.util.stream.Collectors;
 /**
  * The rules by which a search spends few executions on what it has found already.
  *
- * <p>An execution that ends at a {@linkplain KnownDefect known defect} is discarded and replaced. If that happens
- * often, a share of the later executions is cautious from the start. Most defects need two serious faults in quick
- * succession, so a cautious execution has only one. It also leaves out the kinds of fault that have acted in discarded
- * cautious executions.
- *
  * <p>A search that keeps going loses the rest of each execution that fails. The same share of the later executions
- * therefore leaves out faults that those failures need. If all ordinary executions fail, that share settles at a half.
+ * therefore leaves out faults that those failures need. If all other executions fail, that share settles at a half.
  *
  * <p>The numbers are divided into periods, each as long as all earlier ones together. An execution depends only on the
  * earlier periods, and waits for them, so that the number of workers changes nothing.
  */
 final class FailureAvoidance {
-    /** The intended share of discarded executions. It is below the documented tenth, as it rests on an estimate. */
-    private static final double DISCARDED_SHARE = 0.07;
     /** The probability that an execution which avoids one failure avoids a further one too. */
     private static final double FURTHER_FAILURE_CHANCE = 0.5;
     private static final long FIRST_PERIOD = 4;
@@ -51,37 +42,15 @@ final class FailureAvoidance {
         return number >= FIRST_PERIOD ? Long.highestOneBit(number) : 0;
     }
 
-    /** Returns the executions for a number. A later one runs only if the one before it was discarded. */
-    static List<PlannedExecution> plan(NumberedExecution numbered, FuzzSettings settings, FailureHistory history) {
-        long number = numbered.number();
-        Period earlier = history.before(periodOf(number));
-        long seed = Mix64.mix(numbered.seed(), SEED_SALT);
-        PlannedExecution cautious = new PlannedExecution(new NumberedExecution(seed, number, true),
-                settings.withFaults(kind -> !earlier.defectFaults().contains(kind.id())), "one serious fault");
-        PlannedExecution faultFree = new PlannedExecution(new NumberedExecution(seed, number, true),
-                settings.withFaults(any -> false), "requests without faults");
-        Rng rng = Rng.ofExecution(Mix64.mix(seed, SEED_SALT), number);
-        if (!rng.chance(ordinaryShare(earlier))) {
-            return List.of(cautious, faultFree);
+    /** Returns the execution for a number. */
+    static PlannedExecution plan(NumberedExecution numbered, FuzzSettings settings, FailureHistory history) {
+        Rng rng = Rng.ofExecution(Mix64.mix(numbered.seed(), SEED_SALT), numbered.number());
+        Set<String> avoided = drawAvoidedFamilies(history.before(periodOf(numbered.number())), settings, rng);
+        if (avoided.isEmpty()) {
+            return new PlannedExecution(numbered, settings, "");
         }
-        Set<String> avoided = drawAvoidedFamilies(earlier, settings, rng);
-        PlannedExecution ordinary = avoided.isEmpty() ? new PlannedExecution(numbered, settings, "")
-                : new PlannedExecution(numbered, settings.withFaults(kind -> !avoided.contains(kind.family())),
-                        "without " + String.join(", ", avoided));
-        return List.of(ordinary, cautious, faultFree);
-    }
-
-    /** Returns the share of the next period that can be ordinary, if the whole search is to keep its limit. */
-    private static double ordinaryShare(Period earlier) {
-        Counts all = earlier.all();
-        Counts ordinary = earlier.ordinary();
-        if (ordinary.discarded() == 0) {
-            return 1;
-        }
-        // The next period doubles the count. Nothing could have avoided the first sight of a defect.
-        double allowed = DISCARDED_SHARE * 2 * all.counted() - (all.discarded() - 1);
-        double expected = (double) all.counted() * ordinary.discarded() / (ordinary.counted() + ordinary.discarded());
-        return allowed <= 0 ? 0 : Math.min(1, allowed / expected);
+        return new PlannedExecution(numbered, settings.withFaults(kind -> !avoided.contains(kind.family())),
+                "without " + String.join(", ", avoided));
     }
 
     /** Draws the families of faults that an execution leaves out. At least one family remains. */
@@ -89,7 +58,7 @@ final class FailureAvoidance {
         SortedMap<FailureKind, Long> failures = earlier.failures();
         long failed = failures.values().stream().mapToLong(Long::longValue).sum();
         SortedSet<String> avoided = new TreeSet<>();
-        if (failed == 0 || !rng.chance((double) failed / earlier.all().counted())) {
+        if (failed == 0 || !rng.chance((double) failed / earlier.executions())) {
             return avoided;
         }
         Set<String> left = settings.faults().stream().map(FaultKind::family).collect(Collectors.toSet());
@@ -122,20 +91,10 @@ final class FailureAvoidance {
                 .min(Comparator.comparingInt(List::size)).orElseThrow();
     }
 
-    /** Returns the history of an execution that has not ended at a known defect. */
-    static FailureHistory counted(NumberedExecution execution, Optional<FailureKind> failure) {
+    /** Returns the history of an execution. */
+    static FailureHistory historyOf(NumberedExecution execution, Optional<FailureKind> failure) {
         SortedMap<FailureKind, Long> failures = new TreeMap<>();
         failure.ifPresent(kind -> failures.put(kind, 1L));
-        Counts one = new Counts(1, 0);
-        return FailureHistory.of(periodOf(execution.number()),
-                new Period(one, execution.cautious() ? Counts.NONE : one, Set.of(), failures));
-    }
-
-    /** Returns the history of an execution that has ended at a known defect, given the ids of the faults that acted. */
-    static FailureHistory discarded(NumberedExecution execution, Set<String> faults) {
-        Counts one = new Counts(0, 1);
-        return FailureHistory.of(periodOf(execution.number()), execution.cautious()
-                ? new Period(one, Counts.NONE, faults, new TreeMap<>())
-                : new Period(one, one, Set.of(), new TreeMap<>()));
+        return FailureHistory.of(periodOf(execution.number()), new Period(1, failures));
     }
 }

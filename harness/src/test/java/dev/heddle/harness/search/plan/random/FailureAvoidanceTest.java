@@ -15,13 +15,8 @@ import dev.heddle.harness.toy.ToyTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class FailureAvoidanceTest {
     private static final FuzzSettings SETTINGS = ToyTarget.of(3, Bug.NONE).settings(NetworkKind.FIFO);
@@ -30,41 +25,19 @@ class FailureAvoidanceTest {
     private FailureHistory history = FailureHistory.EMPTY;
 
     @Test
-    void changesNothingUntilAnExecutionIsDiscarded() {
-        assertEquals(0, countDiscarded(planned -> false));
-        assertEquals(new PlannedExecution(new NumberedExecution(1, EXECUTIONS), SETTINGS, ""), firstFor(EXECUTIONS));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 5, 9})
-    void losesAtMostATenthToADefectThatNeedsTwoFaults(int period) {
-        int discarded = countDiscarded(
-                planned -> !planned.execution().cautious() && planned.execution().number() % period == 0);
-        assertTrue(discarded > 0 && discarded <= EXECUTIONS / 10, discarded + " were discarded");
-    }
-
-    @Test
-    void losesAtMostATenthToADefectThatOneFaultCauses() {
-        int discarded = countDiscarded(planned -> planned.settings().faults().contains(Crash.KIND));
-        assertTrue(discarded <= EXECUTIONS / 10, discarded + " were discarded");
-        assertTrue(firstFor(EXECUTIONS).settings().faults().size() >= SETTINGS.faults().size() - 1);
-    }
-
-    @Test
-    void aRareDefectThatIsSeenEarlyLeavesMostExecutionsOrdinary() {
-        countDiscarded(planned -> !planned.execution().cautious() && planned.execution().number() % 25 == 1);
-        long cautious =
-                LongStream.range(0, EXECUTIONS).filter(number -> firstFor(number).execution().cautious()).count();
-        assertTrue(cautious <= EXECUTIONS / 10, cautious + " were cautious");
+    void changesNothingUntilAnExecutionFails() {
+        runKeepingGoing(planned -> Optional.empty());
+        assertEquals(new PlannedExecution(new NumberedExecution(1, EXECUTIONS), SETTINGS, ""), plan(EXECUTIONS));
     }
 
     @Test
     void anExecutionDoesNotDependOnThoseOfItsOwnPeriod() {
-        PlannedExecution before = firstFor(15);
+        PlannedExecution before = plan(15);
         for (long number = 8; number < 15; number++) {
-            history = history.plus(FailureAvoidance.discarded(new NumberedExecution(1, number), Set.of()));
+            history = history.plus(
+                    FailureAvoidance.historyOf(new NumberedExecution(1, number), Optional.of(failureWith("crash"))));
         }
-        assertEquals(before, firstFor(15));
+        assertEquals(before, plan(15));
     }
 
     @Test
@@ -99,32 +72,14 @@ class FailureAvoidanceTest {
     private List<PlannedExecution> runKeepingGoing(Function<PlannedExecution, Optional<FailureKind>> failure) {
         List<PlannedExecution> all = new ArrayList<>();
         for (long number = 0; number < EXECUTIONS; number++) {
-            PlannedExecution planned = firstFor(number);
-            history = history.plus(FailureAvoidance.counted(planned.execution(), failure.apply(planned)));
+            PlannedExecution planned = plan(number);
+            history = history.plus(FailureAvoidance.historyOf(planned.execution(), failure.apply(planned)));
             all.add(planned);
         }
         return all;
     }
 
-    private PlannedExecution firstFor(long number) {
-        return plan(number).get(0);
-    }
-
-    private List<PlannedExecution> plan(long number) {
+    private PlannedExecution plan(long number) {
         return FailureAvoidance.plan(new NumberedExecution(1, number), SETTINGS, history);
-    }
-
-    private int countDiscarded(Predicate<PlannedExecution> meetsDefect) {
-        int discarded = 0;
-        for (long number = 0; number < EXECUTIONS; number++) {
-            List<PlannedExecution> attempts = plan(number);
-            List<PlannedExecution> failed = attempts.stream().takeWhile(meetsDefect).toList();
-            for (PlannedExecution planned : failed) {
-                history = history.plus(FailureAvoidance.discarded(planned.execution(), Set.of(Crash.KIND.id())));
-            }
-            history = history.plus(FailureAvoidance.counted(attempts.get(failed.size()).execution(), Optional.empty()));
-            discarded += failed.size();
-        }
-        return discarded;
     }
 }
