@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +132,7 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
         }
         Optional<Map<?, ?>> warning = firstWarning(row, work);
         if (warning.isPresent()) {
-            // A warning counts as a failure, although the exit code is 0.
+            // The search has gone on after it, and may have any exit code.
             Number first = (Number) warning.get().get("execution");
             return new Counts(signature.filter(row::isShownBy).isPresent() ? Result.FOUND : Result.WRONG,
                     first.longValue() + 1, 0);
@@ -153,12 +154,18 @@ record MeasuredSearch(Path root, Path checkout, Path out) {
         return new Counts(isFound ? Result.FOUND : Result.MISSED, executions.longValue(), steps.longValue());
     }
 
+    /** Returns the earliest question, or the earliest violation that follows the row's known defect. */
     private static Optional<Map<?, ?>> firstWarning(BugRow row, Map<?, ?> work) {
-        List<?> warnings = work.get("warnings") instanceof List<?> listed ? listed : List.of();
-        return warnings.stream().<Map<?, ?>>map(warning -> (Map<?, ?>) warning)
+        Stream<Map<?, ?>> defects = objectsIn(work, "violations").filter(one -> one.get("knownDefect") != null);
+        return Stream.concat(objectsIn(work, "warnings"), defects)
                 .filter(warning -> !(warning.get("knownDefect") instanceof String id)
                         || row.isShownBy(KNOWN_DEFECT + id))
-                .findFirst();
+                .min(Comparator.comparingLong(warning -> ((Number) warning.get("execution")).longValue()));
+    }
+
+    private static Stream<Map<?, ?>> objectsIn(Map<?, ?> work, String key) {
+        List<?> objects = work.get(key) instanceof List<?> listed ? listed : List.of();
+        return objects.stream().map(object -> (Map<?, ?>) object);
     }
 
     private static Result result(BugRow row, int exit, Optional<String> signature) {

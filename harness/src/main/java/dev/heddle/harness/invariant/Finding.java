@@ -24,6 +24,14 @@ public record Finding(Violation violation, Weight weight, String difference) {
         return weight != Weight.FAILURE;
     }
 
+    /** Returns the remark by which a replay that goes past this question or excused violation names it. */
+    public Remark asRemark() {
+        if (weight == Weight.EXCUSED) {
+            return new Remark(Remark.Topic.EXCUSED, "excused by the " + signature() + ": " + violation.detail());
+        }
+        return new Remark(Remark.Topic.QUESTION, signature(), violation.detail());
+    }
+
     /** Returns the line that stands for this finding in a list of accepted failures. */
     public String signature() {
         if (violation.defect().isPresent()) {

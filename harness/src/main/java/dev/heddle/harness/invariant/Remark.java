@@ -48,8 +48,10 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         KNOWN_DEFECT,
         /** The id of an invariant that was violated, even if that is accepted, excused or only a question. */
         VIOLATED,
-        /** The headline of a question that a replay has gone past. The subject is the question's signature. */
+        /** The detail of a question that a replay has gone past. The subject is the question's signature. */
         QUESTION,
+        /** A sentence about a violation that a replay has gone past, because a known defect excuses it. */
+        EXCUSED,
         /** The execution has left out faults that earlier failures need. The text is empty. */
         STEERED,
         /** The name of a slow timer that had yet to fire when the execution ended. */

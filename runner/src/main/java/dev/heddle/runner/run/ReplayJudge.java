@@ -189,7 +189,7 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, Set<String> accep
         }
         return Remark.Topic.OBSOLETE_COMMAND.textsIn(replay.caveats().remarks()).stream().findFirst()
                 .map(kind -> stale("the scenario no longer sends '" + kind + "', and the system turns it away"))
-                .orElse(CaseResult.passed(List.of()));
+                .orElse(CaseResult.passed(Remark.Topic.EXCUSED.textsIn(replay.caveats().remarks())));
     }
 
     private CaseResult stale(String cause) {

@@ -254,7 +254,7 @@ public final class Settings {
     public static final Setting<Boolean> FAIL_ON_WARNINGS = add("failOnWarnings",
             new Role(BOTH, SEARCH, VERDICT),
             FLAG,
-            "Fail on warnings too, such as a request that is left half done, or a test's thread that dies.");
+            "Treat questions, and the violations that known defects of Akka excuse, as failures.");
 
     public static final Setting<Boolean> SPURIOUS_WAKEUPS = add("spuriousWakeups",
             new Role(EXISTING_TESTS, SEARCH, INJECTION),

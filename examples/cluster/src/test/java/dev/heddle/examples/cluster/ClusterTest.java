@@ -143,7 +143,7 @@ class ClusterTest {
         ExplanationFile.check(finds("sold-once violated", () -> seats(Seat::inMemory)));
     }
 
-    /** This is a known defect of Pekko itself, and so only a warning; see docs/upstream/pekko-stale-reachability.md. */
+    /** This is a known defect of Pekko itself, and so it is excused; see docs/upstream/pekko-stale-reachability.md. */
     @Test
     void findsTwoJobsIfAPartitionFollowsABrokenLink() {
         String explanation = assertThrows(AssertionError.class, () -> Heddle.settings().set("failOnWarnings", true)

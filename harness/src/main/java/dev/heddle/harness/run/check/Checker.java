@@ -11,7 +11,6 @@ import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.Finding.Weight;
-import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.Divergence;
@@ -161,9 +160,7 @@ public final class Checker {
             return outcome;
         }
         List<Finding> all = isWanted ? findings() : findingsOfSteps();
-        all.stream().filter(finding -> finding.weight() == Weight.QUESTION)
-                .map(question -> new Remark(Remark.Topic.QUESTION, question.signature(), question.violation().detail()))
-                .forEach(coordinator.world().port()::remark);
+        all.stream().filter(Finding::isWarning).map(Finding::asRemark).forEach(coordinator.world().port()::remark);
         boolean hasNoReplies = coordinator.loadWatch().filter(watch -> watch.result() == Result.ONE_WAY).isPresent();
         if (hasNoReplies && recorded.equals(SelfCheck.RECOVERS_UNDER_LOAD.id())) {
             LoadVerdict.undecided("no request gets a reply").remarks().forEach(coordinator.world().port()::remark);

@@ -94,7 +94,7 @@ class ClusterTargetTest {
     }
 
     @Test
-    void aKnownDefectIsAWarningUnlessWarningsFail() {
+    void aKnownDefectExcusesTwoSingletonsUnlessWarningsFail() {
         List<String> search = List.of("fuzz", "cluster", "--nodes", "3", "--config", RECOMMENDED.toString(),
                 "--seed", "1", "--executions", "30", "--no-minimize", "--out", directory.toString());
 
@@ -104,19 +104,20 @@ class ClusterTargetTest {
 
         assertEquals(ExitCode.OK, passing.exit(), passing.toString());
         assertTrue(passing.toString().contains("known defect second-failure"), passing.toString());
-        assertTrue(passing.out().contains("no violation: 30 executions"), passing.out());
+        assertTrue(passing.out().contains("no other violation: 30 executions"), passing.out());
         assertEquals(ExitCode.VIOLATION, failing.exit(), failing.toString());
     }
 
     @Test
-    void aRegressionScheduleOfAnotherBugIsNotFailedByAKnownDefect() throws IOException {
+    void aRegressionScheduleOfAnotherBugGoesPastAnExcusedViolation() throws IOException {
         Path other = Files.writeString(directory.resolve("other.schedule"),
                 Files.readString(SCHEDULES.resolve("rolling-update.schedule"))
                         .replace("violation: one-singleton", "violation: one-entity"));
 
         CliRun run = distribution("replay", "--as-test", other.toString());
 
-        assertEquals(ExitCode.INCONCLUSIVE, run.exit(), run.toString());
+        assertEquals(ExitCode.OK, run.exit(), run.toString());
+        assertTrue(run.out().contains("excused by the known defect rolling-update"), run.out());
     }
 
     private static List<String> checkedExplanation(Path schedule) {
