@@ -29,6 +29,7 @@ record ResultPrinter(Output output) {
     void testCase(TestCase ended) {
         if (ended.result().status() == Status.PASSED) {
             output.detail(ended.headline());
+            ended.schedule().ifPresent(replayed -> ended.result().lines().forEach(note -> output.detail("  " + note)));
         } else {
             output.line(ended.headline());
             ended.body().forEach(output::verbatim);
