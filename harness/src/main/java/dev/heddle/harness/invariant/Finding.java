@@ -27,7 +27,8 @@ public record Finding(Violation violation, Weight weight, String difference) {
     /** Returns the remark by which a replay that goes past this question or excused violation names it. */
     public Remark asRemark() {
         if (weight == Weight.EXCUSED) {
-            return new Remark(Remark.Topic.EXCUSED, "excused by the " + signature() + ": " + violation.detail());
+            return new Remark(Remark.Topic.EXCUSED,
+                    "excused by the " + violation.defect().orElseThrow().signature() + ": " + violation.detail());
         }
         return new Remark(Remark.Topic.QUESTION, signature(), violation.detail());
     }
@@ -35,7 +36,8 @@ public record Finding(Violation violation, Weight weight, String difference) {
     /** Returns the line that stands for this finding in a list of accepted failures. */
     public String signature() {
         if (violation.defect().isPresent()) {
-            return violation.defect().get().signature();
+            KnownDefect defect = violation.defect().get();
+            return weight == Weight.EXCUSED ? defect.excusedSignature() : defect.signature();
         }
         String line = violation.signature() + (difference.isEmpty() ? "" : ": " + difference);
         return Secrets.mask(line).replaceAll("\\s+", " ").strip();

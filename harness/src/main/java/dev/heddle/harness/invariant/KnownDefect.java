@@ -12,9 +12,21 @@ import java.util.List;
  * @param report the page of Heddle's documentation that has the details
  */
 public record KnownDefect(String id, String mechanism, String remedy, String report) {
+    private static final String EXCUSED = ", excused";
+
     /** Returns the string that stands for all violations with this cause, also in a list of accepted failures. */
     public String signature() {
         return "known defect " + id;
+    }
+
+    /** Returns the signature of the violations that this defect excuses. Accepting only those hides no failure. */
+    public String excusedSignature() {
+        return signature() + EXCUSED;
+    }
+
+    /** Returns the signature of a defect, given its {@link #excusedSignature}. Returns any other string as it is. */
+    public static String widened(String signature) {
+        return signature.endsWith(EXCUSED) ? signature.substring(0, signature.length() - EXCUSED.length()) : signature;
     }
 
     /** Returns the lines that follow the headline of a violation with this cause. */

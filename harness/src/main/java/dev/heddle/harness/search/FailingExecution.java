@@ -53,7 +53,7 @@ public record FailingExecution(long execution, Outcome outcome, Schedule schedul
         Violation violation = ((Outcome.Violated) outcome).violation();
         if (standing == Standing.WARNING && violation.defect().isPresent()) {
             // It must not take the place of a failure that follows the same defect.
-            return FailureKind.named(signature + ", excused");
+            return FailureKind.named(violation.defect().get().excusedSignature());
         }
         if (standing != Standing.FATAL) {
             // Each question needs its own accepting line, but a failure needs only one example.

@@ -128,7 +128,7 @@ final class JobReporter implements Reporter {
 
     private void reportFinding(Finding finding, String description) {
         Outcome outcome = Outcome.Violated.ofLiveness(finding.violation());
-        FailingExecution failing = asFailure(outcome, description, (any, schedule) -> finding.signature());
+        FailingExecution failing = asFailure(outcome, description, (any, schedule) -> "");
         // A batch skips what it has confirmed once, so only accepted findings have meaningful counts.
         if (accepts(finding) && job.isOwn()) {
             addSignatures(Map.of(finding.signature(), 1L));
@@ -142,7 +142,7 @@ final class JobReporter implements Reporter {
         FailingExecution.Standing standing =
                 finding.isWarning() ? FailingExecution.Standing.WARNING : FailingExecution.Standing.FINDING;
         supervisor.found(job, new FailingExecution(failing.execution(), outcome, failing.schedule(),
-                failing.signature(), failing.cost(), description, standing));
+                finding.signature(), failing.cost(), description, standing));
     }
 
     @Override

@@ -60,6 +60,8 @@ class KnownDefectSearchTest {
 
         assertEquals(List.of(Standing.WARNING), standings(result));
         assertEquals(Optional.of(ToyTarget.DEFECT), result.failures().get(0).outcome().defect());
+        // A list to which it is added must not accept the failures that follow the same defect.
+        assertEquals("known defect toy-defect, excused", result.failures().get(0).signature());
         assertEquals(EXECUTIONS, result.tally().executions());
         assertEquals(0, result.tally().statistics().count(ExecutionEnd.FAILURE));
     }

@@ -1,6 +1,7 @@
 package dev.heddle.runner.result;
 
 import dev.heddle.harness.inject.fault.Faults;
+import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.run.Target;
 import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
@@ -56,7 +57,7 @@ public record SearchSetup(Subject subject, Budget budget, FaultNames faults, Acc
     public record Accepted(Set<String> listed, boolean all) {
 
         public boolean accepts(String signature) {
-            return all || listed.contains(signature);
+            return all || listed.contains(signature) || listed.contains(KnownDefect.widened(signature));
         }
     }
 
