@@ -15,6 +15,9 @@ public interface ExecutionQueue {
      */
     void found(FailingExecution failing, boolean last);
 
+    /** Receives results of the work for a number that is not yet marked as finished. */
+    default void count(long number, Tally results) {}
+
     /** Returns false if optional work for a running execution should end, because of the time or an earlier failure. */
     default boolean needs(long number) {
         return true;

@@ -468,6 +468,7 @@ public final class Search {
 
     private void count(Job job, Tally results) {
         tallies.add(job.id(), results, fallsWithEarlierFailure(job));
+        queue.count(job.neededBy().number(), results);
     }
 
     /**

@@ -36,11 +36,6 @@ public interface Distribution {
         return List.of();
     }
 
-    /** Returns the counts of all processes as they were last published, given the current local counts. */
-    default Tally soFar(Tally own) {
-        return own;
-    }
-
     /** Returns the progress that this process shares with others, for a checkpoint. */
     default String sharedState() {
         return "";
@@ -49,7 +44,7 @@ public interface Distribution {
     /** Restores a {@link #sharedState}, unless a running process has a newer one. Call this before {@link #queue}. */
     default void restore(String sharedState) {}
 
-    /** Returns the counts of all processes, given the final local counts. */
+    /** Returns the counts of all processes so far, given the local ones. Each execution is counted once. */
     default Tally total(Tally own) {
         return own;
     }

@@ -198,7 +198,7 @@ public final class ScenarioSearch {
         context.listener().progress(String.join("\n", lines));
         if (tally.nanos() - interimNanos >= INTERIM_NANOS) {
             interimNanos = tally.nanos();
-            interimListener.accept(new Result(files.failures(), files.warnings(), distribution.soFar(tally),
+            interimListener.accept(new Result(files.failures(), files.warnings(), distribution.total(tally),
                     nanosToFailure.orElse(tally.nanos()), ReachedCode.NONE, growth.last()));
             adviseOnce(search, checkpointer);
         }

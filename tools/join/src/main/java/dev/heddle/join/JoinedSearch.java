@@ -25,106 +25,69 @@ final class JoinedSearch implements SharedSearch {
     private static final long PUBLISH_NANOS = 1_000_000_000L;
     /** The increase in the publishing interval per connected process. */
     private static final long PUBLISH_NANOS_EACH = 20_000_000L;
-    private static final long FINAL_COUNTS_LIMIT_NANOS = 10_000_000_000L;
-    /** The time after which each process has published the results of the blocks that it had finished. */
-    private static final long PUBLISHED_NANOS = 5_000_000_000L;
     private static final long POLL_MILLIS = 20;
     private static final int MAX_LINES = 20;
 
     private final HazelcastInstance hazelcast;
     /** Identifies the search by its settings. */
     private final String id;
-    /** The published status of each current or former process, by process id. */
-    private final IMap<String, String> tallies;
+    /** The status line of each current or former process, by process id. */
+    private final IMap<String, String> statusLines;
     private Members members;
     private SharedQueue queue;
     private long publishedNanos;
     private List<String> lines = List.of();
-    private Optional<SharedCheckpoint> restored = Optional.empty();
-    /** The last position whose results are published, and the one that will follow it once it is old enough. */
-    private Position confirmed;
-    private Position unconfirmed;
-    private long unconfirmedNanos;
-
-    /** @param finished the number of finished executions, by process id */
-    private record Position(SearchState state, SortedMap<String, Long> finished) {}
+    private Optional<SharedProgress> restored = Optional.empty();
 
     /**
-     * Everything that the processes share. A search whose processes have all ended goes on from it as if it had only
-     * lost some of them: their blocks are run again, and their results still count.
+     * The stored form of a {@link SharedProgress}. A search whose processes have all ended goes on from it as if it had
+     * only lost some of them: their unfinished blocks are run again.
      *
-     * @param statuses the published statuses, by process id
+     * @param statuses the parts of the results, each a {@link Part} as JSON
      */
-    private record SharedCheckpoint(Position position, SortedMap<String, String> statuses) {}
+    private record SharedCheckpoint(Position position, SortedMap<String, String> statuses) {
+        static SharedCheckpoint of(SharedProgress progress) {
+            return new SharedCheckpoint(new Position(progress.state()),
+                    new TreeMap<>(Map.of("all", JsonMapper.DEFAULT.write(new Part(progress.results())))));
+        }
 
-    /**
-     * The progress that a process publishes.
-     *
-     * @param found the kinds of its failures
-     * @param over true if the process has finished
-     */
-    private record Status(String address, List<String> found, Tally tally, boolean over) {
-        String line() {
-            return String.format(Locale.ROOT, "%s  %s, %.0f/s%s", address, Quantity.of(tally.executions(), "execution"),
-                    tally.executions() / Math.max(1e-3, tally.nanos() / 1e9),
-                    found.isEmpty() ? "" : ", found " + String.join(", ", found));
+        SharedProgress progress() {
+            return new SharedProgress(position.state, statuses.values().stream()
+                    .map(text -> JsonMapper.DEFAULT.read(text, Part.class).tally).reduce(Tally.NONE, Tally::plus));
         }
     }
+
+    private record Position(SearchState state) {}
+
+    private record Part(Tally tally) {}
 
     JoinedSearch(HazelcastInstance hazelcast, String id) {
         this.hazelcast = hazelcast;
         this.id = id;
-        tallies = hazelcast.getMap("tallies " + id);
+        statusLines = hazelcast.getMap("lines " + id);
     }
 
     @Override
     public ExecutionQueue queue(SearchOptions options) {
-        SharedCheckpoint start = restored.orElse(new SharedCheckpoint(
-                new Position(SearchState.begin(options.executions()), new TreeMap<>()), new TreeMap<>()));
-        confirmed = start.position;
-        unconfirmed = confirmed;
-        unconfirmedNanos = WallClock.nanos();
-        members = new Members(hazelcast, "state " + id, confirmed.state.upTo(options.executions()));
-        members.restoreFinished(confirmed.finished);
-        start.statuses.forEach((process, text) -> Members.connected(() -> tallies.putIfAbsent(process, text), null));
+        SharedProgress start = restored.orElse(new SharedProgress(SearchState.begin(options.executions()), Tally.NONE));
+        members = new Members(hazelcast, "state " + id, start.with(state -> state.upTo(options.executions())));
         queue = new SharedQueue(members, options);
         return queue;
     }
 
     @Override
     public String sharedState() {
-        return sharedStateAt(WallClock.nanos());
-    }
-
-    /** Returns the current results and failures, with a position that is a little older, so that it lacks none. */
-    String sharedStateAt(long nowNanos) {
-        // The state is read first, so that the finished counts include all executions that it has marked as finished.
-        SearchState state = members.update(current -> current);
-        if (nowNanos - unconfirmedNanos >= PUBLISHED_NANOS) {
-            confirmed = unconfirmed;
-            unconfirmed = queue.isEnding(state) ? confirmed : new Position(state, members.finishedByProcess());
-            unconfirmedNanos = nowNanos;
-        }
-        SortedMap<String, String> statuses = new TreeMap<>();
-        Members.connected(tallies::entrySet, Set.<Map.Entry<String, String>>of())
-                .forEach(process -> statuses.put(process.getKey(), process.getValue()));
-        Position position = new Position(confirmed.state.withFailuresOf(state), confirmed.finished);
-        return JsonMapper.DEFAULT.write(new SharedCheckpoint(position, statuses));
+        return JsonMapper.DEFAULT.write(SharedCheckpoint.of(queue.resumable()));
     }
 
     @Override
     public void restore(String sharedState) {
-        restored = Optional.of(JsonMapper.DEFAULT.read(sharedState, SharedCheckpoint.class));
+        restored = Optional.of(JsonMapper.DEFAULT.read(sharedState, SharedCheckpoint.class).progress());
     }
 
     @Override
-    public Tally soFar(Tally own) {
-        publish(own, false);
-        return sumOfAll(own);
-    }
-
-    private Tally sumOfAll(Tally own) {
-        return read(tallies::values).stream().map(Status::tally).reduce(Tally::plus).orElse(own);
+    public Tally total(Tally own) {
+        return queue.results();
     }
 
     @Override
@@ -133,12 +96,9 @@ final class JoinedSearch implements SharedSearch {
         long period = PUBLISH_NANOS + PUBLISH_NANOS_EACH * running.size();
         if (lines.isEmpty() || WallClock.nanos() - publishedNanos > period) {
             publishedNanos = WallClock.nanos();
-            publish(own, false);
-            lines = new ArrayList<>(statuses(running).stream()
-                    .map(Status::line)
-                    .sorted()
-                    .limit(MAX_LINES)
-                    .toList());
+            Members.connected(() -> statusLines.put(members.id(), statusLine(own)), null);
+            Map<String, String> published = Members.connected(() -> statusLines.getAll(running), Map.of());
+            lines = new ArrayList<>(published.values().stream().sorted().limit(MAX_LINES).toList());
             if (running.size() > MAX_LINES) {
                 lines.add("and " + (running.size() - MAX_LINES) + " more");
             }
@@ -146,39 +106,15 @@ final class JoinedSearch implements SharedSearch {
         return lines;
     }
 
-    private List<Status> statuses(Set<String> processes) {
-        return read(() -> tallies.getAll(processes).values());
-    }
-
-    private static List<Status> read(Supplier<Collection<String>> published) {
-        return Members.connected(published, List.of()).stream()
-                .map(text -> JsonMapper.DEFAULT.read(text, Status.class)).toList();
-    }
-
-    private void publish(Tally own, boolean over) {
-        String address = Members.address(hazelcast.getCluster().getLocalMember());
-        String text = JsonMapper.DEFAULT.write(new Status(address, List.copyOf(queue.kinds()), own, over));
-        Members.connected(() -> tallies.put(members.id(), text), null);
-    }
-
-    /** Waits up to ten seconds for the final counts of the other processes, because one may hang. */
-    @Override
-    public Tally total(Tally own) {
-        publish(own, true);
-        long startNanos = WallClock.nanos();
-        while (!allOver() && WallClock.nanos() - startNanos < FINAL_COUNTS_LIMIT_NANOS) {
-            sleep();
-        }
-        return sumOfAll(own);
+    private String statusLine(Tally own) {
+        return String.format(Locale.ROOT, "%s  %s, %.0f/s%s", Members.address(hazelcast.getCluster().getLocalMember()),
+                Quantity.of(own.executions(), "execution"), own.executions() / Math.max(1e-3, own.nanos() / 1e9),
+                queue.kinds().isEmpty() ? "" : ", found " + String.join(", ", queue.kinds()));
     }
 
     @Override
     public Optional<String> lostExecutions() {
         return queue.lostExecutions();
-    }
-
-    private boolean allOver() {
-        return statuses(members.running()).stream().allMatch(Status::over);
     }
 
     /** Sleeps for one polling interval. Notifications are not used, as they can be lost if their sender dies. */

@@ -23,10 +23,7 @@ final class Members {
 
     private final HazelcastInstance hazelcast;
     private final IMap<String, String> search;
-    /** The number of executions that each current or former process has finished, by process id. */
-    private final IMap<String, Long> finished;
     private final String id;
-    private long finishedHere;
     /** The last state that this process has seen. */
     private String last;
 
@@ -34,10 +31,9 @@ final class Members {
      * @param search the search's id. It keeps searches apart if processes each started their own before connecting.
      * @param begin the initial state, used if the search is new
      */
-    Members(HazelcastInstance hazelcast, String search, SearchState begin) {
+    Members(HazelcastInstance hazelcast, String search, SharedProgress begin) {
         this.hazelcast = hazelcast;
         this.search = hazelcast.getMap(search);
-        finished = hazelcast.getMap(search + " finished");
         id = hazelcast.getCluster().getLocalMember().getAttribute(ID);
         last = JsonMapper.DEFAULT.write(begin);
     }
@@ -58,32 +54,6 @@ final class Members {
                 .collect(Collectors.toSet()), Set.of(id));
     }
 
-    /** Records executions that this process has finished. Call it before marking them finished in the shared state. */
-    synchronized void addFinished(long executions) {
-        finishedHere += executions;
-        connected(() -> finished.put(id, finishedHere), null);
-    }
-
-    /** Returns the number of executions that all processes have finished, including repeated ones. */
-    synchronized long finished() {
-        return finishedHere + connected(() -> finished.entrySet().stream()
-                .filter(process -> !process.getKey().equals(id)).mapToLong(Map.Entry::getValue).sum(), 0L);
-    }
-
-    /** Returns the number of executions that each process has finished, by process id. */
-    synchronized SortedMap<String, Long> finishedByProcess() {
-        SortedMap<String, Long> counts = new TreeMap<>();
-        connected(finished::entrySet, Set.<Map.Entry<String, Long>>of())
-                .forEach(process -> counts.put(process.getKey(), process.getValue()));
-        counts.put(id, finishedHere);
-        return counts;
-    }
-
-    /** Adds the counts of former processes, unless they are known. */
-    void restoreFinished(Map<String, Long> counts) {
-        counts.forEach((process, count) -> connected(() -> finished.putIfAbsent(process, count), null));
-    }
-
     /** Returns the operation's result, or the fallback if Hazelcast has shut down or times out. */
     static <T> T connected(Supplier<T> operation, T otherwise) {
         try {
@@ -99,11 +69,11 @@ final class Members {
      *
      * @param change may be called several times
      */
-    synchronized SearchState update(UnaryOperator<SearchState> change) {
+    synchronized SharedProgress update(UnaryOperator<SharedProgress> change) {
         while (true) {
             String old = connected(() -> search.get(STATE), last);
-            SearchState changed =
-                    change.apply(JsonMapper.DEFAULT.read(old == null ? last : old, SearchState.class));
+            SharedProgress changed =
+                    change.apply(JsonMapper.DEFAULT.read(old == null ? last : old, SharedProgress.class));
             String text = JsonMapper.DEFAULT.write(changed);
             boolean done = text.equals(old) || connected(
                     () -> old == null ? search.putIfAbsent(STATE, text) == null : search.replace(STATE, old, text),

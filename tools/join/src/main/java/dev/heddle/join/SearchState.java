@@ -33,11 +33,10 @@ record SearchState(long frontier, long bound, long nanos, List<Block> blocks, So
     /**
      * A worker's request for a block.
      *
-     * @param finished the worker's previous block, or null
      * @param size the number of executions in a new block
      * @param nanos the time since the search started
      */
-    record Request(String worker, Block finished, long size, long nanos) {}
+    record Request(String worker, long size, long nanos) {}
 
     static SearchState begin(long executions) {
         return new SearchState(0, executions, 0, List.of(), new TreeMap<>());
@@ -59,11 +58,10 @@ record SearchState(long frontier, long bound, long nanos, List<Block> blocks, So
      * @param running returns true if the worker's process is connected
      */
     SearchState assign(Request request, Predicate<String> running) {
-        SearchState remaining = without(request.finished());
-        if (remaining.block(request.worker()).isPresent()) {
-            return remaining;
+        if (block(request.worker()).isPresent()) {
+            return this;
         }
-        List<Block> assigned = new ArrayList<>(remaining.blocks);
+        List<Block> assigned = new ArrayList<>(blocks);
         Optional<Block> abandoned = assigned.stream()
                 .filter(block -> !running.test(block.worker()))
                 .min(Comparator.comparingLong(Block::from));
@@ -73,7 +71,7 @@ record SearchState(long frontier, long bound, long nanos, List<Block> blocks, So
             return new SearchState(frontier, bound, nanos, assigned, failures);
         }
         if (frontier >= bound) {
-            return remaining;
+            return this;
         }
         long to = frontier + Math.min(request.size(), bound - frontier);
         assert frontier < to && to <= bound : "a new block must have some executions, and only needed ones";
@@ -99,9 +97,9 @@ record SearchState(long frontier, long bound, long nanos, List<Block> blocks, So
         return withFailure(kind, execution).endAt(execution);
     }
 
-    /** Ends the search before the given execution. */
+    /** Ends the search before the given execution. Its own block stays, so that it is counted. */
     private SearchState endAt(long execution) {
-        List<Block> needed = blocks.stream().filter(block -> block.from() < execution).toList();
+        List<Block> needed = blocks.stream().filter(block -> block.from() <= execution).toList();
         return new SearchState(frontier, Math.min(bound, execution), nanos, needed, failures);
     }
 

@@ -1,8 +1,11 @@
 package dev.heddle.join;
 
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.search.ExecutionQueue;
 import dev.heddle.harness.search.FailingExecution;
 import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.SearchStatistics;
+import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.join.SearchState.Block;
@@ -27,13 +30,16 @@ final class SharedQueue implements ExecutionQueue {
     private final long earlierNanos;
     /** The time limit. It is not extended, because no process has all the evidence before the end. */
     private final long timeNanos;
-    private final Map<Thread, Worker> workers = new ConcurrentHashMap<>();
+    /** The workers by the names of their threads. A thread that replaces a blocked one goes on with its block. */
+    private final Map<String, Worker> workers = new ConcurrentHashMap<>();
     /** This process's lowest execution number for each kind of failure. */
     private final Map<String, Long> failures = new ConcurrentSkipListMap<>();
     /** This process's lowest-numbered failing execution that ends the search. */
     private volatile Map.Entry<String, Long> last;
     /** The other processes' failures, once all executions are finished. */
     private RepeatedFailures repeated;
+    /** The last progress before the search began to end. From then on, blocks may end without having run. */
+    private volatile SharedProgress resumable;
     private volatile long bound;
     private volatile boolean stopped;
 
@@ -41,26 +47,22 @@ final class SharedQueue implements ExecutionQueue {
         this.members = members;
         this.options = options;
         timeNanos = options.time().minNanos();
-        earlierNanos = members.update(state -> state).nanos();
+        resumable = members.update(progress -> progress);
+        earlierNanos = resumable.state().nanos();
     }
 
     @Override
     @SuppressWarnings("NonAtomicVolatileUpdate") // Only its own thread changes a worker.
     public long next() {
         Worker worker = workers.computeIfAbsent(
-                Thread.currentThread(), thread -> new Worker(members.id() + "/" + thread.getName()));
+                Thread.currentThread().getName(), name -> new Worker(members.id() + "/" + name));
         while (!stopped) {
             if (worker.next < Math.min(worker.block.to(), bound)) {
-                worker.unreported++;
                 return worker.next++;
-            }
-            if (worker.unreported > 0) {
-                members.addFinished(worker.unreported);
-                worker.unreported = 0;
             }
             Set<String> running = members.running();
             Request request = worker.request(searchNanos());
-            SearchState state = update(search -> assign(search, request, running));
+            SearchState state = update(worker::finishIn, search -> assign(search, request, running));
             Optional<Block> block = state.block(worker.name);
             if (block.isPresent()) {
                 worker.begin(block.get(), state.blocks().size());
@@ -103,14 +105,27 @@ final class SharedQueue implements ExecutionQueue {
             if (last == null || failing.execution() < last.getValue()) {
                 last = Map.entry(kind, failing.execution());
             }
-            // The worker may hang, and then never finish its block. All executions before the failure are done.
-            Block finished = workers.values().stream().filter(worker -> worker.next == failing.execution() + 1)
-                    .map(worker -> worker.block).findFirst().orElse(null);
-            update(search -> search.without(finished));
-        } else if (lowest == failing.execution()) {
-            // Each update publishes the local failures.
-            update(search -> search);
         }
+        if (isLast && !(failing.outcome() instanceof Outcome.Violated)) {
+            // The worker may hang, and then never finish its block. All executions before the failure are done.
+            Optional<Worker> worker = workerAt(failing.execution());
+            update(progress -> worker.map(hung -> hung.finishIn(progress)).orElse(progress), search -> search);
+        } else if (isLast || lowest == failing.execution()) {
+            // Each update publishes the local failures.
+            update(progress -> progress, search -> search);
+        }
+    }
+
+    /** Ignores the failures of other processes, which those have counted. */
+    @Override
+    public synchronized void count(long number, Tally results) {
+        if (repeated == null) {
+            workerAt(number).ifPresent(worker -> worker.results = worker.results.plus(results));
+        }
+    }
+
+    private Optional<Worker> workerAt(long number) {
+        return workers.values().stream().filter(worker -> worker.isAt(number)).findFirst();
     }
 
     @Override
@@ -122,9 +137,16 @@ final class SharedQueue implements ExecutionQueue {
         return number < bound && searchNanos() <= timeNanos;
     }
 
-    /** Returns true if a time limit or a failure is ending the search, so that blocks may end without having run. */
-    boolean isEnding(SearchState state) {
-        return state.bound() < options.executions() || searchNanos() > timeNanos;
+    /** Returns the progress from which the search can go on later, even with higher limits. */
+    SharedProgress resumable() {
+        SearchState current = update(progress -> progress, search -> search);
+        return resumable.with(state -> state.withFailuresOf(current));
+    }
+
+    /** Returns the results of the finished blocks of all processes, with the time of the whole search. */
+    Tally results() {
+        Tally time = new Tally(0, 0, 0, 0, SearchStatistics.NONE, searchNanos());
+        return members.update(progress -> progress).results().plus(time);
     }
 
     /** Returns the time since the first process started the search. */
@@ -137,11 +159,11 @@ final class SharedQueue implements ExecutionQueue {
         stopped = true;
     }
 
-    /** Compares the budget with the processes' own counts, so that incorrect shared state cannot result in a pass. */
+    /** Compares the budget with the results, so that incorrect shared state cannot result in a pass. */
     Optional<String> lostExecutions() {
-        SearchState state = members.update(search -> search);
-        long needed = state.nanos() > timeNanos ? state.bound() : options.executions();
-        long finished = members.finished();
+        SharedProgress progress = members.update(current -> current);
+        long needed = progress.state().nanos() > timeNanos ? 0 : options.executions();
+        long finished = progress.results().executions();
         return finished >= needed ? Optional.empty()
                 : Optional.of("the participating processes finished only " + Quantity.of(finished, "execution")
                         + ", fewer than requested; run the search again");
@@ -152,20 +174,28 @@ final class SharedQueue implements ExecutionQueue {
         return failures.keySet();
     }
 
-    /** Updates the shared state, adding the local failures again in case they were lost. */
-    private SearchState update(UnaryOperator<SearchState> change) {
-        SearchState state = members.update(search -> {
-            SearchState known = search;
-            for (Map.Entry<String, Long> failing : failures.entrySet()) {
-                known = known.withFailure(failing.getKey(), failing.getValue());
-            }
-            if (last != null) {
-                known = known.withLastFailure(last.getKey(), last.getValue());
-            }
-            return change.apply(known);
-        });
+    /**
+     * Updates the shared state, adding the local failures again in case they were lost.
+     *
+     * @param finishing marks a block as finished, before a failure in it can remove the block
+     */
+    private SearchState update(UnaryOperator<SharedProgress> finishing, UnaryOperator<SearchState> change) {
+        SharedProgress progress =
+                members.update(current -> finishing.apply(current).with(this::withOwnFailures).with(change));
+        SearchState state = progress.state();
         bound = state.bound();
+        if (state.bound() >= options.executions() && state.nanos() <= timeNanos) {
+            resumable = progress;
+        }
         return state;
+    }
+
+    private SearchState withOwnFailures(SearchState search) {
+        SearchState known = search;
+        for (Map.Entry<String, Long> failing : failures.entrySet()) {
+            known = known.withFailure(failing.getKey(), failing.getValue());
+        }
+        return last == null ? known : known.withLastFailure(last.getKey(), last.getValue());
     }
 
     /** A thread that runs executions. */
@@ -177,8 +207,8 @@ final class SharedQueue implements ExecutionQueue {
         private final String name;
         private volatile Block block;
         private volatile long next;
-        /** The number of executions that this worker has taken since it last reported finished ones. */
-        private long unreported;
+        /** The results of its block so far. */
+        private volatile Tally results = Tally.NONE;
         private long startNanos;
         private double wantedNanos;
 
@@ -187,17 +217,27 @@ final class SharedQueue implements ExecutionQueue {
             block = new Block(0, 0, name);
         }
 
+        /** Returns true if this worker has taken the given number last. */
+        boolean isAt(long number) {
+            return next == number + 1 && block.from() <= number;
+        }
+
+        SharedProgress finishIn(SharedProgress progress) {
+            return progress.finish(block, results);
+        }
+
         Request request(long searchNanos) {
             long last = block.to() - block.from();
             long nanos = Math.max(1, WallClock.nanos() - startNanos);
             // Blocks grow slowly, since the first executions take longer than later ones.
             long size = Math.max(1, (long) (last * Math.min(4, wantedNanos / nanos)));
-            return new Request(name, block, size, searchNanos);
+            return new Request(name, size, searchNanos);
         }
 
         void begin(Block given, int numberOfWorkers) {
             block = given;
             next = given.from();
+            results = Tally.NONE;
             startNanos = WallClock.nanos();
             wantedNanos = BLOCK_NANOS + (double) NANOS_FOR_EACH_WORKER * numberOfWorkers;
         }

@@ -24,7 +24,7 @@ import dev.heddle.harness.search.SearchOptions;
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.TimeBudget;
-import dev.heddle.harness.search.watchdog.WallClock;
+import dev.heddle.harness.search.watchdog.HangGuard;
 import dev.heddle.harness.world.error.UncontrolledException;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.UsageException;
@@ -57,6 +57,8 @@ import org.junit.jupiter.api.Test;
 /** Runs several members in one JVM. Executions are stubs that report a failure at given execution numbers. */
 @Tag("long")
 class JoinedSearchTest {
+    private static final Tally ONE_EXECUTION = new Tally(1, 0, 0, 0, SearchStatistics.NONE, 0);
+
     private final List<String> notes = new CopyOnWriteArrayList<>();
     private final List<JoinedSearch> members = new ArrayList<>();
     /** Free ports, so that other searches on this machine are not disturbed. */
@@ -114,7 +116,9 @@ class JoinedSearchTest {
                 if (i >= vanishesAt) {
                     member.hazelcast().getLifecycleService().terminate();
                     return finds;
-                } else if (violating.contains(i)) {
+                }
+                queue.count(i, ONE_EXECUTION);
+                if (violating.contains(i)) {
                     finds.add(i);
                     queue.found(find(i), !options.keepGoing());
                 }
@@ -142,6 +146,7 @@ class JoinedSearchTest {
         List<SortedSet<Long>> all = results(options(true), violating, 2_000, Long.MAX_VALUE);
         assertTrue(all.get(1).containsAll(Set.of(2_007L, 9_003L, 49_999L)), all.get(1)::toString);
         assertEquals(Optional.empty(), members.get(1).lostExecutions());
+        assertEquals(50_000, members.get(1).total(Tally.NONE).executions());
     }
 
     @Test
@@ -176,7 +181,7 @@ class JoinedSearchTest {
     }
 
     @Test
-    void countsOfAllMembersAreAddedUp() throws Exception {
+    void eachMemberShowsTheCountsOfAll() {
         JoinedSearch one = join();
         JoinedSearch other = join();
         one.queue(options(false));
@@ -187,9 +192,52 @@ class JoinedSearchTest {
                 Set.of("127.0.0.1:" + ports.get(0) + "  10 executions, 5/s",
                         "127.0.0.1:" + ports.get(1) + "  10 executions, 5/s"),
                 Set.copyOf(other.processes(tally)));
-        Future<Tally> total = threads.submit(() -> one.total(tally));
-        assertEquals(20, other.total(tally).executions());
-        assertEquals(20, total.get().executions());
+    }
+
+    @Test
+    void countsOfAllMembersAreAddedUpWithoutTheRepeatedFailures() throws Exception {
+        results(options(true), Set.of(7L, 20_003L, 49_999L), Long.MAX_VALUE, Long.MAX_VALUE);
+
+        assertEquals(50_000, members.get(0).total(Tally.NONE).executions());
+        assertEquals(50_000, members.get(1).total(Tally.NONE).executions());
+    }
+
+    @Test
+    void theUnfinishedBlockOfAKilledMemberIsCountedOnce() {
+        JoinedSearch killed = join();
+        JoinedSearch survivor = join();
+        ExecutionQueue queue = killed.queue(options(false));
+        LongStream.generate(queue::next).limit(1_000).forEach(execution -> queue.count(execution, ONE_EXECUTION));
+        killed.processes(new Tally(1_000, 0, 0, 0, SearchStatistics.NONE, 0));
+        killed.hazelcast().getLifecycleService().terminate();
+
+        long own = executionsOf(survivor.queue(options(false)));
+
+        assertTrue(own >= 49_001 && own < 50_000, "only the unfinished block is repeated");
+        assertEquals(50_000, survivor.total(new Tally(own, 0, 0, 0, SearchStatistics.NONE, 0)).executions());
+    }
+
+    @Test
+    void theExecutionThatEndsTheSearchIsCounted() {
+        JoinedSearch member = join();
+        ExecutionQueue queue = member.queue(options(false));
+        long first = queue.next();
+        queue.found(find(first), true);
+        queue.count(first, ONE_EXECUTION);
+
+        assertEquals(-1, queue.next());
+        assertEquals(1, member.total(Tally.NONE).executions());
+    }
+
+    @Test
+    void aThreadThatReplacesABlockedOneGoesOnAfterItsExecution() {
+        ExecutionQueue queue = join().queue(options(false));
+        Callable<Long> next = () -> {
+            Thread.currentThread().setName("worker");
+            return queue.next();
+        };
+
+        assertEquals(List.of(0L, 1L), List.of(HangGuard.open(next), HangGuard.open(next)));
     }
 
     @Test
@@ -250,21 +298,27 @@ class JoinedSearchTest {
     }
 
     private static String state(long frontier, long bound) {
-        return JsonMapper.DEFAULT.write(new SearchState(frontier, bound, 0, List.of(), new TreeMap<>()));
+        return JsonMapper.DEFAULT.write(
+                new SharedProgress(new SearchState(frontier, bound, 0, List.of(), new TreeMap<>()), Tally.NONE));
     }
 
     private static long executionsOf(ExecutionQueue queue) {
-        return LongStream.generate(queue::next).takeWhile(execution -> execution >= 0).count();
+        long executions = 0;
+        for (long execution = queue.next(); execution >= 0; execution = queue.next()) {
+            queue.count(execution, ONE_EXECUTION);
+            executions++;
+        }
+        return executions;
     }
 
     @Test
     void aSearchGoesOnAfterAllItsProcessesHaveEnded() {
         JoinedSearch first = join();
         ExecutionQueue before = first.queue(options(true));
-        long last = LongStream.generate(before::next).limit(1_000).max().orElseThrow();
+        long last = 999;
+        LongStream.generate(before::next).limit(last + 1).forEach(execution -> before.count(execution, ONE_EXECUTION));
         before.found(find(last), false);
-        first.sharedStateAt(WallClock.nanos() + TimeUnit.MINUTES.toNanos(1));
-        String checkpoint = first.sharedStateAt(WallClock.nanos() + TimeUnit.MINUTES.toNanos(2));
+        String checkpoint = first.sharedState();
         first.hazelcast().getLifecycleService().terminate();
 
         JoinedSearch second = join();
@@ -273,6 +327,7 @@ class JoinedSearchTest {
         List<Long> rest = new ArrayList<>();
         for (long execution = after.next(); execution >= 0; execution = after.next()) {
             rest.add(execution);
+            after.count(execution, ONE_EXECUTION);
             if (execution == last) {
                 after.found(find(last), false);
             }
@@ -281,6 +336,23 @@ class JoinedSearchTest {
         assertTrue(rest.get(0) > 0 && rest.get(0) <= last, "only the unfinished block is repeated");
         assertEquals(LongStream.range(rest.get(0), 50_000).boxed().toList(), rest);
         assertEquals(Optional.empty(), second.lostExecutions());
+        assertEquals(50_000, second.total(Tally.NONE).executions());
+    }
+
+    @Test
+    void aCheckpointWithTheResultsOfEachProcessIsRead() {
+        Tally tally = new Tally(24_995, 0, 0, 0, SearchStatistics.NONE, 0);
+        String status = JsonMapper.DEFAULT.write("""
+                {"address":"127.0.0.1:5701","found":[],"tally":%s,"over":false}
+                """.formatted(JsonMapper.DEFAULT.write(tally)));
+        JoinedSearch member = join();
+        member.restore("""
+                {"position":{"state":{"frontier":49990,"bound":50000,"nanos":0,"blocks":[],"failures":{}},
+                "finished":{"a":24995,"b":24995}},"statuses":{"a":%s,"b":%s}}
+                """.formatted(status, status));
+
+        assertEquals(10, executionsOf(member.queue(options(false))));
+        assertEquals(50_000, member.total(Tally.NONE).executions());
     }
 
     @Test

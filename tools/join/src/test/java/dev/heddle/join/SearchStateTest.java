@@ -16,7 +16,7 @@ class SearchStateTest {
             next(next(SearchState.begin(100), "a", null, 10), "b", null, 20);
 
     private static SearchState next(SearchState state, String worker, Block finished, long size) {
-        return state.assign(new Request(worker, finished, size, 7), other -> true);
+        return state.without(finished).assign(new Request(worker, size, 7), other -> true);
     }
 
     @Test
@@ -33,7 +33,7 @@ class SearchStateTest {
 
     @Test
     void blockOfVanishedWorkerIsTakenOver() {
-        SearchState next = TWO_BLOCKS.assign(new Request("c", null, 5, 7), worker -> !worker.equals("a"));
+        SearchState next = TWO_BLOCKS.assign(new Request("c", 5, 7), worker -> !worker.equals("a"));
         assertEquals(new Block(0, 10, "c"), next.block("c").orElseThrow());
         assertTrue(next.block("a").isEmpty());
     }
