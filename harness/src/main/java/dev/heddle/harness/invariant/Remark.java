@@ -42,6 +42,12 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         OVERLOADED,
         /** The kind of a replayed command that the scenario no longer sends, and that the system did not accept. */
         OBSOLETE_COMMAND,
+        /** A command of the subject kind got a reply that is no error. The text is empty. */
+        HAS_REPLIES,
+        /** A command of the subject kind got a reply in an execution without faults. It is counted for each command. */
+        REPLIED,
+        /** Like {@link #REPLIED}, for a command that got no reply. */
+        NOT_REPLIED,
         /** The name of a fault that took effect. */
         FAULT,
         /** The id of the {@link KnownDefect} at which an execution has ended. */

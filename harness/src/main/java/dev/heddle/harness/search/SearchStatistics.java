@@ -1,5 +1,6 @@
 package dev.heddle.harness.search;
 
+import dev.heddle.harness.inject.command.SentRequests;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.run.Coordinator;
 import dev.heddle.harness.run.ExecutionEnd;
@@ -56,6 +57,7 @@ public record SearchStatistics(
         SearchCoverage coverage = SearchCoverage.ofLast(coordinator);
         SortedMap<Remark, Long> remarks = new TreeMap<>();
         coverage.remarks().forEach(remark -> remarks.put(remark, 1L));
+        remarks.putAll(new SentRequests(coordinator.world(), coordinator.target().workload().catalog()).replyCounts());
         long withFaults = Remark.Topic.FAULT.textsIn(remarks.keySet()).isEmpty() ? 0 : 1;
         Map<String, Long> signatures = signature.isEmpty() ? Map.of() : Map.of(signature, 1L);
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)), withFaults,

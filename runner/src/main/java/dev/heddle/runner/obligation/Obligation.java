@@ -5,8 +5,8 @@ import java.util.List;
 
 /** A claim about a search for which a pass needs evidence. */
 sealed interface Obligation permits SearchCompleted, SystemReady, ProcessStarted, SessionsCompleted, RequestServed,
-        DatabaseConnected, SystemExercised, PropertyDecided, Repeatable, WriteVisible, Compared, FaultActed,
-        CallsSurveyed, CallSwept, LoadSustained, TriedUnderLoad, RecoveryJudged, ExecutionsFinished {
+        CommandsReplied, DatabaseConnected, SystemExercised, PropertyDecided, Repeatable, WriteVisible, Compared,
+        FaultActed, CallsSurveyed, CallSwept, LoadSustained, TriedUnderLoad, RecoveryJudged, ExecutionsFinished {
     ObligationType type();
 
     /** Returns the process, request, property or call that the claim is about, or an empty string. */

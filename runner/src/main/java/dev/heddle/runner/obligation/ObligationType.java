@@ -9,6 +9,8 @@ public enum ObligationType {
     STARTED,
     SESSIONS,
     SERVED,
+    /** Without faults, most commands got a reply. Its subject is a kind of command. */
+    REPLIES,
     CONNECTED,
     EXERCISED,
     /** Few executions were cut short. Its subject is the reason. */

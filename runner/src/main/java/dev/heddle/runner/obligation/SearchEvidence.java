@@ -47,6 +47,7 @@ public record SearchEvidence(ScenarioFacts scenario, Tally tally, Completeness c
         demands.nodes().clients().stream().map(SessionsCompleted::new).forEach(all::add);
         Stream.concat(demands.requests().stream(), observed.requests().calls().keySet().stream()).distinct()
                 .map(RequestServed::new).forEach(all::add);
+        all.addAll(CommandsReplied.allOf(observed));
         observed.texts(Remark.Topic.DATABASE).stream().map(DatabaseConnected::new).forEach(all::add);
         all.add(new SystemExercised(scenario));
         all.addAll(ExecutionsFinished.allOf(observed));

@@ -3,6 +3,7 @@ package dev.heddle.harness.inject.command;
 import dev.heddle.harness.inject.command.RequestResults.Best;
 import dev.heddle.harness.inject.command.RequestResults.RequestOutcome;
 import dev.heddle.harness.invariant.ClientEvent;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.Excerpt;
@@ -62,6 +63,25 @@ public final class SentRequests {
                     .ifPresent(kind -> results.merge(kind.name(), ofCommand(command, kind), RequestResults.BETTER));
         }
         return results;
+    }
+
+    /** Returns the remarks on which commands got a reply, with their counts. */
+    public Map<Remark, Long> replyCounts() {
+        Map<Remark, Long> counts = new TreeMap<>();
+        Set<Integer> operations = new HashSet<>();
+        for (ClientEvent command : sent(ClientEvent.Role.COMMAND)) {
+            String kind = catalog.entryFor(command.text(), world.name(command.node())::equals).map(CommandKind::name)
+                    .orElseGet(() -> RequestKinds.of(Secrets.mask(command.text())));
+            if (repliesTo(command).stream().anyMatch(reply -> !reply.error())) {
+                counts.put(new Remark(Remark.Topic.HAS_REPLIES, kind, ""), 1L);
+            }
+            boolean isRetry = !operations.add(command.operation());
+            if (world.faultFree() && !isRetry) {
+                Remark.Topic topic = repliesTo(command).isEmpty() ? Remark.Topic.NOT_REPLIED : Remark.Topic.REPLIED;
+                counts.merge(new Remark(topic, kind, ""), 1L, Long::sum);
+            }
+        }
+        return counts;
     }
 
     private Best ofCommand(ClientEvent command, CommandKind kind) {
