@@ -21,7 +21,7 @@ class OrdersSuite extends munit.FunSuite {
   }
 
   test("cancelled orders are free") {
-    Heddle.fuzz(() => saga(remembersRefunds = true))
+    Heddle.settings().executions(1000).fuzz(() => saga(remembersRefunds = true))
   }
 
   test("a cancellation that overtakes the charge is found") {

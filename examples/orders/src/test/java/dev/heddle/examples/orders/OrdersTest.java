@@ -25,7 +25,7 @@ class OrdersTest {
 
     @Test
     void cancelledOrdersAreFree() {
-        Heddle.fuzz(() -> saga(true));
+        Heddle.settings().executions(1_000).fuzz(() -> saga(true));
     }
 
     @Test
