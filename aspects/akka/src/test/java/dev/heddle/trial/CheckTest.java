@@ -171,7 +171,8 @@ class CheckTest {
                         + " always, never or eventually);"
                         + " no actor received a message after startup; clients issued no commands;"
                         + " send commands with clientsSend, and run long enough to deliver them"
-                        + " to pass without this evidence, add .waives(\"exercised\") to the scenario",
+                        + " to pass without this evidence, add .waives(\"exercised\") to the scenario"
+                        + " (fuzz seed 1, 20 executions)",
                 inconclusive(() -> Scenario.of(node("glass", n -> new Glass(false, false)))));
         String withoutCommands = inconclusive(() -> Scenario.of(node("tap", n -> new Tap()))
                 .check(repliesToEachCommand(Duration.ofSeconds(1))));

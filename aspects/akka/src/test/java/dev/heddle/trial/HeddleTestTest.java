@@ -215,7 +215,7 @@ class HeddleTestTest {
 
     @Test
     void passesIfInvariantsHold() {
-        assertEquals(List.of(new Said("fuzz seed 1, 50 executions", TestExecutionResult.Status.SUCCESSFUL, "")),
+        assertEquals(List.of(new Said("fuzz seed 1", TestExecutionResult.Status.SUCCESSFUL, "")),
                 run(Holds.class));
     }
 
@@ -311,8 +311,8 @@ class HeddleTestTest {
     void propertiesOverrideTheAnnotation() {
         Map<String, String> parameters = Map.of("heddle.seed", "7", "heddle.executions", "2", "heddle.time", "5m");
         assertHas(only(run(Holds.class, parameters)), TestExecutionResult.Status.SUCCESSFUL);
-        assertEquals("fuzz seed 7, 2 executions, 5m", only(run(Holds.class, parameters)).name());
-        assertEquals("fuzz seed 1, 1ms", only(run(Holds.class, Map.of("heddle.time", "1ms"))).name());
+        assertEquals("fuzz seed 7", only(run(Holds.class, parameters)).name());
+        assertEquals("fuzz seed 1", only(run(Holds.class, Map.of("heddle.time", "1ms"))).name());
     }
 
     @Test
@@ -344,7 +344,7 @@ class HeddleTestTest {
             Files.writeString(nested.resolve("mended.schedule"),
                     Files.readString(Path.of("src/test/corpora/mended/mended.schedule")).replace("Mended", "Nested"));
         }
-        assertEquals(List.of("x/mended.schedule", "y/mended.schedule", "fuzz seed 1, 1 execution"),
+        assertEquals(List.of("x/mended.schedule", "y/mended.schedule", "fuzz seed 1"),
                 run(Nested.class).stream().map(Said::name).toList());
     }
 
@@ -352,7 +352,7 @@ class HeddleTestTest {
     void divergingScheduleSuggestsAFix() {
         List<Said> all = run(Stale.class);
         assertEquals(List.of("no-violation.schedule", "still-breaks.schedule", "violation.schedule",
-                "fuzz seed 1, 1 execution"),
+                "fuzz seed 1"),
                 all.stream().map(Said::name).toList());
         assertHas(all.get(0), TestExecutionResult.Status.FAILED, "no longer replays: it diverges at event 3",
                 "expected: deliver c1 -> glass fill #1", "pending: ", "record the schedule again or remove it");

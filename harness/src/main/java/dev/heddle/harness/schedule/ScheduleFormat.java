@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Reading never executes code. Unknown input is rejected with file, line and reason.
  */
 public final class ScheduleFormat {
-    static final String MAGIC = "heddle-schedule";
+    /** The first word of each schedule file. */
+    public static final String MAGIC = "heddle-schedule";
     private static final int VERSION = 1;
     /** The format version for schedules in simulated time. */
     private static final int TIMED_VERSION = 2;

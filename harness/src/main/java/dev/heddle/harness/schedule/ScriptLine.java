@@ -50,7 +50,8 @@ public record ScriptLine(Keyword word, String text) implements Event.External {
      * @throws IllegalArgumentException if the rest of the line is invalid
      */
     static Optional<Event> parse(String line) {
-        String[] parts = line.split(" ", 2);
+        // A space at the end of a request is always escaped, so one at the end of a line comes from an editor.
+        String[] parts = line.trim().split(" ", 2);
         for (Keyword word : Keyword.values()) {
             if (!word.id().equals(parts[0])) {
                 continue;

@@ -1,5 +1,6 @@
 package dev.heddle.harness.search;
 
+import dev.heddle.harness.run.ExecutionEnd;
 import dev.heddle.harness.search.ledger.Ledger;
 
 /**
@@ -20,6 +21,11 @@ public record Tally(long executions, long deliveries, long commands, long replie
     /** Returns a tally without executions. */
     static Tally uncounted(SearchStatistics statistics) {
         return new Tally(0, 0, 0, 0, statistics, 0);
+    }
+
+    /** Returns the number of executions that were not abandoned. */
+    public long finished() {
+        return executions - statistics.count(ExecutionEnd.ABANDONED);
     }
 
     public Ledger ledger() {

@@ -7,6 +7,7 @@ import dev.heddle.runner.process.BuildTool;
 import dev.heddle.runner.result.CaseResult;
 import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.result.TestCase;
+import dev.heddle.runner.verdict.Status;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -47,7 +48,10 @@ public record CallingTest(String testClass, String method, StackTraceElement[] s
             case SKIPPED -> throw new SkippedCaseException(result.text(prefix));
             case INVALID -> throw mistake((Problem.Mistake) result.problem().orElseThrow());
             default -> {
-                AssertionError error = new AssertionError(result.text(prefix));
+                // The framework has named a search before it was known how many executions would finish.
+                boolean lacksCount = ended.schedule().isEmpty() && result.status() == Status.INCONCLUSIVE;
+                List<String> count = lacksCount ? List.of("(" + ended.name() + ")") : List.of();
+                AssertionError error = new AssertionError(result.with(count).text(prefix));
                 error.setStackTrace(stack);
                 throw error;
             }

@@ -10,6 +10,7 @@ import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.run.RequestRunner;
+import dev.heddle.runner.run.ScenarioLookup;
 import dev.heddle.runner.schedule.RegressionSchedules;
 import dev.heddle.runner.schedule.ScenarioName;
 import dev.heddle.runner.settings.BuildProperties;
@@ -102,11 +103,11 @@ public final class CheckSettings implements Fuzzer {
                 + " already fuzzes this scenario; exclude the test from this run, or set acceptUnsupported");
         CallingTest test = check.test();
         RunTask task = new RunTask.Fuzz(new RunTask.NamedTarget(check.scenario().id(), Map.of()),
-                RunTask.Regressions.REPLAY_AND_REJECT_ORPHANS, RunTask.Directory.REUSED, Optional.empty());
+                RunTask.Regressions.REPLAY, RunTask.Directory.REUSED, Optional.empty());
         Path out = BuildTool.present().output().resolve("heddle").resolve(test.testClass() + "." + test.method());
-        SettingValues values = values(check, properties);
         try (TestLog log = new TestLog(test.method(), "loading the scenario")) {
             EmbeddedHost host = new EmbeddedHost(check.caller(), log, test::replay);
+            SettingValues values = values(check.scenario(), properties, host);
             CaseObserver observer = new CaseObserver(test, log, reporter);
             try {
                 new RequestRunner(host, observer).run(new RunRequest(task, host.classPath(), values, out));
@@ -116,10 +117,9 @@ public final class CheckSettings implements Fuzzer {
         }
     }
 
-    private SettingValues values(ScenarioInTest check, UnaryOperator<String> properties) {
+    private SettingValues values(ScenarioName scenario, UnaryOperator<String> properties, EmbeddedHost host) {
         SettingValues ofBuild = BuildProperties.ofThisJvm(properties);
-        if (ofBuild.has(Settings.SCHEDULE)
-                && !isOwn(ofBuild.get(Settings.SCHEDULE), check.scenario(), check.caller())) {
+        if (ofBuild.has(Settings.SCHEDULE) && !isOwn(ofBuild.get(Settings.SCHEDULE), scenario, host)) {
             ofBuild = ofBuild.without(Settings.SCHEDULE);
         }
         return SearchSettings.inBuild(own.overriddenBy(ofBuild)).values();
@@ -129,11 +129,11 @@ public final class CheckSettings implements Fuzzer {
      * Returns false for another test's schedule. This scenario is then checked as usual, so that a leftover shell
      * variable cannot make it pass.
      */
-    private static boolean isOwn(Path schedule, ScenarioName scenario, Class<?> caller) {
+    private static boolean isOwn(Path schedule, ScenarioName scenario, EmbeddedHost host) {
         // If the file is missing or has no target, its test case reports the problem.
         String target = Files.isRegularFile(schedule) ? RegressionSchedules.targetOf(schedule).orElse(scenario.id())
                 : scenario.id();
-        if (scenario.isNamedBy(target) || ScenarioName.isOrphan(target, caller.getClassLoader())) {
+        if (scenario.isNamedBy(target) || new ScenarioLookup(host, host.classPath(), schedule).isMissing(target)) {
             return true;
         }
         TestLog.print(schedule + " belongs to " + target + ", so " + scenario.id() + " is checked as usual");

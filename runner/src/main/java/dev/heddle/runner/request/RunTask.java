@@ -63,12 +63,10 @@ public sealed interface RunTask {
      */
     record NamedTarget(String target, Map<String, String> options) {}
 
-    /** The treatment of the regression directory. An orphan is a schedule whose scenario is not on the classpath. */
+    /** The treatment of the regression directory. */
     enum Regressions {
-        /** Replays the scenario's schedules, and warns about orphans, which may have another classpath. */
+        /** Replays the scenario's schedules, and fails for each schedule whose scenario does not exist. */
         REPLAY,
-        /** Replays the scenario's schedules, and fails for orphans, as the classpath has all scenarios. */
-        REPLAY_AND_REJECT_ORPHANS,
         /** Replays nothing, because this build has done so already, or the run only tries to start a service. */
         SKIP
     }

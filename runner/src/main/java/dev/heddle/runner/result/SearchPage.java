@@ -50,7 +50,7 @@ public record SearchPage(SearchSummary result, ReachedCode code, Stage stage) {
                 + " \u00b7 " + Quantity.of(header.nodes(), "node") + " \u00b7 "
                 + header.network().id()
                 + " \u00b7 seed " + header.seed()
-                + " \u00b7 " + Quantity.of(tally.executions(), "execution")
+                + " \u00b7 " + Quantity.of(tally.finished(), "execution")
                 + " in " + Quantity.ofTime(tally.nanos());
         if (stage == Stage.RUNNING) {
             // A killed search leaves this page behind.

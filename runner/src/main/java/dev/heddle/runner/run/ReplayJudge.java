@@ -192,7 +192,7 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, Set<String> accep
                 .orElse(CaseResult.passed(Remark.Topic.EXCUSED.textsIn(replay.caveats().remarks())));
     }
 
-    private CaseResult stale(String cause) {
+    CaseResult stale(String cause) {
         Problem.Stale stale = new Problem.Stale("the schedule is stale, because " + cause);
         if (waivers.cover(ObligationType.REPLAYED, saved.path().getFileName().toString())) {
             return CaseResult.skipped(stale.headline(), List.of());

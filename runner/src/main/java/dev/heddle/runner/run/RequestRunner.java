@@ -9,6 +9,10 @@ import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.result.TestCase;
+import dev.heddle.runner.settings.SettingValues;
+import dev.heddle.runner.settings.Settings;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +31,7 @@ public record RequestRunner(RunHost host, RunObserver observer) {
      */
     public RunResult run(RunRequest request) {
         OperatingSystem.requireSupported();
+        warnAboutMistypedDirectory(request.settings());
         RunTask task = request.task();
         if (task instanceof RunTask.Fuzz fuzz) {
             return new ScenarioRun(request, fuzz, host, observer).run();
@@ -41,5 +46,16 @@ public record RequestRunner(RunHost host, RunObserver observer) {
         }
         ExistingTestsRun existing = new ExistingTestsRun(request, host, observer);
         return task instanceof RunTask.Tests tests ? existing.run(tests) : existing.run((RunTask.EmbeddedTests) task);
+    }
+
+    /** Warns about a missing regression directory, unless it is a module's default one, or the run may create it. */
+    private void warnAboutMistypedDirectory(SettingValues values) {
+        Path directory = values.get(Settings.REGRESSIONS);
+        boolean isDefault = directory.endsWith(SettingValues.NONE.get(Settings.REGRESSIONS));
+        boolean isCreated = values.get(Settings.KEEP) || values.get(Settings.WRITE_ACCEPTED);
+        if (!isDefault && !isCreated && !Files.exists(directory)) {
+            host.context().listener().note(values.spelling(Settings.REGRESSIONS) + " " + directory
+                    + " is not a directory, so no schedule is replayed; correct the path");
+        }
     }
 }

@@ -16,6 +16,11 @@ public interface RunHost {
     /** Loads a target by name, configures it from a header, and releases it after the work. */
     <T> T withTarget(String name, Header header, Function<ResolvedTarget, T> work);
 
+    /** Returns true if a name may be that of a target in the command line, which are lower-case words. */
+    default boolean mayBundle(String target) {
+        return target.matches("[a-z][a-z0-9-]*");
+    }
+
     /** Returns the test executors that earlier runs have left, if this JVM has several runs. */
     default Optional<IdleExecutors> idleExecutors() {
         return Optional.empty();

@@ -78,7 +78,8 @@ final class ScenarioRun {
                     "shard " + values.shard() + " of " + header.target() + " did not finish"));
         }
 
-        List<TestCase> cases = new ArrayList<>(schedules.replayRegressions(scenario, task.regressions()));
+        boolean replays = task.regressions() == RunTask.Regressions.REPLAY;
+        List<TestCase> cases = new ArrayList<>(replays ? schedules.replayRegressions(scenario) : List.of());
         observer.caseStarted(settings.caseName());
         long startNanos = WallClock.nanos();
         Optional<SearchSummary> search = isSearchNeeded(cases) ? Optional.of(search()) : Optional.empty();
@@ -86,10 +87,13 @@ final class ScenarioRun {
                 "the search was skipped, because a regression schedule fails; fix that first, or set keepGoing",
                 List.of()));
         double seconds = (WallClock.nanos() - startNanos) / 1e9;
-        TestCase searchCase = new TestCase(settings.caseName(), Optional.empty(), seconds, judged);
+        String name = search.map(ended -> settings.caseName(ended.tally().finished())).orElse(settings.caseName());
+        TestCase searchCase = new TestCase(name, Optional.empty(), seconds, judged);
         observer.caseEnded(searchCase);
         cases.add(searchCase);
-        cases.addAll(schedules.reportOrphans(task.regressions()));
+        if (replays) {
+            cases.addAll(schedules.rejectOrphans(scenario));
+        }
 
         RunResult result = RunResult.ofCases(values.shard(), cases, search);
         if (isMergedLater() && !result.isInterrupted()) {
@@ -168,7 +172,11 @@ final class ScenarioRun {
     private CaseResult resultOf(SearchSummary search) {
         SearchCase ended =
                 new SearchCase(search, values.get(Settings.REGRESSIONS), values.get(Settings.KEEP), observer);
-        return host.context().control().stopRequested() ? ended.interrupted() : ended.result();
+        if (host.context().control().stopRequested()) {
+            return ended.interrupted();
+        }
+        CaseResult result = ended.result();
+        return search.failures().isEmpty() ? result.with(settings.cutShort(search.tally()).stream().toList()) : result;
     }
 
     /** Returns false within a test, whose framework reports the verdict. Several tests may search one scenario. */

@@ -18,10 +18,13 @@ import dev.heddle.runner.schedule.RegressionSchedules;
 import dev.heddle.runner.schedule.ScenarioName;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.SearchSettings;
+import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
+import dev.heddle.runner.suite.TestSource;
 import dev.heddle.runner.verdict.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,13 +79,9 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
     }
 
     /** Replays a scenario's regression schedules, each with the settings that it has recorded. */
-    List<TestCase> replayRegressions(ScenarioName scenario, RunTask.Regressions treatment) {
-        List<TestCase> cases = new ArrayList<>();
-        if (treatment != RunTask.Regressions.SKIP) {
-            RegressionSchedules kept = new RegressionSchedules(regressions(), scenario::isNamedBy);
-            kept.schedules().forEach(file -> cases.add(replayOn(scenario, file, kept.name(file))));
-        }
-        return cases;
+    List<TestCase> replayRegressions(ScenarioName scenario) {
+        RegressionSchedules kept = new RegressionSchedules(regressions(), scenario::isNamedBy);
+        return kept.schedules().stream().map(file -> replayOn(scenario, file, kept.name(file))).toList();
     }
 
     /** Replays the schedule that stands in for a scenario's search. */
@@ -102,30 +101,20 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
         });
     }
 
-    /** Returns a case for each regression schedule whose scenario does not exist, for example after a rename. */
-    List<TestCase> reportOrphans(RunTask.Regressions treatment) {
-        if (treatment == RunTask.Regressions.SKIP || request.classPath().isEmpty()) {
-            return List.of();
+    /** Returns an error for each regression schedule whose scenario does not exist, for example after a rename. */
+    List<TestCase> rejectOrphans(ScenarioName replayed) {
+        ScenarioLookup lookup = new ScenarioLookup(host, request.classPath(), regressions());
+        RegressionSchedules orphans = new RegressionSchedules(
+                regressions(), target -> !replayed.isNamedBy(target) && lookup.isMissing(target));
+        List<TestCase> cases = new ArrayList<>();
+        for (Path file : orphans.schedules()) {
+            RegressionSchedules.targetOf(file)
+                    .ifPresent(target -> cases.add(testCase(orphans.name(file), file, () -> orphan(file, target))));
         }
-        try (PlainClassLoader loader = new PlainClassLoader(request.classPath())) {
-            RegressionSchedules orphans =
-                    new RegressionSchedules(regressions(), target -> ScenarioName.isOrphan(target, loader));
-            List<TestCase> cases = new ArrayList<>();
-            for (Path file : orphans.schedules()) {
-                RegressionSchedules.targetOf(file).ifPresent(
-                        target -> cases.add(testCase(orphans.name(file), file, () -> orphan(file, target, treatment))));
-            }
-            return cases;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return cases;
     }
 
-    private static CaseResult orphan(Path file, String target, RunTask.Regressions treatment) {
-        if (treatment == RunTask.Regressions.REPLAY) {
-            return CaseResult.skipped("not replayed, because the scenario " + target + " is not on the classpath;"
-                    + " if you have renamed it, correct the target in " + file, List.of());
-        }
+    private static CaseResult orphan(Path file, String target) {
         return CaseResult.invalid(new Problem.Mistake(file + " is never replayed, because the scenario " + target
                 + " does not exist; correct its target, or delete it;"
                 + " if it belongs to another module, give each module its own regression directory"));

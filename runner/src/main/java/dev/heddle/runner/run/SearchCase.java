@@ -70,7 +70,7 @@ record SearchCase(SearchSummary search, Path regressions, boolean keep, RunObser
 
     private CaseResult success() {
         List<String> notes = new ArrayList<>(search.reach());
-        notes.add(0, search.conclusion() + " in " + Quantity.of(search.tally().executions(), "execution"));
+        notes.add(0, search.conclusion() + " in " + Quantity.of(search.tally().finished(), "execution"));
         search.pointer().ifPresent(notes::add);
         notes.addAll(warningsAndAcceptance());
         return CaseResult.passed(notes);

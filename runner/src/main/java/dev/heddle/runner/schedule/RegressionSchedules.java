@@ -1,12 +1,23 @@
 package dev.heddle.runner.schedule;
 
+import dev.heddle.harness.schedule.ScheduleFormat;
+import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.runner.UsageException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -17,16 +28,63 @@ import java.util.stream.Stream;
  */
 public record RegressionSchedules(Path directory, Predicate<String> target) {
     private static final String SUFFIX = ".schedule";
+    private static final byte[] FIRST_WORD = (ScheduleFormat.MAGIC + " ").getBytes(StandardCharsets.UTF_8);
 
-    /** Returns the schedules that name a selected target or no target, sorted by path. */
+    /**
+     * Returns the schedules that name a selected target or no target, sorted by path. Follows symbolic links.
+     *
+     * @throws UsageException if anything that may be or contain a schedule cannot be read
+     */
     public List<Path> schedules() {
-        if (!Files.isDirectory(directory)) {
+        Path nearest = directory;
+        while (nearest.getParent() != null && Files.notExists(nearest, LinkOption.NOFOLLOW_LINKS)) {
+            nearest = nearest.getParent();
+        }
+        try {
+            requireNoBrokenLink(nearest);
+            if (Files.notExists(directory)) {
+                return List.of();
+            }
+            return schedulesIn(directory, new HashSet<>()).stream().filter(this::isOurs).sorted().toList();
+        } catch (IOException | UncheckedIOException e) {
+            throw new UsageException("cannot read the regression directory " + directory + ": " + FileErrors.words(e)
+                    + "; make it readable, or move it elsewhere", e);
+        }
+    }
+
+    /** @param visited the real paths of the directories so far, to which a link may lead back */
+    private static List<Path> schedulesIn(Path directory, Set<Path> visited) throws IOException {
+        if (!visited.add(directory.toRealPath())) {
             return List.of();
         }
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(file -> file.toString().endsWith(SUFFIX)).filter(this::isOurs).sorted().toList();
-        } catch (IOException e) {
-            throw new UsageException("cannot read the regression directory " + directory + ": " + e.getMessage(), e);
+        List<Path> schedules = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(directory)) {
+            for (Path entry : entries.sorted().toList()) {
+                requireNoBrokenLink(entry);
+                if (Files.readAttributes(entry, BasicFileAttributes.class).isDirectory()) {
+                    schedules.addAll(schedulesIn(entry, visited));
+                } else if (Files.isRegularFile(entry) && isSchedule(entry)) {
+                    schedules.add(entry);
+                }
+            }
+        }
+        return schedules;
+    }
+
+    private static void requireNoBrokenLink(Path path) throws IOException {
+        if (Files.isSymbolicLink(path) && !Files.exists(path)) {
+            throw new UsageException("cannot look for regression schedules in " + path + ": it is a symbolic link to "
+                    + Files.readSymbolicLink(path) + ", which leads to no file; correct the link, or delete it");
+        }
+    }
+
+    /** Returns true for a file that is named like a schedule, or that begins like one, such as x.schedule.txt. */
+    private static boolean isSchedule(Path file) throws IOException {
+        if (file.toString().toLowerCase(Locale.ROOT).endsWith(SUFFIX)) {
+            return true;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return Arrays.equals(FIRST_WORD, in.readNBytes(FIRST_WORD.length));
         }
     }
 
@@ -39,7 +97,7 @@ public record RegressionSchedules(Path directory, Predicate<String> target) {
                     .map(line -> line.substring("target:".length()).strip())
                     .findFirst();
         } catch (IOException e) {
-            throw new UsageException("cannot read " + file + ": " + e.getMessage(), e);
+            throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
         }
     }
 

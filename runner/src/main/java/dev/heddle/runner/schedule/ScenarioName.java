@@ -77,26 +77,6 @@ public record ScenarioName(String type, String method) {
         return target.equals(id()) || target.equals(type) || (method.isEmpty() && target.startsWith(type + "#"));
     }
 
-    /**
-     * Returns true if a schedule's target names a scenario that the loader cannot find. The targets
-     * of existing tests contain a colon, and command-line targets are lower-case words.
-     */
-    public static boolean isOrphan(String target, ClassLoader loader) {
-        ScenarioName name = parse(target);
-        if (name.type.contains(":") || name.type.matches("[a-z][a-z0-9-]*")) {
-            return false;
-        }
-        try {
-            Set<String> methods = ScenarioMethods.of(Class.forName(name.type, false, loader)).keySet();
-            return name.method.isEmpty() ? methods.isEmpty() : !methods.contains(name.method);
-        } catch (ClassNotFoundException missing) {
-            return true;
-        } catch (LinkageError needsLibrary) {
-            // The class exists, and may link against the bundled Akka.
-            return false;
-        }
-    }
-
     public String simpleName() {
         return ApplicationCode.simpleName(type);
     }

@@ -11,6 +11,7 @@ import dev.heddle.harness.schedule.Header;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.search.SearchOptions;
+import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.TimeBudget;
 import dev.heddle.harness.search.strategy.FuzzSettings;
 import dev.heddle.harness.search.strategy.SweepLimits;
@@ -86,19 +87,26 @@ public record SearchSettings(SettingValues values) {
         return new Random().nextInt(FRESH_SEED_BOUND);
     }
 
-    /** Returns the name of the search as a test case. */
+    /** Returns the name of the search as a test case, before it is known how many executions will finish. */
     public String caseName() {
-        List<String> parts = new ArrayList<>(List.of("fuzz seed " + values.seed()));
-        if (executions() != Long.MAX_VALUE) {
-            parts.add(Quantity.of(executions(), "execution"));
+        return "fuzz seed " + values.seed() + (values.has(Settings.SHARD) ? ", shard " + values.shard() : "");
+    }
+
+    /** Returns the name of the search as a test case, once the given number of executions have finished. */
+    public String caseName(long finished) {
+        return caseName() + ", " + Quantity.of(finished, "execution");
+    }
+
+    /** Returns a note if a time limit has ended a search before its number of executions. */
+    public Optional<String> cutShort(Tally tally) {
+        long planned = executions() / values.shard().of();
+        if (executions() == Long.MAX_VALUE || tally.executions() >= planned || tally.nanos() < time().minNanos()) {
+            return Optional.empty();
         }
-        if (values.has(Settings.TIME)) {
-            parts.add(values.text(Settings.TIME));
-        }
-        if (values.has(Settings.SHARD)) {
-            parts.add("shard " + values.shard());
-        }
-        return String.join(", ", parts);
+        String remedy = values.has(Settings.TIME) ? "remove the time limit" : "set executions";
+        return Optional.of("the time ran out after " + Quantity.of(tally.executions()) + " of "
+                + Quantity.of(planned, "execution") + "; " + remedy + ", so that the result does not depend on the"
+                + " speed of this machine");
     }
 
     /**

@@ -1,13 +1,17 @@
 package dev.heddle.runner.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.heddle.runner.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RegressionSchedulesTest {
     @Test
@@ -29,5 +33,53 @@ class RegressionSchedulesTest {
         Path file = Files.writeString(corpus.resolve("a.schedule"), "heddle-schedule 2\ntarget: Shop#zählt\n");
         assertEquals(List.of(file),
                 new RegressionSchedules(corpus, new ScenarioName("Shop", "zählt")::isNamedBy).schedules());
+    }
+
+    private static List<Path> allIn(Path directory) {
+        return new RegressionSchedules(directory, target -> true).schedules();
+    }
+
+    @Test
+    void followsLinksAndVisitsEachDirectoryOnce(@TempDir Path project) throws IOException {
+        Path shared = Files.createDirectories(project.resolve("shared"));
+        Path other = Files.createDirectories(project.resolve("other"));
+        Files.writeString(other.resolve("a.schedule"), "");
+        Files.createSymbolicLink(shared.resolve("file.schedule"), Files.writeString(project.resolve("file"), ""));
+        Files.createSymbolicLink(shared.resolve("linked"), other);
+        Files.createSymbolicLink(other.resolve("loop"), shared);
+        Path directory = Files.createSymbolicLink(project.resolve("heddle"), shared);
+
+        assertEquals(List.of(directory.resolve("file.schedule"), directory.resolve("linked/a.schedule")),
+                allIn(directory));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"test, gone", "test/heddle, gone", "test/heddle/more, gone", "test/heddle/a.schedule, a.schedule"})
+    void aLinkThatLeadsToNoFileIsRefused(Path name, Path target, @TempDir Path project) throws IOException {
+        Path link = project.resolve(name);
+        Files.createDirectories(link.getParent());
+        Files.createSymbolicLink(link, target);
+
+        assertEquals("cannot look for regression schedules in " + link + ": it is a symbolic link to " + target
+                + ", which leads to no file; correct the link, or delete it",
+                assertThrows(UsageException.class, () -> allIn(project.resolve("test/heddle"))).getMessage());
+    }
+
+    @Test
+    void aScheduleIsKnownByItsExtensionOrByItsFirstLine(@TempDir Path directory) throws IOException {
+        Path upperCase = Files.writeString(directory.resolve("a.SCHEDULE"), "");
+        Path text = Files.writeString(directory.resolve("b.schedule.txt"), "heddle-schedule 2\n");
+        Files.writeString(directory.resolve("accepted-failures.txt"), "Shop\n  heddle-schedule 2\n");
+
+        assertEquals(List.of(upperCase, text), allIn(directory));
+    }
+
+    @Test
+    void theDirectoryMayBeMissingButMustNotBeAFile(@TempDir Path project) throws IOException {
+        Path directory = project.resolve("heddle");
+        assertEquals(List.of(), allIn(directory));
+
+        Files.writeString(directory, "../shared");
+        assertThrows(UsageException.class, () -> allIn(directory));
     }
 }

@@ -2,7 +2,10 @@ package dev.heddle.runner.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.heddle.harness.search.SearchStatistics;
+import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.TimeBudget;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -19,5 +22,21 @@ class SearchSettingsTest {
         SearchSettings settings = new SearchSettings(SettingValues.NONE.with(Settings.EXECUTIONS, 5));
         assertEquals(TimeBudget.UNLIMITED, settings.time());
         assertEquals(Long.MAX_VALUE, settings.minimizeNanos());
+    }
+
+    @Test
+    void aBuildSaysIfItsDefaultTimeHasCutTheSearchShort() {
+        long minute = TimeUnit.MINUTES.toNanos(1);
+        SearchSettings byDefault = SearchSettings.inBuild(SettingValues.NONE);
+        SearchSettings fixed = SearchSettings.inBuild(SettingValues.NONE.with(Settings.EXECUTIONS, 1_000));
+
+        assertEquals(Optional.of("the time ran out after 11 of 1,000 executions; set executions, so that the result"
+                + " does not depend on the speed of this machine"), byDefault.cutShort(tally(11, minute)));
+        assertEquals(Optional.empty(), byDefault.cutShort(tally(1_000, minute)));
+        assertEquals(TimeBudget.UNLIMITED, fixed.time());
+    }
+
+    private static Tally tally(long executions, long nanos) {
+        return new Tally(executions, 0, 0, 0, SearchStatistics.NONE, nanos);
     }
 }

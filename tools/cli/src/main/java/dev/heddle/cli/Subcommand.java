@@ -52,7 +52,6 @@ abstract class Subcommand implements Callable<Integer> {
         if (values.isEmpty()) {
             options.ignored(System.getenv()).forEach(output()::remark);
             values = Optional.of(options.read(spec));
-            values.flatMap(SettingOptions::missingRegressions).ifPresent(output()::remark);
         }
         return values.orElseThrow();
     }

@@ -41,6 +41,11 @@ record TerminalHost(Environment environment, RunRequest request, ClassPathOption
     }
 
     @Override
+    public boolean mayBundle(String target) {
+        return environment.catalog().names().contains(target);
+    }
+
+    @Override
     public <T> T withTarget(String name, Header header, Function<ResolvedTarget, T> work) {
         try (ResolvedTarget target = environment.open(name, header, classPath)) {
             return work.apply(target);

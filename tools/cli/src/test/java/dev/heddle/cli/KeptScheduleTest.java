@@ -3,7 +3,9 @@ package dev.heddle.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.heddle.runner.Shard;
 import dev.heddle.runner.process.ExitCode;
+import dev.heddle.runner.result.ResultFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,6 +93,16 @@ class KeptScheduleTest {
         Files.writeString(kept, "nonsense");
 
         assertEquals(ExitCode.USAGE, fuzz().exit());
+    }
+
+    @Test
+    void theSearchIsNamedAfterTheExecutionsThatFinished() throws IOException {
+        CliRun.fuzzToy(out, "--seed=7", "--executions=10", "--shard=1/2");
+
+        try (Stream<Path> files = Files.walk(out)) {
+            Path result = files.filter(file -> Shard.isFileName(file.getFileName().toString())).findAny().orElseThrow();
+            assertEquals("fuzz seed 7, shard 1/2, 5 executions", ResultFile.read(result).cases().get(0).name());
+        }
     }
 
     @Test

@@ -76,6 +76,7 @@ class JdkLockTest {
                         .tolerates(Fault.SLOW_SERVICE)))
                 .getMessage();
         assertTrue(message.contains("of 10 executions, a thread blocked on a JDK lock"), message);
+        assertTrue(message.matches("(?s).*\\(fuzz seed 1, \\d executions?\\)"), message);
 
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
             if (!before.contains(thread)

@@ -50,7 +50,7 @@ final class FuzzMojo extends HeddleMojo {
     private RunResult fuzz(String scenario) throws IOException {
         SearchSettings search = SearchSettings.inBuild(values());
         RunTask.Regressions regressions = ReplayMojo.hasReplayed(project(), regressions()) ? RunTask.Regressions.SKIP
-                : RunTask.Regressions.REPLAY_AND_REJECT_ORPHANS;
+                : RunTask.Regressions.REPLAY;
         getLog().info("running " + scenario + ", " + search.caseName());
         return run(new RunTask.Fuzz(scenario, regressions), search.values());
     }

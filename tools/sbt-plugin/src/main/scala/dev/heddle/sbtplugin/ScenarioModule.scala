@@ -2,6 +2,7 @@ package dev.heddle.sbtplugin
 
 import dev.heddle.runner.request.RunTask
 import dev.heddle.runner.result.RunResult
+import dev.heddle.runner.schedule.RegressionSchedules
 import dev.heddle.runner.settings.{SearchSettings, SettingValues, Settings => HeddleSettings}
 import java.lang.reflect.{Method, Modifier}
 import java.net.URLClassLoader
@@ -43,8 +44,10 @@ private final case class ScenarioModule(jvm: HeddleJvm, products: Seq[File], app
   private def replaySettings(options: Seq[String]): SettingValues =
     jvm.withProperties(options).settings(options, HeddleSettings.ofSchedules)
 
-  private def regressionSchedules(options: Seq[String]): Seq[File] =
-    (replaySettings(options).get(HeddleSettings.REGRESSIONS).toFile ** "*.schedule").get
+  private def regressionSchedules(options: Seq[String]): Seq[File] = HeddleJvm.checked {
+    new RegressionSchedules(replaySettings(options).get(HeddleSettings.REGRESSIONS), _ => true).schedules.asScala
+      .map(_.toFile)
+  }
 }
 
 private object ScenarioModule {

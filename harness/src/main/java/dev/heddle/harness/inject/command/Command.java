@@ -15,8 +15,10 @@ import java.util.function.UnaryOperator;
 public record Command(String client, String node, String text) implements ExternalAction {
     public static final Verb VERB = new Verb("command c1 -> n1 TEXT", (form, rest) -> {
         int start = form.textStart(rest);
+        // A space at either end of a command is always escaped, so these come from an editor.
+        String text = rest.substring(start).trim();
         return form.pair(rest.substring(0, start - 1),
-                (client, node) -> new Command(client, node, Escapes.unescape(rest.substring(start))));
+                (client, node) -> new Command(client, node, Escapes.unescape(text)));
     });
 
     /** Returns this command with the scenario's secrets masked. */

@@ -77,13 +77,4 @@ public record SettingOptions(List<Setting<?>> settings) {
         }
         return warnings;
     }
-
-    /** Returns a warning for a regression directory that may be mistyped, unless the run is meant to create it. */
-    public static Optional<String> missingRegressions(SettingValues values) {
-        if (!values.has(Settings.REGRESSIONS) || values.get(Settings.KEEP) || values.get(Settings.WRITE_ACCEPTED)) {
-            return Optional.empty();
-        }
-        return values.find(Settings.REGRESSIONS).filter(directory -> !Files.isDirectory(directory))
-                .map(directory -> "--regressions " + directory + " is not a directory, so no schedule is replayed");
-    }
 }

@@ -344,7 +344,7 @@ public record FuzzReport(SearchSummary result, boolean interrupted) {
     private String effort() {
         // The planned trials come first, and are not counted as executions.
         boolean onlyTrials = tally().executions() == 0 && !result.failures().isEmpty();
-        String work = onlyTrials ? "found by the planned trials" : Quantity.of(tally().executions(), "execution");
+        String work = onlyTrials ? "found by the planned trials" : Quantity.of(tally().finished(), "execution");
         return String.format(Locale.ROOT, "%s in %.1f s", work, searchSeconds());
     }
 

@@ -1,0 +1,106 @@
+package dev.heddle.cli.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.heddle.cli.CliRun;
+import dev.heddle.runner.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A search or a regression schedule that has checked next to nothing does not pass. */
+@Tag("long")
+class VacuousPassTest {
+    private static final String COUNTERS = "dev.heddle.cases.Counters";
+
+    @TempDir
+    private Path out;
+    @TempDir
+    private Path regressions;
+
+    private CliRun fuzz(String scenario, String options) {
+        return CliRun.fuzzCase("Counters#" + scenario, out, "--regressions " + regressions + " " + options);
+    }
+
+    private Path keep(String target, String header, String command) throws IOException {
+        return Files.writeString(regressions.resolve("kept.schedule"), """
+                heddle-schedule 2
+                target: %s
+                nodes: 1
+                network: fifo
+                seed: 1
+                timing: simulated
+                %s
+
+                at 0s command c1 -> shop buy tea 1
+                at 1s command c1 -> shop %s
+                at 2s end
+                """.formatted(target, header, command));
+    }
+
+    private static void expect(CliRun run, int exit, String words) {
+        assertEquals(exit, run.exit(), run::toString);
+        assertTrue((run.out() + run.err()).contains(words), run::toString);
+    }
+
+    @Test
+    void mostCommandsMustGetAReply() {
+        expect(fuzz("seldomReplies", "--executions 20"), ExitCode.INCONCLUSIVE, ".waives(\"replies:ask\")");
+        expect(fuzz("seldomReplies", "--executions 20 --waive replies:ask"), ExitCode.OK, "waived: replies:ask");
+    }
+
+    @Test
+    void commandsThatGetAtMostAnErrorAreOneWay() {
+        expect(fuzz("mostlyOneWay", "--executions 50"), ExitCode.OK, "no violation");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            violation: in-stock | 'buy tea 1 '        | 10 | in-stock violated
+            violation: in-stock | ' buy tea 1'        | 10 | in-stock violated
+            violation: in-stock | 'buy tea 1 # again' | 14 | kept.schedule:10
+            violation: in-stock | buy  tea 1          | 14 | the scenario sends no command like that
+            violation: in-stock | byu tea 1           | 14 | the scenario sends no command like that
+            violation: in-stock | buy tae 1           | 14 | the scenario sends no command like that
+            violation: in-stock | look                |  0 | passed
+            violation: in-stock | buy tea 0           |  0 | passed
+            origin: edited      | 'buy tea 1 # again' | 14 | give a comment a line of its own
+            origin: edited      | count               |  0 | passed
+            """)
+    void anEditedCommandIsNotJustIgnored(String header, String command, int exit, String words) throws IOException {
+        Path file = keep(COUNTERS + "#oversells", header, command);
+
+        expect(CliRun.withTestClasses("replay", "--as-test", file.toString()), exit, words);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'count ', 0, passed", "'count # again', 14, is stale"})
+    void theProbeOfAScriptIsNotJustLeftOut(String probe, int exit, String words) throws IOException {
+        Path file = keep(COUNTERS + "#listed", "origin: edited", "count");
+        String script = "send shop buy tea 1\nprobe shop " + probe + "\ncheck for 10s\n";
+        Files.writeString(file, Files.readString(file).replaceFirst("(?s)at 0s.*", script));
+
+        expect(CliRun.withTestClasses("replay", "--as-test", file.toString()), exit, words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            dev.heddle.cases.Counters#oversells | 0 | no violation
+            raft                                | 0 | no violation
+            test:shop.CartTest#empties          | 0 | no violation
+            dev.heddle.cases.Counters#renamed   | 2 | kept.schedule is never replayed
+            dev.heddle.cases.Renamed            | 2 | kept.schedule is never replayed
+            rafts                               | 2 | kept.schedule is never replayed
+            """)
+    void theScenarioOfEachScheduleMustExist(String target, int exit, String words) throws IOException {
+        keep(target, "violation: in-stock", "buy tea 1");
+
+        expect(fuzz("mostlyOneWay", "--executions 10"), exit, words);
+    }
+}
