@@ -20,8 +20,11 @@ import org.junit.jupiter.api.Test;
 class StashOverflowTest {
     /** Expects the numbers 1, 2, 3 and so on. */
     private static final class Sequence extends EventSourcedBehavior<Integer, Integer, Integer> {
-        Sequence() {
+        private final boolean missesGaps;
+
+        Sequence(boolean missesGaps) {
             super(PersistenceId.ofUniqueId("sequence"));
+            this.missesGaps = missesGaps;
         }
 
         @Override
@@ -32,7 +35,7 @@ class StashOverflowTest {
         @Override
         public CommandHandler<Integer, Integer, Integer> commandHandler() {
             return (last, next) -> {
-                if (next != last + 1) {
+                if (next != last + 1 && !missesGaps) {
                     throw new IllegalStateException("a number is missing");
                 }
                 return Effect().persist(next);
@@ -45,9 +48,9 @@ class StashOverflowTest {
         }
     }
 
-    private static Scenario counting() {
+    private static Scenario counting(boolean missesGaps) {
         return Scenario.processes(1, () -> {
-            ActorSystem<Integer> sequence = ActorSystem.create(new Sequence(), "counting");
+            ActorSystem<Integer> sequence = ActorSystem.create(new Sequence(missesGaps), "counting");
             for (int number = 1; number <= 100; number++) {
                 sequence.tell(number);
                 Thread.sleep(100);
@@ -59,9 +62,16 @@ class StashOverflowTest {
     @Test
     void aSlowJournalOverflowsTheStash() {
         String message = assertThrows(AssertionError.class,
-                () -> Heddle.settings().executions(50).fuzz(StashOverflowTest::counting)).getMessage();
+                () -> Heddle.settings().executions(50).fuzz(() -> counting(false))).getMessage();
 
         assertTrue(message.contains("Overflow: the stash of n1 is full, and drops"), message);
         assertTrue(message.contains("(Stash buffer is full)"), message);
+    }
+
+    @Test
+    void aDropThatNoPropertyNoticesIsAQuestion() {
+        String message = assertThrows(AssertionError.class,
+                () -> Heddle.settings().seed(1).executions(10).fuzz(() -> counting(true))).getMessage();
+        assertTrue(message.contains("no-uncaught-exception full stash drops"), message);
     }
 }

@@ -1,11 +1,17 @@
 package dev.heddle.harness.invariant;
 
-/** The failure of a test that exits, or of a process that exits with an error although no fault has happened. */
+/** The exit of a test, or the exit of a process with an error status. */
 public final class FailedExit extends RuntimeException {
     private static final long serialVersionUID = 1L;
+    private static final String CALLED = "called ";
 
     /** @param orderly false if the shutdown hooks do not run */
     public FailedExit(int status, boolean orderly) {
-        super("called " + (orderly ? "System.exit(" : "Runtime.halt(") + status + ")");
+        super(CALLED + (orderly ? "System.exit(" : "Runtime.halt(") + status + ")");
+    }
+
+    /** Returns the call, such as {@code System.exit(1)}. */
+    public String call() {
+        return getMessage().substring(CALLED.length());
     }
 }

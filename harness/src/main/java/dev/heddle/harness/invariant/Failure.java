@@ -8,6 +8,9 @@ package dev.heddle.harness.invariant;
  * @param cause the exception itself, or an {@link UnreadableException} if its methods fail
  */
 public record Failure(int node, String actor, Throwable cause) {
+    /** The id of the invariant that such an exception violates. */
+    public static final String INVARIANT = "no-uncaught-exception";
+
     public Failure {
         cause = UnreadableException.unlessReadable(cause);
     }

@@ -8,8 +8,9 @@ package dev.heddle.harness.invariant;
  *     that received the reply
  * @param text the message
  * @param reason the reason for the loss
+ * @param afterFault true if a fault had affected the node long before, which makes the loss a question
  */
-public record LostMessage(String node, String receiver, String text, Reason reason) {
+public record LostMessage(String node, String receiver, String text, Reason reason, boolean afterFault) {
     /** The reasons why a message or a write is lost. */
     public enum Reason {
         /** The receiver has stopped, or never existed. */

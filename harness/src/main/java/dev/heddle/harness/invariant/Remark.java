@@ -32,7 +32,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         HELD_BACK,
         /** A session of the subject client reached a server and ran to completion. The text is empty. */
         SESSION_COMPLETED,
-        /** The source line of an assertion in the subject client that failed in a future that was never read. */
+        /** In older result files, the line of an assertion of the subject client that failed in an unread future. */
         LOST_ASSERTION,
         /** The name of a database that the application is meant to use. */
         DATABASE,

@@ -7,10 +7,13 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.load.LoadWatch;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.Initializer;
+import dev.heddle.harness.world.BlockedJob;
+import dev.heddle.harness.world.Excuse;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.phase.Phase;
 import dev.heddle.harness.world.phase.PhaseView;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -105,11 +108,22 @@ final class PhaseDriver {
         if (!world.ready().isEmpty() || world.network().hasServiceTraffic()) {
             return;
         }
-        Optional<String> handler = system.stuckHandler();
-        if (handler.isPresent()) {
+        List<BlockedJob> jobs = system.blockedJobs();
+        if (!jobs.isEmpty()) {
             stuck = true;
-            world.port().remark(new Remark(Remark.Topic.STUCK, handler.get()));
+            world.port().remark(new Remark(Remark.Topic.STUCK, jobs.get(0).place()));
         }
+        jobs.stream().filter(job -> !job.awaitsWork() && !mayBeWoken(job))
+                .forEach(job -> world.port().question(job.question()));
+    }
+
+    /** Returns true if the end of the round, and not the application, may be the reason why a job still waits. */
+    private boolean mayBeWoken(BlockedJob job) {
+        boolean isIdle = world.armed().isEmpty() && world.network().activeCount() == 0;
+        if (world.port().excuses().forTroubleOn(job.node()) == Excuse.VALID) {
+            return !isIdle || !phases.isRecovering();
+        }
+        return !isIdle && (!world.simulated() || world.nowNanos() - job.sinceNanos() < BlockedJob.PATIENCE_NANOS);
     }
 
     /** Notifies the monitors if the step that has just ended began another round. */

@@ -44,6 +44,6 @@ final class RecoveryStarts {
 
     /** Returns false if an actor has stopped deliberately, so that nothing would restart it. */
     private boolean faultExplainsStop(Node node, Excuses excuses) {
-        return isBacklogOver ? excuses.coverStoppedActor(node) : excuses.coverTroubleOn(node);
+        return isBacklogOver ? excuses.coverStoppedActor(node) : excuses.isAffected(node);
     }
 }

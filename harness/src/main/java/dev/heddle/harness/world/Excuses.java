@@ -1,7 +1,6 @@
 package dev.heddle.harness.world;
 
 import dev.heddle.harness.invariant.CauseChain;
-import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.SqlErrors;
 import dev.heddle.harness.support.library.SpecialCase;
 import dev.heddle.harness.world.ClientHistory.Origin;
@@ -12,18 +11,18 @@ import dev.heddle.harness.world.delivery.FaultMarks.MarkTime;
 import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.error.InjectedException;
+import dev.heddle.harness.world.host.NodeProcess;
 import dev.heddle.harness.world.phase.PhaseView;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The rules for what a fault excuses. A fault excuses only what it hit: each rule needs a {@linkplain FaultMarks mark}
- * on the node in question, or on a node that it {@linkplain Contacts depends on}.
+ * The rules for what a fault excuses. A fault excuses only what it hit, and only for a time: each rule needs a recent
+ * {@linkplain FaultMarks mark} on the node in question, or on a node that it {@linkplain Contacts depends on}.
  */
 public final class Excuses {
     /**
@@ -33,11 +32,12 @@ public final class Excuses {
      */
     private static final long AFTERMATH_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    private static final Remark PAUSED_START = failedMain("a startup failure that was attributed to a pause");
-    private static final Remark LOST_CONTACT = failedMain("a startup failure that was attributed to a network fault");
-    private static final Remark LEFT_CLUSTER = failedMain("an exception from main while its node left the cluster");
-    private static final Remark OUTAGE = new Remark(Remark.Topic.SOUGHT, "an uncaught exception from a lost database"
-            + " connection (attributed to an injected fault; verify recovery with an eventually property)");
+    /** The time for which errors follow a fault: a timeout of a minute, and then a circuit breaker's open state. */
+    private static final long ERRORS_NANOS = TimeUnit.MINUTES.toNanos(2);
+    /** The time for which connection attempts and statements fail after a fault: a timeout of a minute, with slack. */
+    private static final long TIMEOUTS_NANOS = TimeUnit.SECONDS.toNanos(70);
+    /** The time that a process may take to shut down after an injected exception. */
+    private static final long FAIL_STOP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** The stages of a process that decide which failures are expected. */
     public enum ProcessStage {
@@ -68,10 +68,10 @@ public final class Excuses {
     }
 
     /**
-     * Returns true if a fault explains that a node logs errors, waits for long, sends messages that nobody handles, or
-     * exits. This has no time limit, because a broken connection can lie unnoticed in a pool for any time.
+     * Returns true if any fault so far may have influenced a node. This has no time limit, so it excuses nothing. It
+     * tells a question from a failure, and a failure from a mistake in the scenario.
      */
-    public boolean coverTroubleOn(Node node) {
+    public boolean isAffected(Node node) {
         if (marks.isMarked(node)) {
             return true;
         }
@@ -80,13 +80,52 @@ public final class Excuses {
                 || contacts.peersOf(node).stream().anyMatch(marks::isMarked);
     }
 
-    /** Returns true if a process is leaving its cluster, or if a pause may have let its startup timeouts expire. */
+    /** Returns the excuse for a node's timeouts, failed calls and lost messages. */
+    public Excuse forTroubleOn(Node node) {
+        return isAffected(node) ? byAgeOfFaultsAround(node) : Excuse.NONE;
+    }
+
+    private Excuse byAgeOfFaultsAround(Node node) {
+        List<Node> reach = contacts.reachOf(node);
+        return byAgeOfFaults(reach, reach.stream().anyMatch(contacts::coordinates) ? AFTERMATH_NANOS : ERRORS_NANOS);
+    }
+
+    private Excuse byAgeOfFaults(List<Node> nodes, long aftermathNanos) {
+        // In asynchronous time, the reaction to a fault can take any time.
+        if (!simulatedTime) {
+            return Excuse.VALID;
+        }
+        long sinceNanos = marks.now().nanos() - aftermathNanos;
+        boolean isRecent = nodes.stream().anyMatch(node -> marks.faultEndNanos(node) >= sinceNanos);
+        return isRecent ? Excuse.VALID : Excuse.EXPIRED;
+    }
+
+    /** A failed lookup keeps a node from ever contacting its database, so all databases count. */
+    private List<Node> withDatabases(List<Node> nodes) {
+        return Stream.concat(nodes.stream(), contacts.databases().stream()).toList();
+    }
+
+    /** Returns true if a process is leaving its cluster, or if a recent pause may have let startup timeouts expire. */
     public boolean coverStoppingLibrary(Node node, ProcessStage stage) {
         return switch (stage) {
-            case STARTING -> node.wasPaused();
+            case STARTING -> node.wasPaused() && byAgeOfFaults(List.of(node), TIMEOUTS_NANOS) == Excuse.VALID;
             case RUNNING -> false;
             case LEAVING -> true;
         };
+    }
+
+    /** Returns true if a process exits because it was ordered to, was downed, or has just got an injected exception. */
+    public boolean coverExit(Node node) {
+        if (isEnding(node) || node.gotInjectedErrorSince(marks.now().nanos() - FAIL_STOP_NANOS)) {
+            return true;
+        }
+        // A server is part of the environment, in which it is always restarted.
+        return node.isServer() && forTroubleOn(node) == Excuse.VALID;
+    }
+
+    /** Returns true if a node's process is on its way out, so that it no longer needs its threads. */
+    public static boolean isEnding(Node node) {
+        return node.handle() instanceof NodeProcess process && process.isEnding();
     }
 
     /** Returns true if a fault has broken a connection or a lookup of a node's current process. */
@@ -95,24 +134,21 @@ public final class Excuses {
     }
 
     /**
-     * Returns the remark that excuses an exception from a main method, if there is one.
+     * Returns the excuse for an exception from a main method.
      *
      * @param beforeListening true if the process is a server that has yet to open its port
      */
-    public Optional<Remark> forFailedMain(Node node, Throwable thrown, ProcessStage stage, boolean beforeListening) {
-        if (coverStoppingLibrary(node, stage)) {
-            return Optional.of(stage == ProcessStage.LEAVING ? LEFT_CLUSTER : PAUSED_START);
+    public Excuse forFailedMain(Node node, Throwable thrown, ProcessStage stage, boolean beforeListening) {
+        if (stage == ProcessStage.LEAVING) {
+            return Excuse.VALID;
         }
-        if (coverOutage(node, thrown)) {
-            return Optional.of(OUTAGE);
-        }
+        boolean wasPaused = stage == ProcessStage.STARTING && node.wasPaused();
         // The type says little here, because frameworks such as Hibernate do not propagate the cause.
         boolean gaveUp = beforeListening && thrown instanceof Exception && coverLostContact(node);
-        return gaveUp ? Optional.of(LOST_CONTACT) : Optional.empty();
-    }
-
-    private static Remark failedMain(String what) {
-        return new Remark(Remark.Topic.SOUGHT, what + " (verify recovery with Property.staysAvailable)");
+        if (wasPaused || gaveUp || isOutage(node, thrown)) {
+            return byAgeOfFaults(withDatabases(contacts.reachOf(node)), TIMEOUTS_NANOS);
+        }
+        return Excuse.NONE;
     }
 
     /** Returns true if a restart or a storage fault may have damaged a node's files. */
@@ -120,16 +156,15 @@ public final class Excuses {
         return marks.isMarked(node) && (node.incarnation() > 1 || node.disk().isFaulty());
     }
 
-    /** Returns the remark that excuses an uncaught exception, if there is one. */
-    Optional<Remark> forUncaught(Node node, Throwable thrown) {
-        return coverOutage(node, thrown) ? Optional.of(OUTAGE) : Optional.empty();
+    /** Returns the excuse for an uncaught exception. Only a fault on the node itself or on a database gives one. */
+    Excuse forUncaught(Node node, Throwable thrown) {
+        return isOutage(node, thrown) ? byAgeOfFaults(withDatabases(List.of(node)), TIMEOUTS_NANOS) : Excuse.NONE;
     }
 
-    /** Returns true if a driver reports an unreachable database server, and a fault explains that. */
-    private boolean coverOutage(Node node, Throwable thrown) {
-        // A failed lookup keeps a node from ever contacting its database, so all databases count.
+    /** Returns true if a driver reports an unreachable database server to a node that a fault has affected. */
+    private boolean isOutage(Node node, Throwable thrown) {
         List<Node> databases = contacts.databases();
-        if (databases.isEmpty() || !coverTroubleOn(node)) {
+        if (databases.isEmpty() || !isAffected(node)) {
             return false;
         }
         if (SqlErrors.meansFull(thrown) && databases.stream().anyMatch(Node::wasFull)) {
@@ -140,24 +175,24 @@ public final class Excuses {
     }
 
     /**
-     * Returns true if a client's exception is an I/O error, a timeout or an error status, and a fault explains it.
+     * Returns the excuse for a client's exception. Only an I/O error, a timeout or an error status can have one.
      *
      * @param afterErrorStatus true if the client's last call returned an error status, which it may turn into any
      *     exception: reading a field that an error body lacks throws a {@link NullPointerException}
      */
-    public boolean coverClientException(Node client, Throwable thrown, boolean afterErrorStatus) {
-        if (CauseChain.anyMatch(thrown, Excuses::isAssertion)) {
-            return false;
-        }
-        // A system may shed a load even without a fault. The share of failed requests is judged instead.
-        boolean mayBeShed = isUnderLoad.getAsBoolean();
-        if (afterErrorStatus) {
-            // Even a small skew can make a server reject a write, because of another server's timestamp.
-            return mayBeShed || contacts.reachOf(client).stream().anyMatch(marks::isMarked);
-        }
+    public Excuse forClientException(Node client, Throwable thrown, boolean afterErrorStatus) {
         boolean callFailed = CauseChain.anyMatch(thrown, Excuses::isFailedCall) || SqlErrors.meansUnavailable(thrown)
                 || SqlErrors.meansFull(thrown) || InjectedException.causes(thrown);
-        return callFailed && (mayBeShed || coverTroubleOn(client));
+        if (CauseChain.anyMatch(thrown, Excuses::isAssertion) || !(callFailed || afterErrorStatus)) {
+            return Excuse.NONE;
+        }
+        // A system may shed a load even without a fault. The share of failed requests is judged instead.
+        if (isUnderLoad.getAsBoolean()) {
+            return Excuse.VALID;
+        }
+        // Even a small skew can make a server reject a write, because of another server's timestamp.
+        boolean isRejected = afterErrorStatus && contacts.reachOf(client).stream().anyMatch(marks::isMarked);
+        return isRejected ? byAgeOfFaultsAround(client) : forTroubleOn(client);
     }
 
     private static boolean isAssertion(Throwable thrown) {
@@ -175,7 +210,7 @@ public final class Excuses {
 
     /** Records that a library stops an actor after an error. If a fault caused the error, it has hit the actor. */
     public void libraryStopsActorOn(Node node) {
-        if (coverTroubleOn(node)) {
+        if (isAffected(node)) {
             marks.add(node, Harm.ACTOR_FAILURE);
         }
     }
@@ -207,7 +242,7 @@ public final class Excuses {
         // An HTTP server that died before it responded has accepted no work, and its caller has got an error.
         Predicate<Node> reportedLoss =
                 node -> contacts.speakOnlyHttp(origin.node(), node) && calls.hasOnlyFailedCalls(operation, node);
-        if (workers.stream().anyMatch(node -> lostWork(node, since) && !reportedLoss.test(node))) {
+        if (workers.stream().anyMatch(node -> lostWork(node, since, origin.time()) && !reportedLoss.test(node))) {
             return true;
         }
         // The remaining faults lose nothing themselves, so they do not explain a reply that was long overdue.
@@ -245,9 +280,10 @@ public final class Excuses {
                 .filter(overtaking -> overtaking.step() > oldest.step()).orElse(oldest);
     }
 
-    private boolean lostWork(Node node, MarkTime since) {
-        return marks.latest(node, Harm.LOSS).step() >= since.step()
-                || marks.latest(node, Harm.ACTOR_FAILURE).step() >= since.step();
+    /** Returns true if a node has lost work that a request depends on, and not long before the request was sent. */
+    private boolean lostWork(Node node, MarkTime exposed, MarkTime sent) {
+        return Stream.of(Harm.LOSS, Harm.ACTOR_FAILURE)
+                .anyMatch(harm -> marks.latest(node, harm).step() >= exposed.step() && isFeltSince(node, harm, sent));
     }
 
     private boolean mayHaveTimedOut(Node node, MarkTime since) {

@@ -106,13 +106,14 @@ public final class Operator {
     }
 
     private void markCrash(Node node) {
-        if (!world.excuses.coverTroubleOn(node)) {
+        if (!world.excuses.isAffected(node)) {
             // The process has exited of its own accord.
             return;
         }
         // A service holds no work but the calls of its clients, which see their connections fail.
         world.marks.add(node, node.isService() ? Harm.ERROR : Harm.LOSS);
-        world.marks.addWhile(node, Harm.DISRUPTION, () -> !node.up());
+        // A process that exits is restarted in the same step, so a crash loop does not renew its own excuse.
+        world.marks.renewWhile(node, Harm.DISRUPTION, () -> !node.up());
     }
 
     private void stopCrashed(Node node) {

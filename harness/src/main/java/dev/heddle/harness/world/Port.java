@@ -8,6 +8,7 @@ import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Reply;
+import dev.heddle.harness.invariant.UnreadableException;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Replacement;
 import dev.heddle.harness.support.random.NodeRandom;
@@ -42,13 +43,13 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -232,6 +233,11 @@ public final class Port {
         failures.found(new Finding(violation, Finding.Weight.QUESTION, ""));
     }
 
+    /** Reports a failure that is known only once the execution is over. */
+    public void violated(Violation violation) {
+        failures.found(new Finding(violation, Finding.Weight.FAILURE, ""));
+    }
+
     /** Returns the {@linkplain #question questions} and the excused violations of this execution, in order. */
     public List<Finding> findings() {
         return failures.findings();
@@ -357,16 +363,37 @@ public final class Port {
 
     /** Reports an exception that escaped from a handler. Consequences of injected faults are ignored. */
     public void failed(Failure uncaught) {
-        Optional<Remark> excuse = uncaught.node() < 0 ? Optional.empty()
+        Excuse excuse = uncaught.node() < 0 ? Excuse.NONE
                 : excuses.forUncaught(nodes.get(uncaught.node()), uncaught.cause());
-        if (excuse.isPresent()) {
-            remark(excuse.get());
-            return;
+        if (excuse == Excuse.EXPIRED) {
+            Node node = nodes.get(uncaught.node());
+            question(node, uncaught.cause(), thrown -> FailureQuestions.ofLateDatabaseError(node, thrown));
+        } else if (excuse == Excuse.NONE) {
+            failures.failed(uncaught);
+            boolean wasRecorded = failures.failure() == uncaught;
+            if (wasRecorded) {
+                log().notes().addThrow(uncaught.cause());
+            }
         }
-        failures.failed(uncaught);
-        boolean wasRecorded = failures.failure() == uncaught;
-        if (wasRecorded) {
-            log().notes().addThrow(uncaught.cause());
+    }
+
+    /** Reports an exception that has ended a thread which no pool replaces. No fault excuses that. */
+    public void threadDied(Node node, Failure uncaught) {
+        Throwable cause = uncaught.cause();
+        boolean followsFault = InjectedException.causes(cause) || excuses.forUncaught(node, cause) != Excuse.NONE;
+        if (!followsFault) {
+            failed(uncaught);
+        } else if (!Excuses.isEnding(node)) {
+            question(node, cause, thrown -> FailureQuestions.ofDeath(node, "thread", thrown));
+        }
+    }
+
+    /** Asks about an exception unless its node is down, and shows the exception in explanations. */
+    public void question(Node node, Throwable thrown, Function<Throwable, Violation> question) {
+        if (node.up()) {
+            Throwable readable = UnreadableException.unlessReadable(thrown);
+            question(question.apply(readable));
+            log().notes().addThrow(readable);
         }
     }
 
@@ -413,7 +440,7 @@ public final class Port {
         }
     }
 
-    /** Reports a message that the target dropped without an {@linkplain Excuses excuse}. */
+    /** Reports a message that the target dropped without a valid {@link Excuse}. */
     public void lost(LostMessage message) {
         failures.lost(message);
     }

@@ -29,9 +29,9 @@ public interface TargetSystem extends AutoCloseable {
         return false;
     }
 
-    /** Returns the source line or the name of a handler that waits without a timeout, if there is one. */
-    default Optional<String> stuckHandler() {
-        return Optional.empty();
+    /** Returns the handlers that wait without a timeout. */
+    default List<BlockedJob> blockedJobs() {
+        return List.of();
     }
 
     /** Returns true while code is preempted, so that the state of its node may be partially updated. */

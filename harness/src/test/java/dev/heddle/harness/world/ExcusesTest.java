@@ -2,18 +2,24 @@ package dev.heddle.harness.world;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.command.Command;
 import dev.heddle.harness.inject.phase.BeginRecovery;
+import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.toy.Bench;
 import dev.heddle.harness.world.delivery.Harm;
+import dev.heddle.harness.world.delivery.Node;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,8 +82,8 @@ class ExcusesTest {
         int request = request();
         bench.crash("n2");
         assertFalse(isExcused(request));
-        assertFalse(port.excuses().coverTroubleOn(bench.node("n1")));
-        assertTrue(port.excuses().coverTroubleOn(bench.node("n3")));
+        assertFalse(port.excuses().isAffected(bench.node("n1")));
+        assertTrue(port.excuses().isAffected(bench.node("n3")));
     }
 
     @Test
@@ -235,7 +241,7 @@ class ExcusesTest {
     void onlyALargeSkewActsThroughASharedService(String offset, boolean excused) {
         shareService();
         assertTrue(bench.follow("skew n2 " + offset));
-        assertEquals(excused, port.excuses().coverTroubleOn(bench.node("n1")));
+        assertEquals(excused, port.excuses().isAffected(bench.node("n1")));
         assertEquals(excused, mayThrow(new IOException(), false));
         assertTrue(mayThrow(new NullPointerException(), true));
     }
@@ -274,12 +280,109 @@ class ExcusesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"STARTING, false, true", "RUNNING, false, false", "LEAVING, true, true"})
-    void anExcusedExceptionFromMainHasARemark(Excuses.ProcessStage stage, boolean beforePause, boolean afterPause) {
-        Throwable thrown = new TimeoutException();
-        assertEquals(beforePause, port.excuses().forFailedMain(bench.node("n1"), thrown, stage, true).isPresent());
+    @CsvSource({"STARTING, NONE, VALID, EXPIRED", "RUNNING, NONE, NONE, NONE", "LEAVING, VALID, VALID, VALID"})
+    void aPauseExcusesAFailedStartForATime(Excuses.ProcessStage stage, Excuse before, Excuse after, Excuse later) {
+        Supplier<Excuse> excuse =
+                () -> port.excuses().forFailedMain(bench.node("n1"), new TimeoutException(), stage, true);
+        assertEquals(before, excuse.get());
         assertTrue(bench.follow("pause n1 10s"));
-        assertEquals(afterPause, port.excuses().forFailedMain(bench.node("n1"), thrown, stage, true).isPresent());
+        assertEquals(after, excuse.get());
+        letMinutesPass(2);
+        assertEquals(later, excuse.get());
+    }
+
+    private Excuse excuseOf(String node) {
+        return port.excuses().forTroubleOn(bench.node(node));
+    }
+
+    @Test
+    void anExcuseLastsAsLongAsItsFaultAndTwoMinutesMore() {
+        shareService();
+        assertEquals(Excuse.NONE, excuseOf("n1"));
+        bench.cut("n1", "n3");
+        letMinutesPass(10);
+        assertEquals(Excuse.VALID, excuseOf("n1"));
+        bench.heal("n1", "n3");
+        letMinutesPass(1);
+        assertEquals(Excuse.VALID, excuseOf("n1"));
+        letMinutesPass(2);
+        assertEquals(Excuse.EXPIRED, excuseOf("n1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, VALID", "6, EXPIRED"})
+    void aClusterGetsFiveMinutes(int minutes, Excuse excuse) {
+        crashMember();
+        bench.recover("n3");
+        letMinutesPass(minutes);
+        assertEquals(excuse, excuseOf("n1"));
+    }
+
+    @Test
+    void noSymptomRenewsItsOwnExcuse() {
+        Node node = bench.node("n1");
+        port.marks().add(node, Harm.ERROR);
+        port.marks().addWhile(node, Harm.SILENCE, () -> true);
+        for (int minute = 0; minute < 3; minute++) {
+            letMinutesPass(1);
+            port.excuses().libraryStopsActorOn(node);
+            bench.world.operator().crash(node);
+            bench.world.operator().start(node);
+            request();
+        }
+        assertEquals(Excuse.EXPIRED, excuseOf("n1"));
+    }
+
+    @Test
+    void noRequestWaitsBehindOneThatWasLostLongAgo() {
+        int lost = request();
+        port.marks().add(bench.node("n1"), Harm.LOSS);
+        letMinutesPass(6);
+        assertTrue(isExcused(lost));
+        assertFalse(isExcused(request()));
+    }
+
+    private Failure lostConnection() {
+        shareService();
+        bench.node("n3").limitConnections();
+        return new Failure(0, "n1", new SQLException("the connection is closed", "08003"));
+    }
+
+    private List<String> questions() {
+        return port.findings().stream().map(finding -> finding.violation().kind().split("@")[0]).toList();
+    }
+
+    @Test
+    void anUncaughtDatabaseErrorIsExcusedOnlyShortlyAfterAFault() {
+        Failure lost = lostConnection();
+        bench.crash("n3");
+        bench.recover("n3");
+        letMinutesPass(1);
+        port.failed(lost);
+        assertEquals(List.of(), questions());
+        letMinutesPass(1);
+        port.failed(lost);
+        assertEquals(List.of("late database error"), questions());
+        assertNull(bench.world.cluster().failure());
+    }
+
+    @Test
+    void theCrashOfAnotherClientExcusesNoDatabaseError() {
+        Failure lost = lostConnection();
+        bench.crash("n2");
+        port.failed(lost);
+        assertEquals(List.of("late database error"), questions());
+    }
+
+    @Test
+    void aDeadThreadIsAFailureWithoutAFaultAndAQuestionDuringOne() {
+        Failure lost = lostConnection();
+        port.threadDied(bench.node("n1"), lost);
+        assertEquals(lost, bench.world.cluster().failure());
+        bench.crash("n3");
+        port.threadDied(bench.node("n1"), lost);
+        assertNull(bench.world.cluster().failure());
+        assertEquals(List.of("dead thread"), questions());
     }
 
     @Test
@@ -291,6 +394,6 @@ class ExcusesTest {
     }
 
     private boolean mayThrow(Throwable thrown, boolean afterErrorStatus) {
-        return port.excuses().coverClientException(bench.node("n1"), thrown, afterErrorStatus);
+        return port.excuses().forClientException(bench.node("n1"), thrown, afterErrorStatus) == Excuse.VALID;
     }
 }

@@ -28,7 +28,7 @@ enum BuiltInInvariant implements Invariant {
      * No deadlock: no threads wait for each other, and no pool has all its threads waiting for work that needs one of
      * them.
      */
-    NO_DEADLOCK("no-deadlock"),
+    NO_DEADLOCK(Deadlock.INVARIANT),
     /** No data race: no two threads concurrently access a non-thread-safe object or an actor's state. */
     NO_DATA_RACE(DataRace.INVARIANT);
 

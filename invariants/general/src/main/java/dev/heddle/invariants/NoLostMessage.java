@@ -9,8 +9,8 @@ import dev.heddle.harness.support.text.Clause;
 import java.util.List;
 
 /**
- * An invariant that checks that no message is lost for the given reason. Dead letters and unhandled messages count only
- * until a fault affects their node, because a correct system may lose messages to a crashed peer.
+ * An invariant that checks that no message is lost for the given reason. A correct system may lose messages to a
+ * crashed peer, so dead letters and unhandled messages are excused during a fault's aftermath, and are questions later.
  */
 record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant {
     @Override
@@ -35,9 +35,13 @@ record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant 
         @Override
         public Violation afterStep(Cluster cluster, int acted) {
             for (LostMessage message : cluster.lostMessages()) {
-                if (message.reason() == reason) {
+                if (message.reason() != reason) {
+                    continue;
+                }
+                if (!message.afterFault()) {
                     return violation(message);
                 }
+                cluster.question(question(message));
             }
             return null;
         }
@@ -55,6 +59,13 @@ record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant 
             }
             return persisted;
         }
+    }
+
+    private Violation question(LostMessage message) {
+        String type = message.text().replaceFirst("(?s)\\P{L}.*", "");
+        Violation loss = violation(message);
+        return new Violation(id, loss.nodes(), (type + " long after a fault").strip(),
+                "long after the last fault, " + loss.detail()).with(loss.evidence());
     }
 
     private Violation violation(LostMessage message) {

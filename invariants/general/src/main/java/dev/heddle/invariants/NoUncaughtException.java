@@ -23,7 +23,7 @@ import java.util.Objects;
  * of an overflowing stack, and the stack of exceptions that the JVM throws from optimized code.
  */
 final class NoUncaughtException {
-    static final String ID = "no-uncaught-exception";
+    static final String ID = Failure.INVARIANT;
     private static final int MAX_CAUSES = 16;
 
     private NoUncaughtException() {}

@@ -1,9 +1,14 @@
 package dev.heddle.jvm.concurrent;
 
 import dev.heddle.harness.invariant.CauseChain;
+import dev.heddle.harness.invariant.UnreadableException;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.StableText;
+import dev.heddle.harness.world.Excuses;
+import dev.heddle.harness.world.FailureQuestions;
+import dev.heddle.harness.world.Port;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
@@ -79,18 +84,44 @@ public final class FutureCalls {
         if (process.futures().isEmpty() && isReportable(thrown, process)) {
             process.futures().recordFirst(thrown);
         }
+        if (isPeriodic(task)) {
+            askAboutPeriodicTask(thrown, process);
+        }
+    }
+
+    private static boolean isPeriodic(Object task) {
+        return ConcurrentObjects.contains(task) && task instanceof RunnableScheduledFuture<?> scheduled
+                && scheduled.isPeriodic();
+    }
+
+    /** An exception cancels all later runs, so the task ends for good, as a thread does. */
+    private static void askAboutPeriodicTask(Throwable thrown, SimulatedProcess process) {
+        Node node = process.node();
+        Port port = process.jvm().port();
+        if (node == null || node.isServer()) {
+            return;
+        }
+        if (Excuses.isEnding(node) || !port.excuses().isAffected(node)) {
+            return;
+        }
+        Carrier.withoutEffect(() -> {
+            if (isOfApplication(thrown, process)) {
+                port.question(
+                        FailureQuestions.ofDeath(node, "periodic task", UnreadableException.unlessReadable(thrown)));
+            }
+            return null;
+        });
     }
 
     private static boolean isReportable(Throwable thrown, SimulatedProcess process) {
         boolean isUnexpected = process.node().isClient()
                 ? thrown instanceof AssertionError
-                : !process.jvm().port().excuses().coverTroubleOn(process.node());
+                : !process.jvm().port().excuses().isAffected(process.node());
         return isUnexpected && Carrier.withoutEffect(() -> isOfApplication(thrown, process));
     }
 
     private static void note(Object task, Throwable thrown, SimulatedProcess process) {
-        boolean periodic = ConcurrentObjects.contains(task) && task instanceof RunnableScheduledFuture<?> scheduled
-                && scheduled.isPeriodic();
+        boolean periodic = isPeriodic(task);
         if (thrown == null || thrown instanceof ProcessEnded) {
             return;
         }

@@ -279,7 +279,7 @@ public final class SimulatedFileSystem {
     /** Throws if a fault makes the next change fail. */
     void beforeWrite(String name, boolean needsSpace) throws ErrnoException {
         host.disk().changesFiles();
-        Errno.ENOSPC.raiseIf(needsSpace && freeBytes() == 0);
+        Errno.ENOSPC.raiseIf(needsSpace && host.disk().failsForLackOfSpace());
         Errno.EIO.raiseIf(host.disk().failsWrite(name));
     }
 

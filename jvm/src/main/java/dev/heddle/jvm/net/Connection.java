@@ -204,7 +204,7 @@ public final class Connection implements Impairments.Flow {
     }
 
     private void markReset() {
-        if (!isExternal() && port.excuses().coverTroubleOn(node)) {
+        if (!isExternal() && port.excuses().isAffected(node)) {
             node.host().loseContact();
         }
         change(() -> reset = true);

@@ -87,6 +87,9 @@ public final class Retransmission {
                 connection.probe();
             } else if (total == giveUpSeconds) {
                 timedOut = true;
+                if (connection.isEstablished()) {
+                    connection.node().hitUntil(port.nowNanos());
+                }
                 connection.abort();
             } else {
                 pause(total, Math.min(2 * seconds, plan.longestPauseSeconds));

@@ -123,6 +123,10 @@ final class Transmitter {
     void retransmit(Segment.Kind kind) {
         if (kind != Segment.Kind.RESET) {
             markSilence();
+            if (connection.isEstablished()) {
+                // A pool may use a connection long after a fault has silenced it.
+                node.hitUntil(port.nowNanos());
+            }
             connection.retransmission.begin(
                     kind == Segment.Kind.CONNECT ? Retransmission.CONNECT : Retransmission.DATA);
         }

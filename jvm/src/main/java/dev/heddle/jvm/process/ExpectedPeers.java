@@ -43,7 +43,7 @@ public final class ExpectedPeers {
             port.contacts().seeksPeer(process.node());
             Runnable denial = process.prepareDenial(action, remedy);
             Runnable check = () -> {
-                if (!port.excuses().coverTroubleOn(process.node()) && !appeared.getAsBoolean()) {
+                if (!port.excuses().isAffected(process.node()) && !appeared.getAsBoolean()) {
                     denial.run();
                 }
             };

@@ -37,10 +37,8 @@ public final class FailedFutures {
         return Optional.ofNullable(read ? null : first);
     }
 
-    /**
-     * Returns true if a future has caught a reportable exception, and Heddle cannot tell whether the process saw it.
-     */
-    public boolean mayHaveLost() {
-        return read;
+    /** Returns the first reportable exception, if Heddle cannot tell whether the process saw it. */
+    public Optional<Throwable> perhapsLost() {
+        return Optional.ofNullable(read ? first : null);
     }
 }

@@ -4,6 +4,7 @@ import dev.heddle.harness.schedule.NetworkKind;
 import dev.heddle.harness.schedule.StartDate;
 import dev.heddle.harness.schedule.Timing;
 import dev.heddle.harness.support.library.SpecialCase;
+import dev.heddle.harness.world.BlockedJob;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.WorldOptions;
@@ -251,9 +252,9 @@ public final class SimulatedJvm {
         }
     }
 
-    /** Returns the source line or the name of a pool's job or a shutdown hook that waits without a timeout. */
-    public Optional<String> stuckHandler() {
-        return runtime.stuckHandler();
+    /** Returns the pools' jobs and the shutdown hooks that wait without a timeout. */
+    public List<BlockedJob> blockedJobs() {
+        return runtime.blockedJobs();
     }
 
     /** Returns true while a thread is preempted. */

@@ -1,7 +1,9 @@
 package dev.heddle.jvm.thread;
 
 import dev.heddle.harness.invariant.Deadlock;
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.Excuse;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Timer;
@@ -210,18 +212,16 @@ public final class DeadlockDetector {
         }
         threads.forEach(thread -> thread.watchedAt = thread.suspensions);
         int before = suspensions(threads);
-        Runnable reportIfStuck = () -> {
-            if (threads.equals(stuck.get()) && suspensions(threads) == before) {
-                reportPool(pool, threads);
-            }
-        };
-        runtime.port.arm(new StuckTimer(process.node().endpoint(), reportIfStuck));
+        Supplier<Optional<Deadlock>> ifStuck = () -> threads.equals(stuck.get()) && suspensions(threads) == before
+                ? Optional.of(ofPool(pool, threads))
+                : Optional.empty();
+        runtime.port.arm(new StuckTimer(process.node().endpoint(), ifStuck));
     }
 
-    private void reportPool(Clause pool, List<SimulatedThread> threads) {
+    private Deadlock ofPool(Clause pool, List<SimulatedThread> threads) {
         List<Clause> waits =
                 threads.stream().map(thread -> Clause.of("%s%s", name(thread), location(thread))).distinct().toList();
-        report(threads, "pool", Clause.of(
+        return withLoggedStacks(threads, "pool", Clause.of(
                 "all threads of %s are blocked on tasks queued in the same pool: %s", pool, Clause.join(", ", waits)));
     }
 
@@ -235,33 +235,41 @@ public final class DeadlockDetector {
     }
 
     private void report(List<SimulatedThread> threads, String kind, Clause description) {
+        runtime.port.deadlocked(withLoggedStacks(threads, kind, description));
+    }
+
+    private Deadlock withLoggedStacks(List<SimulatedThread> threads, String kind, Clause description) {
         for (SimulatedThread thread : threads) {
             List<String> frames = Frames.ofApplication(thread.stack());
             runtime.port.log().addFrom(thread.owner(), LogLine.STACK, String.join(LogLine.CALLED_BY, frames));
         }
         List<String> nodes = threads.stream().map(thread -> thread.process.node().name()).toList();
-        runtime.port.deadlocked(new Deadlock(nodes, kind, description));
+        return new Deadlock(nodes, kind, description);
     }
 
     /** The timer after which a pool that is still stuck counts as deadlocked. */
     private final class StuckTimer extends Timer {
-        private final Runnable reportIfStuck;
+        private final Supplier<Optional<Deadlock>> ifStuck;
 
-        StuckTimer(Endpoint node, Runnable reportIfStuck) {
+        StuckTimer(Endpoint node, Supplier<Optional<Deadlock>> ifStuck) {
             super(node, runtime.port.nowNanos() + STUCK_NANOS);
-            this.reportIfStuck = reportIfStuck;
+            this.ifStuck = ifStuck;
         }
 
         /**
          * Reports the pool, or waits again if a reply may still come. A fault can delay a reply indefinitely, and so
-         * can the asynchronous timing model while anything is pending.
+         * can the asynchronous timing model while anything is pending. Once the excuse of a fault has expired, asks.
          */
         @Override
         protected void perform() {
-            if (mayGetReply()) {
-                runtime.port.arm(new StuckTimer(owner(), reportIfStuck));
-            } else {
-                reportIfStuck.run();
+            if (!mayGetReply()) {
+                ifStuck.get().ifPresent(runtime.port::deadlocked);
+                return;
+            }
+            runtime.port.arm(new StuckTimer(owner(), ifStuck));
+            if (runtime.port.excuses().forTroubleOn(owner().node()) == Excuse.EXPIRED) {
+                ifStuck.get().ifPresent(found -> runtime.port.question(new Violation(Deadlock.INVARIANT, found.nodes(),
+                        found.kind() + " long after a fault", found.description().words())));
             }
         }
 
@@ -272,7 +280,7 @@ public final class DeadlockDetector {
             if (isNothingPending) {
                 return false;
             }
-            return !world.simulated() || runtime.port.excuses().coverTroubleOn(owner().node());
+            return !world.simulated() || runtime.port.excuses().isAffected(owner().node());
         }
 
         @Override

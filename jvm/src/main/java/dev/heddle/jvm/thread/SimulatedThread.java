@@ -3,6 +3,7 @@ package dev.heddle.jvm.thread;
 import dev.heddle.harness.invariant.Failure;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.StableText;
+import dev.heddle.harness.world.BlockedJob;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.call.CallLog;
@@ -24,6 +25,8 @@ import dev.heddle.jvm.stack.SafePoints;
 import dev.heddle.jvm.stack.StackBottom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.stream.Stream;
 
 /**
  * A thread of a simulated process: a thread started by the application, or one of a pool's {@link Workers}.
@@ -74,6 +77,7 @@ public final class SimulatedThread {
     private boolean atInnerPoint;
     /** The number of times that the thread has been suspended. */
     int suspensions;
+    private long suspendedNanos;
     /** The value of {@link #suspensions} when the {@link DeadlockDetector} last armed a timer. */
     int watchedAt;
     /** True if the pool has added a compensating thread while this thread waits. */
@@ -165,6 +169,13 @@ public final class SimulatedThread {
         return process.frames().siteIn(stack()).map(Note.Site::location).orElse(name);
     }
 
+    /** Describes the wait of this suspended thread. */
+    BlockedJob asBlockedJob() {
+        boolean awaitsWork = pool != null && !Frames.isInHandler(carrier.thread)
+                && process.frames().siteIn(stack()).filter(site -> Frames.isIdleIn(site.callee())).isPresent();
+        return new BlockedJob(owner.requireNode(), lineOfWait(), suspendedNanos, awaitsWork);
+    }
+
     // ---- workers ----
 
     /** Lets a worker run on the calling thread. */
@@ -233,8 +244,22 @@ public final class SimulatedThread {
                             + " HEDDLE_JAVA_OPTIONS=-Xmx4g",
                     thrown, true));
         } else if (!(thrown instanceof ProcessEnded) && culprit != null && process.isAlive()) {
-            port.failed(new Failure(culprit.node().index(), culprit.name(), thrown));
+            Failure failure = new Failure(culprit.node().index(), culprit.name(), thrown);
+            if (isApplicationThread() && !isInPool(failure.cause())) {
+                port.threadDied(culprit.node(), failure);
+            } else {
+                port.failed(failure);
+            }
         }
+    }
+
+    /** Returns true if the thread that an exception ends belongs to an executor, which starts another when needed. */
+    private boolean isInPool(Throwable thrown) {
+        if (executor.pool() != null || carrier.thread instanceof ForkJoinWorkerThread) {
+            return true;
+        }
+        return Stream.of(thrown.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().startsWith("java.util.concurrent.ThreadPerTaskExecutor"));
     }
 
     /**
@@ -498,6 +523,7 @@ public final class SimulatedThread {
         try {
             handled = runtime.port.handled();
             suspensions++;
+            suspendedNanos = runtime.port.nowNanos();
             spinning.endRunning();
             interrupted = Thread.interrupted();
             runtime.locks.suspended(this);

@@ -1,6 +1,7 @@
 package dev.heddle.jvm.thread;
 
 import dev.heddle.harness.support.random.Mix64;
+import dev.heddle.harness.world.BlockedJob;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.jvm.rewriting.ObjectHeader;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -155,11 +155,12 @@ public final class ThreadRuntime {
         }
     }
 
-    /** Returns the source line or the name of a pool's job or a shutdown hook that waits without a timeout. */
-    public Optional<String> stuckHandler() {
+    /** Returns the pools' jobs and the shutdown hooks that wait without a timeout. */
+    public List<BlockedJob> blockedJobs() {
         return suspended.stream().filter(SimulatedThread::waitsForever)
                 .filter(thread -> thread.pool != null || thread.process.isShutdownHook(thread.carrier.thread))
-                .findFirst().map(SimulatedThread::lineOfWait);
+                .filter(thread -> thread.owner() != null && thread.owner().node() != null)
+                .map(SimulatedThread::asBlockedJob).toList();
     }
 
     /** Terminates the suspended threads of processes. Their {@code catch} and {@code finally} blocks do not run. */

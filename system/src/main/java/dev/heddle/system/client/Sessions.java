@@ -9,9 +9,11 @@ import dev.heddle.harness.schedule.SessionPlan;
 import dev.heddle.harness.schedule.event.TimerKind;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.world.Excuse;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.EnvironmentTimer;
 import dev.heddle.harness.world.delivery.Message;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.HookError;
@@ -45,6 +47,7 @@ public final class Sessions {
     /** The ports that were open at the start of any session. */
     private final Set<InetSocketAddress> everOpen = new HashSet<>();
     private int started;
+    private boolean hasFailedSession;
 
     public Sessions(ClientCommands commands, EntryPoints application, Port port) {
         this.commands = commands;
@@ -122,13 +125,13 @@ public final class Sessions {
     /** Reports a client's assertions that failed unnoticed, at the end of an execution. */
     public void reportLostAssertions(SimulatedProcess client) {
         String name = client.node().name();
-        if (client.futures().mayHaveLost()) {
-            port.remark(new Remark(Remark.Topic.SOUGHT, "an assertion in the client " + name + " that failed in a"
-                    + " future: Heddle cannot tell whether the client read that future or another one"));
+        client.futures().lost().ifPresent(thrown -> port.violated(violation(client.node(), describe(thrown, client),
+                " in a future", "a future of " + name + " that was never read")));
+        if (!hasFailedSession) {
+            client.futures().perhapsLost().ifPresent(thrown -> port.question(violation(client.node(),
+                    describe(thrown, client), " perhaps unnoticed",
+                    "a future of " + name + " that may not have been read")));
         }
-        client.futures().lost()
-                .ifPresent(thrown -> port
-                        .remark(new Remark(Remark.Topic.LOST_ASSERTION, name, describe(thrown, client).location())));
     }
 
     private static void readBack(SessionCalls.Query query, RunningSession session) throws Exception {
@@ -171,14 +174,28 @@ public final class Sessions {
                     "the remaining steps of sessions that started before any port was open"));
             return null;
         }
-        if (port.excuses().coverClientException(session.machine, thrown, session.lastCallGotErrorStatus())) {
-            port.remark(new Remark(Remark.Topic.SOUGHT,
-                    "the remaining steps of sessions in which a fault made a call fail"));
-            return null;
+        Excuse excuse = port.excuses().forClientException(session.machine, thrown, session.lastCallGotErrorStatus());
+        String subject = "session " + session.number();
+        if (excuse == Excuse.NONE) {
+            hasFailedSession = true;
+            return violation(session.machine, failure, "", subject);
         }
-        return new Violation(SessionEnd.INVARIANT, List.of(session.machine.name()),
-                failure.type() + "@" + failure.location(), "session " + session.number() + " threw " + failure.type()
-                        + ": " + failure.message() + (failure.location().isEmpty() ? "" : " at " + failure.location()))
+        // A session of the recovery phase belongs to a property, which allows errors until its own deadline.
+        if (excuse == Excuse.EXPIRED && !port.isInRecoveryPhase()) {
+            port.question(
+                    violation(session.machine, failure, " long after a fault",
+                            "long after the last fault, " + subject));
+        }
+        port.remark(
+                new Remark(Remark.Topic.SOUGHT, "the remaining steps of sessions in which a fault made a call fail"));
+        return null;
+    }
+
+    /** @param qualifier the end of the signature, which tells a question from the failure at the same line */
+    private static Violation violation(Node client, TestFailure failure, String qualifier, String subject) {
+        return new Violation(SessionEnd.INVARIANT, List.of(client.name()),
+                failure.type() + "@" + failure.location() + qualifier, subject + " threw " + failure.type() + ": "
+                        + failure.message() + (failure.location().isEmpty() ? "" : " at " + failure.location()))
                 .showing(failure.message());
     }
 

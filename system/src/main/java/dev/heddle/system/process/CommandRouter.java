@@ -183,7 +183,7 @@ final class CommandRouter {
 
     /** Retries the command after a second, because the application may still be starting. */
     private void retry(ArrivedCommand command, String receiver) {
-        if (port.nowNanos() - command.sinceNanos() > PATIENCE_NANOS && !host.isExcused()) {
+        if (port.nowNanos() - command.sinceNanos() > PATIENCE_NANOS && !host.isAffected()) {
             throw noReceiver(command, receiver);
         }
         host.health.turnedAwayCommand();

@@ -4,10 +4,11 @@ import dev.heddle.api.ApplicationMain;
 import dev.heddle.api.ProcessSpec;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.invariant.Failure;
-import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.support.text.Clause;
 import dev.heddle.harness.support.text.StableText;
+import dev.heddle.harness.world.Excuse;
 import dev.heddle.harness.world.Excuses;
+import dev.heddle.harness.world.FailureQuestions;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.disk.ProcessEnded;
@@ -16,6 +17,7 @@ import dev.heddle.harness.world.error.InjectedException;
 import dev.heddle.harness.world.host.AppVersion;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
+import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.jvm.tls.Certificates;
 import dev.heddle.system.definition.Definition;
 import dev.heddle.system.reflection.Internals;
@@ -25,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -106,13 +107,12 @@ final class MainThread {
         } catch (ProcessEnded | HookError known) {
             throw known;
         } catch (Throwable thrown) {
-            if (InjectedException.causes(thrown)) {
-                host.mainFailed();
-                return;
-            }
-            Optional<Remark> excuse = excuseFor(thrown);
-            if (excuse.isPresent()) {
-                port.remark(excuse.get());
+            Excuse excuse = excuseFor(thrown);
+            if (excuse != Excuse.NONE) {
+                if (!isExpectedEnd(thrown, excuse)) {
+                    boolean exits = host.endsWithMain();
+                    port.question(node, thrown, readable -> FailureQuestions.ofFailedMain(node, readable, exits));
+                }
                 host.mainFailed();
                 return;
             }
@@ -132,10 +132,38 @@ final class MainThread {
         returned(started);
     }
 
-    private Optional<Remark> excuseFor(Throwable thrown) {
+    private Excuse excuseFor(Throwable thrown) {
+        if (InjectedException.causes(thrown)) {
+            return Excuse.VALID;
+        }
+        return port.excuses().forFailedMain(node, thrown, stage(), host.health.hasYetToListen());
+    }
+
+    private Excuses.ProcessStage stage() {
         // A main method that has shut its own cluster member down is responsible for what follows.
-        Excuses.ProcessStage stage = host.mainOutlivesCluster() ? Excuses.ProcessStage.RUNNING : host.stage();
-        return port.excuses().forFailedMain(node, thrown, stage, host.health.hasYetToListen());
+        return host.mainOutlivesCluster() ? Excuses.ProcessStage.RUNNING : host.stage();
+    }
+
+    /**
+     * Returns true if a fault's exception from main needs no question: the process was on its way out anyway, or it is
+     * restarted after an injected exception, or after a start during a fault.
+     */
+    private boolean isExpectedEnd(Throwable thrown, Excuse excuse) {
+        if (host.isEnding() || stage() == Excuses.ProcessStage.LEAVING) {
+            return true;
+        }
+        if (excuse != Excuse.VALID || !host.endsWithMain()) {
+            return false;
+        }
+        return InjectedException.causes(thrown) || node.isServer() || isComingUp();
+    }
+
+    /** Returns true if the process has yet to accept clients, or has hardly run. */
+    private boolean isComingUp() {
+        long stalledNanos =
+                node.stalls().stream().mapToLong(stall -> stall.nanosBetween(begunNanos, port.nowNanos())).sum();
+        return host.health.hasYetToListen() || usesLauncher()
+                || port.nowNanos() - begunNanos - stalledNanos < START_NANOS;
     }
 
     private void endIfUnableToStart(String failure, Throwable thrown) {
@@ -164,7 +192,7 @@ final class MainThread {
 
     private boolean isExitAMistake() {
         // If time has passed, the process is a batch job that has done its work.
-        if (hasTimePassed() || host.isExcused()) {
+        if (hasTimePassed() || host.isAffected()) {
             return false;
         }
         return scenario.spec.identicalNodes && !host.health.isLoneJob();
@@ -182,7 +210,7 @@ final class MainThread {
         if (!host.isInFirstExecution() || port.excuses().coverLostContact(node)) {
             return false;
         }
-        return !host.isExcused() || !hasTimePassed();
+        return !host.isAffected() || !hasTimePassed();
     }
 
     /** Returns true while the node's first main method is running, unless a fault is likely to have affected it. */
@@ -190,7 +218,7 @@ final class MainThread {
         if (ended || node.incarnation() != 1 || node.disk().isFaulty()) {
             return false;
         }
-        if (!host.isExcused()) {
+        if (!host.isAffected()) {
             return true;
         }
         // Faults elsewhere have hardly reached a process that has only just begun, and has no actor system yet.
@@ -202,9 +230,9 @@ final class MainThread {
     }
 
     /**
-     * Called when the application calls {@link System#exit}. If a fault has affected the process, exiting with an error
-     * status is a valid way to recover. Otherwise it is a failed start or a violation, except for a
-     * {@linkplain #crashesOnce single crash}. An exit that follows an uncaught exception is not reported again.
+     * Called when the application calls {@link System#exit}. An error status is a failed start or a violation. It is
+     * only a question if a fault has affected the process, or if it is a {@linkplain #crashesOnce single crash}. An
+     * exit that follows an uncaught exception is not reported again.
      */
     void onExit(int status, boolean orderly) {
         FailedExit exit = new FailedExit(status, orderly);
@@ -217,15 +245,9 @@ final class MainThread {
         if (status == 0 || host.hasJustFailed()) {
             return;
         }
-        if (host.isExcused() && !isFirstStart()) {
-            return;
-        }
-        if (!orderly && crashesOnce()) {
-            port.remark(new Remark(Remark.Topic.SOUGHT,
-                    "why " + node.name() + " " + exit.getMessage() + " (treated as a crash)"));
-            return;
-        }
-        if (!host.health.hasServed()) {
+        boolean mayBeFailedStart = !host.isAffected() || isFirstStart();
+        boolean isCrash = !orderly && crashesOnce();
+        if (mayBeFailedStart && !isCrash && !host.health.hasServed()) {
             if (diagnosis.blameBlockedCall(exit.getMessage())) {
                 throw new ProcessEnded();
             }
@@ -233,8 +255,10 @@ final class MainThread {
                 throw diagnosis.ended(exit.getMessage());
             }
         }
-        if (!host.isExcused()) {
+        if (!host.isAffected() && !isCrash) {
             port.failed(new Failure(node.index(), node.name(), exit));
+        } else if (!Carrier.withoutEffect(() -> port.excuses().coverExit(node))) {
+            port.question(Carrier.withoutEffect(() -> FailureQuestions.ofExit(node, exit)));
         }
     }
 

@@ -108,7 +108,7 @@ final class ProcessHealth {
 
     private void record(String words) {
         if (trouble == null && !host.wasAskedToEnd()) {
-            trouble = new Trouble(words, host.isExcused(), listens());
+            trouble = new Trouble(words, host.isAffected(), listens());
         }
     }
 
@@ -206,7 +206,7 @@ final class ProcessHealth {
     }
 
     private boolean hadTimeToJoin() {
-        if (!host.isExcused()) {
+        if (!host.isAffected()) {
             return true;
         }
         boolean isHealed = world.network().cuts() == 0 && world.nodeSet().upCount() == world.size();
@@ -317,7 +317,7 @@ final class ProcessHealth {
     }
 
     private boolean waitsForEver() {
-        return host.isStarting() && !host.plugin.isActive() && !isObserved() && !host.isExcused()
+        return host.isStarting() && !host.plugin.isActive() && !isObserved() && !host.isAffected()
                 && isUpWithoutTimers();
     }
 

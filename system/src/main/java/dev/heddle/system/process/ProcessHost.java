@@ -120,9 +120,9 @@ public final class ProcessHost implements NodeProcess {
         return starting && !signaled && plugin.wasStoppedByApplication();
     }
 
-    /** Returns true if a fault explains that this process has errors, is slow to start, or exits. */
-    boolean isExcused() {
-        return world.port().excuses().coverTroubleOn(process.node());
+    /** See {@link Excuses#isAffected}. */
+    boolean isAffected() {
+        return world.port().excuses().isAffected(process.node());
     }
 
     /** Returns true if an uncaught exception of this process has been reported in the current step. */
@@ -131,9 +131,14 @@ public final class ProcessHost implements NodeProcess {
         return failure != null && failure.node() == process.node().index();
     }
 
+    /** Returns true if the process ends or is restarted once its main method has thrown. */
+    boolean endsWithMain() {
+        return hasLivenessProbe() || isIdle();
+    }
+
     /** Called when a fault has made the main method throw. As in a real JVM, the other threads go on. */
     void mainFailed() {
-        if (hasLivenessProbe() || isIdle()) {
+        if (endsWithMain()) {
             restart();
             return;
         }
@@ -166,7 +171,7 @@ public final class ProcessHost implements NodeProcess {
     /** Records that a process on its way out may drop requests, if a fault is the reason. */
     private void markExit() {
         Node node = process.node();
-        if (isExcused() && !node.isService()) {
+        if (isAffected() && !node.isService()) {
             world.port().marks().addWhile(node, Harm.LOSS, process::isAlive);
         }
         holdDeadlinesUntilLaunch(node.incarnation() + 1);
@@ -174,7 +179,7 @@ public final class ProcessHost implements NodeProcess {
 
     private void holdDeadlinesUntilLaunch(int incarnation) {
         Node node = process.node();
-        if (isExcused()) {
+        if (isAffected()) {
             world.port().marks().addAftereffect(() -> node.incarnation() < incarnation || awaitsLaunch(node));
         }
     }
@@ -193,6 +198,11 @@ public final class ProcessHost implements NodeProcess {
     @Override
     public boolean isServing() {
         return launched && !isAskedToStop && !signaled && !ending && plugin.hasJoined();
+    }
+
+    @Override
+    public boolean isEnding() {
+        return isAskedToStop || ending || plugin.wasExpelled();
     }
 
     @Override

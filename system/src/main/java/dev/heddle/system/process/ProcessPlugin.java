@@ -34,6 +34,11 @@ public interface ProcessPlugin {
         return false;
     }
 
+    /** Returns true if the process's group has expelled it, or has not admitted it in the configured time. */
+    default boolean wasExpelled() {
+        return false;
+    }
+
     /** Returns true if the application's own code has shut the library down, and not its group or a signal. */
     default boolean wasStoppedByApplication() {
         return false;

@@ -60,7 +60,7 @@ final class Servers {
         if (host.process().node().isServer() || areReady()) {
             start.run();
         } else if (port.nowNanos() - World.EPOCH_NANOS > PATIENCE_NANOS
-                && !port.excuses().coverTroubleOn(starting.get(0))) {
+                && !port.excuses().isAffected(starting.get(0))) {
             throw notAccepting(starting.get(0));
         } else {
             host.later(TimerKind.MAIN.label(), POLL_NANOS, () -> whenReadyFor(host, start));

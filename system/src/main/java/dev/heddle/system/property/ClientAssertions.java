@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The invariant that no client session fails an assertion, or throws an exception that no fault excuses. */
+/** The invariant that no client session fails an assertion, or throws an exception that no recent fault excuses. */
 record ClientAssertions() implements Invariant {
     @Override
     public String id() {

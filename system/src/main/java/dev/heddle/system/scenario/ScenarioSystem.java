@@ -7,6 +7,7 @@ import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.FactSource.SourceKind;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.harness.support.text.ObjectDocument;
+import dev.heddle.harness.world.BlockedJob;
 import dev.heddle.harness.world.ListSession;
 import dev.heddle.harness.world.TargetSystem;
 import dev.heddle.harness.world.World;
@@ -183,8 +184,8 @@ public abstract class ScenarioSystem implements TargetSystem {
     }
 
     @Override
-    public final Optional<String> stuckHandler() {
-        return jvm.stuckHandler();
+    public final List<BlockedJob> blockedJobs() {
+        return jvm.blockedJobs();
     }
 
     @Override

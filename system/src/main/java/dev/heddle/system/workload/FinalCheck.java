@@ -16,8 +16,8 @@ interface FinalCheck {
      */
     Optional<Anomaly> unmet(List<Invocation> operations, List<Invocation> probes);
 
-    /** Returns a noun phrase for what had to be excused, if the condition holds only for that reason. */
-    default Optional<String> excused(List<Invocation> operations, List<Invocation> probes) {
+    /** Returns a question, if the condition holds only because some operations have an unknown outcome. */
+    default Optional<Anomaly> doubt(List<Invocation> operations, List<Invocation> probes) {
         return Optional.empty();
     }
 

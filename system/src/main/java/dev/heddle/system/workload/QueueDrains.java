@@ -35,12 +35,10 @@ record QueueDrains(List<Integer> nodes) implements FinalCheck {
     }
 
     @Override
-    public Optional<String> excused(List<Invocation> operations, List<Invocation> probes) {
-        if (missing(operations, probes).isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of("whether acknowledged values that no client received were lost, or were taken by dequeues"
-                + " with an unknown outcome; return Result.failed if a dequeue has certainly taken nothing");
+    public Optional<Anomaly> doubt(List<Invocation> operations, List<Invocation> probes) {
+        return missing(operations, probes).stream().findFirst().flatMap(first -> Anomaly.of("%s was lost, or was taken"
+                + " by a dequeue with an unknown outcome; return Result.failed if a dequeue certainly took nothing",
+                first));
     }
 
     private static List<Invocation> missing(List<Invocation> operations, List<Invocation> probes) {

@@ -160,19 +160,20 @@ record WorkloadInvariant(String id, WorkloadCommands commands,
                 return null;
             }
             hasRecovered = true;
-            return openKeys().boxed().flatMap(key -> unmet(key).stream()).findFirst()
-                    .map(anomaly -> anomaly.asViolation(id, commands.texts, cluster))
-                    .map(violation -> LoggedError.addSymptom(violation, cluster, servedNanos)).orElse(null);
+            Optional<Anomaly> unmet = openKeys().boxed().flatMap(key -> unmet(key).stream()).findFirst();
+            if (unmet.isEmpty()) {
+                askAboutUnknownOutcomes(cluster);
+                return null;
+            }
+            return LoggedError.addSymptom(unmet.get().asViolation(id, commands.texts, cluster), cluster, servedNanos);
         }
 
-        @Override
-        public List<String> notCovered() {
-            if (!hasRecovered) {
-                return List.of();
-            }
-            return IntStream.rangeClosed(1, commands.settings.keys).boxed()
-                    .flatMap(key -> finalCheck().excused(operations(key, false), operations(key, true)).stream())
-                    .distinct().toList();
+        private void askAboutUnknownOutcomes(Cluster cluster) {
+            IntStream.rangeClosed(1, commands.settings.keys).boxed()
+                    .flatMap(key -> finalCheck().doubt(operations(key, false), operations(key, true)).stream())
+                    .findFirst().map(anomaly -> anomaly.asViolation(id, commands.texts, cluster))
+                    .ifPresent(doubt -> cluster
+                            .question(new Violation(id, doubt.nodes(), "unknown outcome", doubt.description())));
         }
 
         @Override

@@ -100,12 +100,14 @@ class WorkloadChecksTest {
     }
 
     @Test
-    void eachUnknownDequeueExcusesOneMissingValue() {
+    void eachUnknownDequeueMakesOneMissingValueAQuestion() {
         queue.then("enqueue 1", ok()).then("enqueue 2", ok()).then("dequeue", unknown("timeout"));
         assertTrue(queue.recover().then("dequeue", ok()).violation().orElseThrow().contains("never dequeued"));
+        assertEquals(List.of(), queue.cluster.questions);
         assertEquals(Optional.empty(), queue.then("dequeue", ok(2)).violation());
-        assertTrue(queue.monitor.notCovered().toString().contains("were lost, or were taken by dequeues"));
-        assertEquals(List.of(), queue.then("dequeue", ok(1)).monitor.notCovered());
+        assertEquals("queue-delivers unknown outcome", queue.cluster.questions.remove(0).signature());
+        assertEquals(Optional.empty(), queue.then("dequeue", ok(1)).violation());
+        assertEquals(List.of(), queue.cluster.questions);
     }
 
     @Test

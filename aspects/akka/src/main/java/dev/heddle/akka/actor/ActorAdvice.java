@@ -243,8 +243,8 @@ public final class ActorAdvice {
     public static void onJournalFailure(Throwable cause) {
         ActorHost host = ActorHost.current();
         if (host != null) {
-            boolean excused = new FailureReports(host).recordStoreFailure(cause);
-            if (excused) {
+            boolean followsFault = new FailureReports(host).recordStoreFailure(cause);
+            if (followsFault) {
                 return;
             }
         }

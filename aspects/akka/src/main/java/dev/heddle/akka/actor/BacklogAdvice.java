@@ -4,7 +4,7 @@ import akka.actor.Dropped;
 import akka.actor.typed.scaladsl.StashBuffer;
 import dev.heddle.akka.internal.PersistenceMessages;
 import dev.heddle.akka.text.Texts;
-import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.world.FailureQuestions;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.load.Backlogs;
@@ -21,9 +21,6 @@ import java.util.stream.Stream;
 
 /** The reports to {@link Backlogs} about stashes and stream buffers. They are made only for an explanation. */
 public final class BacklogAdvice {
-    private static final Remark OVERFLOW = new Remark(Remark.Topic.SOUGHT,
-            "messages that a full stash dropped (raise its stash-capacity, or limit the load)");
-
     private BacklogAdvice() {}
 
     /** Called after a classic actor has stashed its current message. */
@@ -49,7 +46,8 @@ public final class BacklogAdvice {
         Endpoint actor = SimulatedThread.currentOwner();
         if (actor != null) {
             Port port = SimulatedProcess.current().jvm().port();
-            port.remark(OVERFLOW);
+            port.question(Carrier.withoutEffect(
+                    () -> FailureQuestions.ofFullStash(actor.requireNode(), actor.name(), kindOf(dropped.message()))));
             port.backlogs().dropFrom("the stash of " + actor.name());
         }
     }

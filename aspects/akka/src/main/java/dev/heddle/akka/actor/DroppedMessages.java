@@ -8,6 +8,7 @@ import akka.actor.UnhandledMessage;
 import dev.heddle.akka.internal.AddressRef;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.LostMessage.Reason;
+import dev.heddle.harness.world.Excuse;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.jvm.thread.SimulatedThread;
@@ -50,9 +51,10 @@ public final class DroppedMessages extends AddressRef {
         if (reason == Reason.DEAD_LETTER) {
             host.port.deadLetterOn(sender.node());
         }
-        if (!host.port.excuses().coverTroubleOn(sender.node()) && !host.isStopping()) {
-            host.port.lost(new LostMessage(sender.node().name(),
-                    host.texts().normalize(String.valueOf(receiver)), host.texts().text(message), reason));
+        Excuse excuse = host.port.excuses().forTroubleOn(sender.node());
+        if (excuse != Excuse.VALID && !host.isStopping()) {
+            host.port.lost(new LostMessage(sender.node().name(), host.texts().normalize(String.valueOf(receiver)),
+                    host.texts().text(message), reason, excuse == Excuse.EXPIRED));
         }
     }
 }

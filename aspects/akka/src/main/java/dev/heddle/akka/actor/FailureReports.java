@@ -7,13 +7,17 @@ import akka.actor.ActorKilledException;
 import com.typesafe.config.ConfigException;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.Failure;
+import dev.heddle.harness.world.Excuse;
+import dev.heddle.harness.world.FailureQuestions;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.delivery.Endpoint;
+import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Response;
 import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import java.lang.reflect.InvocationTargetException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -38,9 +42,10 @@ final class FailureReports {
         if (isIntentional(thrown) || root(thrown) instanceof ProcessEnded) {
             return;
         }
-        if (StoreOutages.isFromStore(root(thrown))) {
-            boolean excused = recordStoreFailure(thrown);
-            if (excused) {
+        Throwable reason = reason(root(thrown));
+        if (isFromStore(reason)) {
+            boolean followsFault = recordStoreFailure(reason);
+            if (followsFault) {
                 return;
             }
         } else if (!actor.isApplication()) {
@@ -73,7 +78,7 @@ final class FailureReports {
     }
 
     private boolean failsToStartWithoutFault(Throwable thrown) {
-        return thrown instanceof ActorInitializationException && !isExcused();
+        return thrown instanceof ActorInitializationException && !isAffected();
     }
 
     /** Returns true if Akka rejected its settings. A missing application setting counts as an application failure. */
@@ -86,10 +91,32 @@ final class FailureReports {
         });
     }
 
-    /** Reports that the running actor's journal or store has failed. Returns true if a fault explains that. */
+    /** Returns true for the failure of a journal or store, even if an actor has wrapped, rethrown or escalated it. */
+    private boolean isFromStore(Throwable thrown) {
+        if (StoreOutages.isFromStore(thrown)) {
+            return true;
+        }
+        return port.running() != null && StoreErrors.of(host.process(port.running().node())).areBehind(thrown);
+    }
+
+    /**
+     * Reports that the running actor's journal or store has failed. Returns true if a fault may have caused that, so
+     * that it is at most a question.
+     */
     boolean recordStoreFailure(Throwable cause) {
         markLibraryFailure();
-        return isExcused() && StoreOutages.isOutage(cause, port::remark);
+        Optional<StoreOutages.Kind> outage = StoreOutages.kindOf(cause);
+        if (outage.isEmpty() || !isAffected()) {
+            return false;
+        }
+        Node node = port.running().node();
+        StoreErrors.of(host.process(node)).add(cause);
+        StoreOutages.Kind kind = outage.get();
+        if (kind != StoreOutages.Kind.OUTAGE || port.excuses().forTroubleOn(node) != Excuse.VALID) {
+            port.question(node, cause,
+                    thrown -> FailureQuestions.ofStoreFailure(node, kind.error, kind.suspicion, thrown));
+        }
+        return true;
     }
 
     /** Records that Akka handles an error by stopping an actor, so that the application has no chance to reply. */
@@ -99,12 +126,12 @@ final class FailureReports {
         }
     }
 
-    private boolean isExcused() {
-        return port.running() != null && port.excuses().coverTroubleOn(port.running().node());
+    private boolean isAffected() {
+        return port.running() != null && port.excuses().isAffected(port.running().node());
     }
 
     private boolean hasIntactSettings(Endpoint actor) {
-        return actor == null ? !isExcused() : !port.excuses().coverDamagedFiles(actor.node());
+        return actor == null ? !isAffected() : !port.excuses().coverDamagedFiles(actor.node());
     }
 
     /** Reports an unhandled exception, unless the node is down. */

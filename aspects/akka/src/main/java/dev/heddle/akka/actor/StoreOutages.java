@@ -2,13 +2,12 @@ package dev.heddle.akka.actor;
 
 import akka.pattern.CircuitBreakerOpenException;
 import dev.heddle.harness.invariant.CauseChain;
-import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.SqlErrors;
 import java.sql.SQLTransientConnectionException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -22,37 +21,43 @@ final class StoreOutages {
     private static final String DUPLICATE_KEY = "23505";
     private static final String DEADLOCK = "40P01";
 
-    private StoreOutages() {}
+    /** The kinds of such failures, with the words of their questions. */
+    enum Kind {
+        /** The store is unreachable or slow. This is a question only once the fault's excuse has expired. */
+        OUTAGE("late outage", "a connection that is never replaced, since the last fault is long over"),
+        /** A write may commit after it has timed out and its actor has recovered. */
+        DUPLICATE_KEY("duplicate key", "two writers with one persistence id"),
+        DEADLOCK("deadlock", "transactions that lock rows in different orders");
 
-    /** Returns true if a typed actor threw an exception because of its journal or store. */
-    static boolean isFromStore(Throwable thrown) {
-        return TYPED_WRAPPERS.contains(thrown.getClass().getSimpleName());
+        final String error;
+        final String suspicion;
+
+        Kind(String error, String suspicion) {
+            this.error = error;
+            this.suspicion = suspicion;
+        }
     }
 
-    /**
-     * Returns true if a fault can explain the failure of a journal or store. Records a remark if an application bug
-     * could explain it too. Call it only if a fault has affected the node.
-     */
-    static boolean isOutage(Throwable failure, Consumer<Remark> remarks) {
-        if (isUnavailable(failure)) {
-            return true;
-        } else if (SqlErrors.hasState(failure, DUPLICATE_KEY::equals)) {
-            // A write may commit after it has timed out and its actor has recovered.
-            remarks.accept(new Remark(Remark.Topic.SOUGHT,
-                    "a duplicate key in a journal or store (attributed to an injected fault, but two writers could"
-                            + " also cause it)"));
-            return true;
-        } else if (SqlErrors.meansFull(failure) || SqlErrors.hasState(failure, DEADLOCK::equals)) {
-            remarks.accept(new Remark(Remark.Topic.SOUGHT,
-                    "a deadlock or connection limit error in a journal or store (attributed to an injected fault)"));
-            return true;
-        } else if (SqlErrors.hasState(failure, Objects::isNull)) {
-            // A connection pool reports no SQLSTATE if it has closed the connection.
-            remarks.accept(new Remark(Remark.Topic.SOUGHT,
-                    "an SQLException without an SQLSTATE in a journal or store (attributed to an injected fault)"));
-            return true;
+    private StoreOutages() {}
+
+    /** Returns true if an exception, or one of its causes, is a typed actor's report of a failed journal or store. */
+    static boolean isFromStore(Throwable thrown) {
+        return CauseChain.anyMatch(thrown, cause -> TYPED_WRAPPERS.contains(cause.getClass().getSimpleName()));
+    }
+
+    /** Returns the kind of a failure of a journal or store, or nothing if no fault causes such failures. */
+    static Optional<Kind> kindOf(Throwable failure) {
+        if (isUnavailable(failure) || SqlErrors.meansFull(failure)) {
+            return Optional.of(Kind.OUTAGE);
         }
-        return false;
+        if (SqlErrors.hasState(failure, DUPLICATE_KEY::equals)) {
+            return Optional.of(Kind.DUPLICATE_KEY);
+        }
+        if (SqlErrors.hasState(failure, DEADLOCK::equals)) {
+            return Optional.of(Kind.DEADLOCK);
+        }
+        // A connection pool reports no SQLSTATE if it has closed the connection.
+        return SqlErrors.hasState(failure, Objects::isNull) ? Optional.of(Kind.OUTAGE) : Optional.empty();
     }
 
     private static boolean isUnavailable(Throwable failure) {

@@ -48,6 +48,8 @@ public final class MemberRecorder implements MemberHistory.Probe {
     private final MemberHistory member;
     /** True if the member has joined itself, and so was not admitted by another. */
     private boolean formedCluster;
+    /** True if the member was down when its cluster extension stopped, after which its status is "removed". */
+    private boolean leftAsDown;
     /** The message at which each singleton's manager has begun to ask for its lease, by the manager's path. */
     private final Map<String, Envelope> leaseTriggers = new HashMap<>();
 
@@ -166,6 +168,12 @@ public final class MemberRecorder implements MemberHistory.Probe {
     /** Records that the cluster extension is stopping. */
     public void left() {
         member.left(history.nowNanos());
+        leftAsDown = wasDowned();
+    }
+
+    /** Returns true if the member has learned that it is down. */
+    public boolean wasDowned() {
+        return leftAsDown || cluster.selfMember().status() == MemberStatus.down();
     }
 
     /** Records that the process has crashed or exited. */

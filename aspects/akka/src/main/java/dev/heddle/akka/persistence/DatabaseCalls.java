@@ -3,6 +3,7 @@ package dev.heddle.akka.persistence;
 import com.typesafe.config.Config;
 import dev.heddle.akka.actor.Activity;
 import dev.heddle.akka.actor.ActorHost;
+import dev.heddle.akka.actor.StoreErrors;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.support.text.Clause;
@@ -115,7 +116,12 @@ public final class DatabaseCalls {
             } else {
                 breaker.failed(nowNanos());
             }
-            request.fails().accept(cause);
+            pass(cause);
+        }
+
+        private void pass(Throwable failure) {
+            StoreErrors.of(host.process(actor.node())).add(failure);
+            request.fails().accept(failure);
         }
 
         /** Carries the request out, as a server does whose reply is late. A lost call covers the opposite outcome. */
@@ -125,7 +131,7 @@ public final class DatabaseCalls {
             Object unusedReply = request.work().get();
             StepNotes.note(Note.Kind.LOSS, () -> Clause.of("gives up on %s, which takes effect all the same",
                     host.texts().normalize(request.text())));
-            request.fails().accept(new TimeoutException("Circuit Breaker Timed out."));
+            pass(new TimeoutException("Circuit Breaker Timed out."));
         }
 
         private void end() {
@@ -138,7 +144,7 @@ public final class DatabaseCalls {
             Endpoint client = handler.client();
             if (client != null) {
                 port.lost(new LostMessage(actor.node().name(), client.name(), request.text(),
-                        LostMessage.Reason.REPLIED_EARLY));
+                        LostMessage.Reason.REPLIED_EARLY, false));
             }
         }
     }
@@ -194,6 +200,8 @@ public final class DatabaseCalls {
         Optional<Throwable> refusal = begin(breaker);
         if (refusal.isEmpty()) {
             breaker.succeeded();
+        } else {
+            StoreErrors.of(process()).add(refusal.get());
         }
         return refusal;
     }

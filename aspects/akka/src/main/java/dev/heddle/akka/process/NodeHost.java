@@ -230,6 +230,16 @@ final class NodeHost extends RemotingHost
                 .filter(reason -> !isImposed(reason)).isPresent();
     }
 
+    @Override
+    public boolean wasExpelled() {
+        if (systems.clustered() == null) {
+            return false;
+        }
+        boolean gaveUpJoining = CoordinatedShutdown.get(systems.clustered()).getShutdownReason()
+                .filter(CoordinatedShutdown.clusterJoinUnsuccessfulReason()::equals).isPresent();
+        return gaveUpJoining || recorder(systems.clustered()).filter(MemberRecorder::wasDowned).isPresent();
+    }
+
     private static boolean isImposed(CoordinatedShutdown.Reason reason) {
         return List.of(CoordinatedShutdown.clusterDowningReason(), CoordinatedShutdown.clusterJoinUnsuccessfulReason(),
                 CoordinatedShutdown.jvmExitReason()).contains(reason);

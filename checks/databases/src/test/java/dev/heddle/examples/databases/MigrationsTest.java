@@ -23,10 +23,12 @@ import org.junit.jupiter.api.Test;
 class MigrationsTest {
 
     private static final String URL = "jdbc:postgresql://db:5432/shop";
+    private static final String CRASH = "no-uncaught-exception Runtime.halt(9)@" + MigrationsTest.class.getName()
+            + "$1.handle from org.flywaydb.core.internal.callback.DefaultCallbackExecutor.handleEvent";
 
     @Test
     void flywayRepeatsAMigrationThatACrashHasUndone() {
-        Heddle.settings().seed(1).executions(1).fuzz(() -> migrating(MigrationsTest::flyway));
+        Heddle.settings().seed(1).executions(1).fuzz(() -> migrating(MigrationsTest::flyway).accepts(CRASH));
     }
 
     @Test

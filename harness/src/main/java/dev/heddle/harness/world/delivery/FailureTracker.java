@@ -41,6 +41,12 @@ public final class FailureTracker {
         this.nodes = nodes;
         this.context = context;
         this.marks = marks;
+        nodes.all().forEach(node -> node.disk().onError(() -> injectedInto(node)));
+    }
+
+    private void injectedInto(Node node) {
+        node.injectedNanos = context.nowNanos();
+        node.hitUntil(context.nowNanos());
     }
 
     public void clear() {
@@ -198,7 +204,7 @@ public final class FailureTracker {
         return lost;
     }
 
-    /** Records a lost message or write that no fault excuses. */
+    /** Records a lost message or write that has no valid excuse. */
     public void lost(LostMessage message) {
         lost = Stream.concat(lost.stream(), Stream.of(message)).toList();
     }
@@ -264,7 +270,11 @@ public final class FailureTracker {
             injecting = false;
             injected = true;
             boolean failsCall = context.handled() != null && context.handled().isServiceExchange();
-            faultInHandler(context.requireRunning().requireNode(), failsCall ? Harm.ERROR : Harm.ACTOR_FAILURE);
+            Node node = context.requireRunning().requireNode();
+            faultInHandler(node, failsCall ? Harm.ERROR : Harm.ACTOR_FAILURE);
+            if (!failsCall) {
+                injectedInto(node);
+            }
             throw new InjectedException();
         }
     }

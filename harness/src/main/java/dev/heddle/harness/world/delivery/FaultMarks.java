@@ -1,11 +1,13 @@
 package dev.heddle.harness.world.delivery;
 
+import dev.heddle.harness.world.disk.DiskError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** The marks that faults have left on the nodes. A fault on a link or a message marks both of its ends. */
 public final class FaultMarks {
@@ -77,14 +79,22 @@ public final class FaultMarks {
     /** Records a harm that begins now, and lasts as long as a condition holds. */
     public void addWhile(Node node, Harm harm, BooleanSupplier lasts) {
         add(node, harm);
+        renewWhile(node, harm, lasts);
+    }
+
+    /** Records a harm for as long as a condition holds. It leaves no mark if it ends within the current step. */
+    public void renewWhile(Node node, Harm harm, BooleanSupplier lasts) {
         lasting.add(new LastingMark(node, harm, lasts));
     }
 
     /** Records that a fault has broken or delayed the traffic between two nodes. */
     public void disruptLink(Node from, Node to) {
-        Harm harm = Contacts.arePeers(from, to) ? Harm.DISRUPTION : Harm.ERROR;
-        add(from, harm);
-        add(to, harm);
+        add(from, harmToLink(from, to));
+        add(to, harmToLink(from, to));
+    }
+
+    static Harm harmToLink(Node from, Node to) {
+        return Contacts.arePeers(from, to) ? Harm.DISRUPTION : Harm.ERROR;
     }
 
     /** Records that the network has lost a message. */
@@ -141,6 +151,18 @@ public final class FaultMarks {
             return MarkTime.NEVER.nanos();
         }
         return Arrays.stream(Harm.values()).mapToLong(harm -> latest(node, harm).nanos()).max().orElseThrow();
+    }
+
+    /**
+     * Returns the time until which a fault was, or will be, in effect on a node. The other harms do not count: they
+     * also follow from symptoms, or last until the application acts, so they could renew their own excuse forever.
+     */
+    public long faultEndNanos(Node node) {
+        if (node.disk().isDue(DiskError.FULL)) {
+            return context.nowNanos();
+        }
+        return Stream.of(Harm.SMALL_SKEW, Harm.ERROR, Harm.DISRUPTION).mapToLong(harm -> latest(node, harm).nanos())
+                .reduce(node.hitUntilNanos(), Math::max);
     }
 
     /**

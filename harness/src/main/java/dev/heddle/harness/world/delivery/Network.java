@@ -228,9 +228,7 @@ public final class Network {
             from.host().loseContact();
             to.host().loseContact();
             marks.disruptLink(from, to);
-            if (Contacts.arePeers(from, to)) {
-                marks.addWhile(to, Harm.DISRUPTION, () -> isCut(from, to));
-            }
+            marks.renewWhile(to, FaultMarks.harmToLink(from, to), () -> isCut(from, to));
             cutNanos[from.index()][to.index()] = clock.getAsLong();
             lose(from.index(), to.index(), message -> !message.isRetransmitted());
         }

@@ -43,6 +43,9 @@ public final class Node {
     long busySinceNanos;
     long busyUntilNanos;
     private int failingCall;
+    private long hitUntilNanos;
+    /** The time at which this incarnation last got an injected exception or disk error, or 0. */
+    long injectedNanos;
     NodeClock clock = NodeClock.EXACT;
 
     Node(String name, int index) {
@@ -95,6 +98,21 @@ public final class Node {
     void stall(long fromNanos, long untilNanos) {
         wasSlow = true;
         stalls.add(new Stall(fromNanos, untilNanos));
+        hitUntil(untilNanos);
+    }
+
+    /** Records the end of a fault that lasts, or that takes effect later than it was injected. */
+    public void hitUntil(long nanos) {
+        hitUntilNanos = Math.max(hitUntilNanos, nanos);
+    }
+
+    long hitUntilNanos() {
+        return Math.max(hitUntilNanos, host.dnsFailsUntilNanos());
+    }
+
+    /** Returns true if this incarnation has got an injected exception or disk error at the given time or later. */
+    public boolean gotInjectedErrorSince(long nanos) {
+        return injectedNanos != 0 && injectedNanos >= nanos;
     }
 
     /** Returns the number of starts: 0 before the boot, 1 after it. */
@@ -189,6 +207,7 @@ public final class Node {
     public void fullUntilNanos(long nanos) {
         fullUntilNanos = nanos;
         wasFull |= nanos > 0;
+        hitUntil(nanos);
     }
 
     /** Returns the version with which the node last started. */
@@ -305,6 +324,7 @@ public final class Node {
         stalls.clear();
         slowCallNanos = 0;
         failingCall = 0;
+        hitUntilNanos = 0;
         busyUntilNanos = 0;
         clock = NodeClock.EXACT;
         disk.wipe();
@@ -320,6 +340,7 @@ public final class Node {
         lostPower = false;
         losesAllUnsynced = false;
         fullUntilNanos = 0;
+        injectedNanos = 0;
         pausedUntilNanos = 0;
         wasPaused = false;
         wasSlow = false;

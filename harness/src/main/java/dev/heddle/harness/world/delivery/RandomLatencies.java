@@ -113,6 +113,9 @@ final class RandomLatencies {
         usesServices = true;
         long nanos = call.caller().slowCallNanos;
         call.caller().slowCallNanos = 0;
+        if (nanos > 0) {
+            call.caller().hitUntil(context.nowNanos() + nanos);
+        }
         return nanos + slowPeers.delayNanos(call);
     }
 

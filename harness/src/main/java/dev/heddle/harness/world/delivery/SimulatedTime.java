@@ -223,6 +223,7 @@ public final class SimulatedTime extends TimeModel {
         Optional<Pending> inFlight = calls().filter(call -> call.caller() == node).reduce(SimulatedTime::earlier);
         if (inFlight.isPresent()) {
             inFlight.get().dueNanos += nanos;
+            node.hitUntil(inFlight.get().dueNanos);
         } else {
             node.slowCallNanos = nanos;
         }

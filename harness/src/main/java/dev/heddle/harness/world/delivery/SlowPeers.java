@@ -70,7 +70,9 @@ public final class SlowPeers {
         }
         marks.add(caller, Harm.ERROR);
         caller.host().loseContact();
-        return Math.min(slowness.delayNanos, slowness.endNanos - clock.getAsLong());
+        long nanos = Math.min(slowness.delayNanos, slowness.endNanos - clock.getAsLong());
+        caller.hitUntil(clock.getAsLong() + nanos);
+        return nanos;
     }
 
     /** Returns the extra time for a request or a reply that is sent now. */

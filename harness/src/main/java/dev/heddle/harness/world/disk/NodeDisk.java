@@ -33,6 +33,7 @@ public final class NodeDisk {
     private @Nullable Operation crashOperation;
     private int operationsLeft;
     private Runnable onCrash = () -> {};
+    private Runnable onError = () -> {};
     private @Nullable Observer observer;
 
     /** The number of writes and syncs that succeed before an injected write error. */
@@ -50,6 +51,11 @@ public final class NodeDisk {
     /** Sets the observer for the rest of the execution. */
     public void observe(Observer listener) {
         observer = listener;
+    }
+
+    /** Sets the code that runs each time an injected error makes an operation fail, in all executions. */
+    public void onError(Runnable listener) {
+        onError = listener;
     }
 
     /** Appends a record to the unsynced tail. */
@@ -119,7 +125,19 @@ public final class NodeDisk {
     /** Called before a read. Returns true if an injected error makes it fail. */
     public boolean failsRead() {
         used = true;
-        return due.remove(DiskError.READ);
+        return reportIf(due.remove(DiskError.READ));
+    }
+
+    /** Called before a write that needs space. Returns true if it fails, because a fault has filled the disk. */
+    public boolean failsForLackOfSpace() {
+        return reportIf(due.contains(DiskError.FULL));
+    }
+
+    private boolean reportIf(boolean fails) {
+        if (fails) {
+            onError.run();
+        }
+        return fails;
     }
 
     /** Called before a write or a sync, with its name as in {@link #done}. Returns true if it fails. */
@@ -134,7 +152,7 @@ public final class NodeDisk {
         if (observer != null) {
             observer.attemptsWrite(name, fails);
         }
-        return fails;
+        return reportIf(fails);
     }
 
     /** Records that the node changes files. Unlike records, unsynced file changes are lost only on power loss. */

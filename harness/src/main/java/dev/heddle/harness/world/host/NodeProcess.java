@@ -9,4 +9,9 @@ public interface NodeProcess {
     default boolean isServing() {
         return true;
     }
+
+    /** Returns true if the process was asked to shut down, is exiting, or has been downed by its cluster. */
+    default boolean isEnding() {
+        return false;
+    }
 }

@@ -48,7 +48,7 @@ final class AfterFaults {
         int value();
     }
 
-    private static final class MemoryCounter implements Counter {
+    static final class MemoryCounter implements Counter {
         private int value;
 
         @Override

@@ -223,7 +223,7 @@ class EarnedPassTest {
             ignoresAnError        | 10 | its result is HttpReply[status=500
             oneOfTwoHangs         | 14 | no session of the client payer reached a server and ran to completion
             mostSessionsHang      | 14 | most sessions of shopper did not finish
-            assertsInAFuture      | 14 | failed in a future that was never read, at Shoppers.java
+            assertsInAFuture      | 10 | a future of shopper that was never read threw AssertionFailedError
             closesItsPortEarly    | 10 | threw ConnectException
             expectsARedirect      |  0 | no violation
             thinksForLong         |  0 | no violation
@@ -268,9 +268,9 @@ class EarnedPassTest {
     }
 
     @Test
-    void aPassNamesAnAssertionThatMayBeLost() {
-        expect("Shoppers#readsAnotherFailedFuture", "--executions 3", ExitCode.OK,
-                "not covered: an assertion in the client shopper that failed in a future");
+    void anAssertionThatMayBeLostIsAQuestion() {
+        expect("Shoppers#readsAnotherFailedFuture", "--executions 3", ExitCode.INCONCLUSIVE,
+                "a future of shopper that may not have been read");
     }
 
     @Test

@@ -18,7 +18,7 @@ class ProcessEndsTest {
         "hookJoinsMain, no violation",
         "hookJoinsExitingThread, no-deadlock violated",
         "hookExits, no-deadlock violated",
-        "hookWaits, a handler blocked indefinitely",
+        "hookWaits, is blocked indefinitely at",
         "mainThrowsLater, no-uncaught-exception violated"
     })
     void endsAsAJvmDoes(String scenario, String verdict) {

@@ -1,0 +1,164 @@
+package dev.heddle.cases.verdict;
+
+import akka.actor.AbstractActor;
+import akka.actor.ActorSystem;
+import akka.cluster.Cluster;
+import com.sun.net.httpserver.HttpServer;
+import dev.heddle.api.ApplicationMain;
+import dev.heddle.api.Fault;
+import dev.heddle.api.ProcessScenario;
+import dev.heddle.api.Property;
+import dev.heddle.api.Scenario;
+import dev.heddle.api.akka.Actors;
+import dev.heddle.cases.verdict.AfterFaults.Counter;
+import dev.heddle.cases.verdict.AfterFaults.MemoryCounter;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Programs whose processes, threads or tasks end after a fault, or whose errors outlast it. */
+final class Aftermaths {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private Aftermaths() {}
+
+    private static ProcessScenario running(ApplicationMain main) {
+        return Scenario.processes(1, main).eventually("runs", MINUTE, s -> true);
+    }
+
+    /** Returns true in each start of a node but its first. */
+    private static boolean hasRestarted() throws IOException {
+        return !Path.of("started").toFile().createNewFile();
+    }
+
+    private static void exitIfRestarted() throws Exception {
+        boolean hasRestarted = hasRestarted();
+        Thread.sleep(3_000);
+        if (hasRestarted) {
+            System.exit(3);
+        }
+        Thread.sleep(Long.MAX_VALUE);
+    }
+
+    static ProcessScenario exitsAfterACrash() {
+        return running(Aftermaths::exitIfRestarted).tolerates(Fault.CRASH);
+    }
+
+    static Scenario acceptsItsExit() {
+        return exitsAfterACrash()
+                .accepts("no-uncaught-exception System.exit(3)@" + Aftermaths.class.getName() + ".exitIfRestarted");
+    }
+
+    static Scenario haltsOnce() {
+        return running(() -> {
+            if (!hasRestarted()) {
+                Runtime.getRuntime().halt(9);
+            }
+            Thread.sleep(Long.MAX_VALUE);
+        });
+    }
+
+    static Scenario haltsWhenAskedToStop() {
+        return running(() -> {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> Runtime.getRuntime().halt(143)));
+            Thread.sleep(Long.MAX_VALUE);
+        }).tolerates(Fault.SHUTDOWN);
+    }
+
+    static Scenario haltsAtADiskError() {
+        return running(() -> {
+            for (int turn = 0; turn < 5; turn++) {
+                Thread.sleep(5_000);
+                try {
+                    Files.writeString(Path.of("turn"), "" + turn);
+                } catch (IOException failed) {
+                    Runtime.getRuntime().halt(1);
+                }
+            }
+            Thread.sleep(Long.MAX_VALUE);
+        }).tolerates(Fault.STORAGE);
+    }
+
+    static Scenario exitsWhenDowned() {
+        return Scenario.processes(1, () -> {
+            ActorSystem system = ActorSystem.create("shop");
+            Cluster cluster = Cluster.get(system);
+            cluster.join(cluster.selfAddress());
+            system.registerOnTermination(() -> new Thread(() -> System.exit(1)).start());
+            cluster.registerOnMemberRemoved(system::terminate);
+            if (hasRestarted()) {
+                cluster.registerOnMemberUp(() -> cluster.down(cluster.selfAddress()));
+            }
+        }).config("akka.actor.provider = cluster").runsFor(Duration.ofSeconds(20)).tolerates(Fault.CRASH);
+    }
+
+    /** Hands a call that a fault can fail to the given code. */
+    private static Scenario calling(Consumer<Runnable> caller) {
+        var counter = Scenario.fake(Counter.class, MemoryCounter::new);
+        return running(() -> {
+            Counter client = counter.client();
+            caller.accept(() -> client.add(1).toCompletableFuture().join());
+            Thread.sleep(Long.MAX_VALUE);
+        }).uses(counter).tolerates(Fault.SERVICE);
+    }
+
+    static Scenario losesAThread() {
+        return calling(call -> new Thread(call).start());
+    }
+
+    static Scenario losesAPeriodicTask() {
+        return calling(call -> Executors.newScheduledThreadPool(1).scheduleAtFixedRate(call, 0, 20, TimeUnit.SECONDS));
+    }
+
+    static Scenario losesATaskOfAPool() {
+        return calling(call -> Executors.newFixedThreadPool(1).execute(call));
+    }
+
+    static Scenario restartsAfterAFailedStart() {
+        return calling(Runnable::run);
+    }
+
+    static Scenario outlivesItsMainThread() {
+        return calling(call -> {
+            Executors.newFixedThreadPool(1).execute(() -> {});
+            call.run();
+        });
+    }
+
+    /** After a restart, the server never works again. */
+    static Scenario keepsFailingItsClient() {
+        return Scenario.processes(1, () -> {
+            int status = hasRestarted() ? 503 : 200;
+            HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
+            server.createContext("/", exchange -> {
+                exchange.sendResponseHeaders(status, -1);
+                exchange.close();
+            });
+            server.start();
+        }).client("ann", session -> session.http().get("/").expect(200)).tolerates(Fault.CRASH);
+    }
+
+    private static final class Desk extends AbstractActor {
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder().matchEquals("wait", command -> new CompletableFuture<>().join()).build();
+        }
+    }
+
+    static Scenario ignoresACommand() {
+        var desk = Actors.node("desk", n -> new Desk());
+        return Scenario.of(desk).clientsSend(desk, rng -> "get").check(Property.noUnhandledMessages())
+                .tolerates(Fault.CRASH);
+    }
+
+    static Scenario blocksInAHandler() {
+        var desk = Actors.node("desk", n -> new Desk());
+        return Scenario.of(desk).clientsSend(desk, rng -> "wait");
+    }
+}
