@@ -56,7 +56,7 @@ public final class RaftReporter {
     }
 
     /**
-     * Reports that the member has applied a committed entry.
+     * Reports that the member has applied a committed entry. Call it once for each entry, in order.
      *
      * @param index its position in the log, or among the entries that reach the state machine
      * @param entry an immutable value with {@code equals}, such as the number that was appended
@@ -65,7 +65,10 @@ public final class RaftReporter {
         report(Fact.APPLIED, index, Objects.requireNonNull(entry, "entry"));
     }
 
-    /** Reports that the member's state machine now has all entries up to an index, as after loading a snapshot. */
+    /**
+     * Reports that the member's state machine now has all entries up to an index, as after loading a snapshot. Pass 0
+     * for an empty state machine.
+     */
     public void restored(long index) {
         report(Fact.RESTORED, index, "");
     }
@@ -86,7 +89,7 @@ public final class RaftReporter {
     }
 
     /**
-     * Reports the members as this one knows them, including learners. Only a node that all the others count as a member
+     * Reports the members as this one knows them, including learners. Only a node that the leader counts as a member
      * must catch up. Without this report, all nodes are members.
      */
     public void hasMembers(Collection<String> nodes) {

@@ -3,6 +3,7 @@ package dev.heddle.invariants.raft;
 import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.LoggedError;
 import dev.heddle.harness.invariant.RaftReport;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.schedule.Form;
 import java.time.Duration;
@@ -10,8 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -37,7 +36,7 @@ final class MembersCatchUp extends ReportMonitor {
 
     /** The latest report of a term, by node. */
     private final Map<Integer, RaftReport> terms = new HashMap<>();
-    private final SortedMap<Integer, RaftReport> memberships = new TreeMap<>();
+    private final ReportedMembership membership = new ReportedMembership();
     private final Map<Integer, Lag> lags = new HashMap<>();
     private RaftReport leader;
     /** The report of the highest index that any member has applied. */
@@ -46,6 +45,7 @@ final class MembersCatchUp extends ReportMonitor {
     /** The highest index when the recovery phase began, or -1 before that. */
     private long recoveryIndex = -1;
     private long sampledNanos;
+    private boolean hasCheckedAllMembers;
 
     MembersCatchUp(Duration within) {
         withinNanos = within.toNanos();
@@ -58,7 +58,7 @@ final class MembersCatchUp extends ReportMonitor {
                 positions.put(report.node(), report);
                 progressNanos.put(report.node(), cluster.nowNanos());
             }
-            case HAS_MEMBERS -> memberships.put(report.node(), report);
+            case HAS_MEMBERS -> membership.add(report, indexOf(report.node(), cluster));
             case LEADS -> leader = leader == null || report.number() > leader.number() ? report : leader;
             case HAS_TERM, SENDS_TERM, SENDS_VOTE -> terms.put(report.node(), report);
         }
@@ -129,9 +129,8 @@ final class MembersCatchUp extends ReportMonitor {
     }
 
     private boolean isMember(int node, Cluster cluster) {
-        return cluster.isOfApplication(node) && memberships.values().stream()
-                .filter(known -> known.node() != node)
-                .allMatch(known -> ((List<?>) known.value()).contains(cluster.name(node)));
+        return cluster.isOfApplication(node)
+                && membership.includes(cluster.name(node), leader == null ? -1 : leader.node());
     }
 
     private Optional<Integer> firstBehindAfterFaults(Cluster cluster) {
@@ -159,9 +158,26 @@ final class MembersCatchUp extends ReportMonitor {
 
     @Override
     public Violation atEnd(Cluster cluster, boolean afterRecovery) {
+        if (highest != null) {
+            recordEvidence(cluster, afterRecovery && recoveryIndex >= 0);
+        }
         return firstBehindAfterFaults(cluster).filter(node -> afterRecovery)
                 .map(node -> behind(node, highest.node(), highest.number(), cluster, "after the faults have stopped"))
                 .orElse(null);
+    }
+
+    /** Records which nodes had to catch up. A pass lists each node that never had to, in any execution. */
+    private void recordEvidence(Cluster cluster, boolean isDue) {
+        hasCheckedAllMembers = isDue;
+        for (int node = 0; node < cluster.size(); node++) {
+            if (!cluster.isOfApplication(node)) {
+                continue;
+            }
+            boolean isChecked = isDue && isMember(node, cluster) && reachesAll(node, cluster);
+            hasCheckedAllMembers &= isChecked || !isMember(node, cluster);
+            cluster.remark(new Remark(isChecked ? Remark.Topic.SEEN : Remark.Topic.SOUGHT, "whether "
+                    + cluster.name(node) + " catches up, as it was never a connected member after the faults"));
+        }
     }
 
     private Violation behind(int node, int ahead, long index, Cluster cluster, String when) {
@@ -189,6 +205,6 @@ final class MembersCatchUp extends ReportMonitor {
 
     @Override
     public boolean judged() {
-        return highest != null;
+        return hasCheckedAllMembers;
     }
 }

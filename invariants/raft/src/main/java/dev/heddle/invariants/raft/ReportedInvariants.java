@@ -19,11 +19,11 @@ public final class ReportedInvariants {
     public static List<Invariant> all(Duration catchUp) {
         return List.of(
                 new Reported(ElectionSafety.ID, "reports of leaders", OneLeaderPerTerm::new, null),
-                new Reported(StateMachineSafety.ID, "reports of applied entries", OneEntryPerIndex::new, null),
+                new Reported(StateMachineSafety.ID, "reports of applied entries", AppliedEntries::new, null),
                 new Reported(TermSurvivesRestart.ID, "reports of sent terms or votes, and a restart",
                         TermSurvivesRestart::new, null),
-                new Reported(MembersCatchUp.ID, "reports of applied entries", () -> new MembersCatchUp(catchUp),
-                        catchUp));
+                new Reported(MembersCatchUp.ID, "reports of applied entries, and a recovery phase with all links",
+                        () -> new MembersCatchUp(catchUp), catchUp));
     }
 
     /** An invariant that a pass does not need, because an adapter reports only what its library shows. */
@@ -55,29 +55,6 @@ public final class ReportedInvariants {
         @Override
         public boolean judged() {
             return !leaders.isEmpty();
-        }
-    }
-
-    private static final class OneEntryPerIndex extends ReportMonitor {
-        private final Map<Long, RaftReport> applied = new HashMap<>();
-
-        @Override
-        Violation check(RaftReport report, Cluster cluster) {
-            RaftReport first =
-                    report.kind() == RaftReport.Kind.APPLIED ? applied.putIfAbsent(report.number(), report) : null;
-            if (first == null || first.value().equals(report.value())) {
-                return null;
-            }
-            return Violation.of(StateMachineSafety.ID, RaftProperty.names(cluster, report.node(), first.node()),
-                    cluster.name(report.node()) + " applies " + cluster.text(report.value()) + " at index "
-                            + report.number() + ", where " + cluster.name(first.node()) + " has applied "
-                            + cluster.text(first.value()))
-                    .showing(report.subject());
-        }
-
-        @Override
-        public boolean judged() {
-            return !applied.isEmpty();
         }
     }
 }

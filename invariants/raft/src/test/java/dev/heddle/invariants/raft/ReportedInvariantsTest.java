@@ -8,6 +8,7 @@ import static dev.heddle.harness.invariant.RaftReport.Kind.RESTORED;
 import static dev.heddle.harness.invariant.RaftReport.Kind.SENDS_TERM;
 import static dev.heddle.harness.invariant.RaftReport.Kind.SENDS_VOTE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.invariant.ClientEvent;
@@ -18,6 +19,7 @@ import dev.heddle.harness.invariant.LoggedError;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.NodeView;
 import dev.heddle.harness.invariant.RaftReport;
+import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,10 +38,13 @@ class ReportedInvariantsTest {
     private static final class Members implements Cluster {
         final List<RaftReport> reports = new ArrayList<>();
         final List<LoggedError> errors = new ArrayList<>();
+        final List<String> questions = new ArrayList<>();
+        final List<Remark> remarks = new ArrayList<>();
         final int[] incarnations = {1, 1, 1};
         int isolated = -1;
         long nowNanos;
         boolean isRecovering;
+        boolean isFaultFree;
 
         @Override
         public int size() {
@@ -98,7 +103,17 @@ class ReportedInvariantsTest {
 
         @Override
         public boolean faultFree() {
-            return false;
+            return isFaultFree;
+        }
+
+        @Override
+        public void question(Violation violation) {
+            questions.add(violation.kind());
+        }
+
+        @Override
+        public void remark(Remark remark) {
+            remarks.add(remark);
         }
 
         @Override
@@ -122,8 +137,17 @@ class ReportedInvariantsTest {
         report(0, LEADS, 1, "");
         for (int second = 1; second <= seconds && violations.isEmpty(); second++) {
             members.nowNanos += TimeUnit.SECONDS.toNanos(1);
-            report(0, APPLIED, Math.min(second, entries), "x");
-            report(1, APPLIED, Math.min(second, entries), "x");
+            if (second <= entries) {
+                apply(0, second);
+                apply(1, second);
+            }
+            step();
+        }
+    }
+
+    private void apply(int node, long... indexes) {
+        for (long index : indexes) {
+            report(node, APPLIED, index, "x");
         }
     }
 
@@ -144,6 +168,73 @@ class ReportedInvariantsTest {
         assertEquals(
                 List.of("n1 and n2 were both elected in term 2", "n3 applies 8 at index 1, where n1 has applied 7"),
                 violations);
+    }
+
+    @Test
+    void anEntryIsAppliedOnlyOnce() {
+        apply(0, 1, 2, 2);
+        apply(1, 1, 2, 3, 2);
+        report(2, RESTORED, 3, "");
+        apply(2, 3);
+        assertEquals(List.of("n1 applies x at index 2, but had already reached index 2",
+                "n2 applies x at index 2, but had already reached index 3",
+                "n3 applies x at index 3, but had already reached index 3"), violations);
+    }
+
+    @Test
+    void noEntryIsSkipped() {
+        members.isFaultFree = true;
+        apply(0, 1, 2, 3);
+        apply(1, 1, 2, 3);
+        apply(2, 1, 3);
+        assertEquals(List.of("n3 applies x at index 3, but has skipped index 2, where n1 has applied x"), violations);
+    }
+
+    @Test
+    void aSkipShowsWhenTheOthersApplyTheEntry() {
+        report(2, RESTORED, 0, "");
+        apply(2, 1, 3);
+        apply(0, 1, 2);
+        assertEquals(List.of(), violations);
+        assertEquals(List.of("applied by one member"), members.questions);
+        apply(1, 1, 2);
+        assertEquals(List.of("n3 applies x at index 3, but has skipped index 2, where n1 has applied x"), violations);
+    }
+
+    @Test
+    void noOpsSnapshotsAndRestartsMayMoveAMember() {
+        apply(0, 2, 3, 6, 7, 8);
+        apply(1, 2, 3, 6, 7, 8);
+        members.incarnations[0]++;
+        apply(0, 2, 3);
+        members.incarnations[1]++;
+        apply(1, 9);
+        apply(2, 2);
+        report(2, RESTORED, 6, "");
+        apply(2, 7);
+        report(2, RESTORED, 0, "");
+        apply(2, 2, 3);
+        assertEquals(List.of(), violations);
+        assertEquals(List.of(), members.questions);
+    }
+
+    @Test
+    void indexesMayStartAtZero() {
+        report(0, RESTORED, 0, "");
+        apply(0, 0, 1);
+        assertEquals(List.of(), violations);
+        assertEquals(List.of(), members.questions);
+    }
+
+    @Test
+    void anAdapterThatReportsNoSnapshotsIsAskedAbout() {
+        apply(0, 1, 2, 3);
+        apply(1, 1, 2, 3);
+        apply(2, 1, 3);
+        apply(0, 1, 2);
+        assertEquals(List.of(), violations);
+        assertEquals(List.of("skipped, or an unreported snapshot", "starts over"),
+                members.questions.stream().distinct().toList());
     }
 
     @Test
@@ -223,6 +314,7 @@ class ReportedInvariantsTest {
         lead(30, 30);
         recover();
         assertEquals(List.of(), violations);
+        assertFalse(monitors.get(monitors.size() - 1).judged());
     }
 
     @Test
@@ -231,6 +323,42 @@ class ReportedInvariantsTest {
         lead(30, 30);
         recover();
         assertEquals(List.of(), violations);
+    }
+
+    @Test
+    void theLeaderDecidesWhoIsAMember() {
+        report(0, HAS_MEMBERS, 0, List.of("n1", "n2", "n3"));
+        report(1, HAS_MEMBERS, 0, List.of("n1", "n2"));
+        lead(30, 2);
+        recover();
+        assertEquals(List.of("n3 is still at index 0, behind the 2 of n1, after the faults have stopped"), violations);
+    }
+
+    @Test
+    void aNodeThatKnowsNoMembersExcusesNone() {
+        lead(30, 2);
+        report(1, HAS_MEMBERS, 0, List.of());
+        recover();
+        assertEquals(List.of("n3 is still at index 0, behind the 2 of n1, after the faults have stopped"), violations);
+    }
+
+    @Test
+    void aLaterListOutdatesThatOfTheLeader() {
+        report(0, HAS_MEMBERS, 0, List.of("n1", "n2", "n3"));
+        lead(30, 2);
+        report(1, HAS_MEMBERS, 0, List.of("n1", "n2"));
+        recover();
+        assertEquals(List.of(), violations);
+    }
+
+    @Test
+    void aNodeThatNeverHadToCatchUpIsListed() {
+        report(0, HAS_MEMBERS, 0, List.of("n1", "n2"));
+        lead(2, 2);
+        recover();
+        assertEquals(List.of("whether n3 catches up, as it was never a connected member after the faults"),
+                Remark.Topic.SOUGHT.textsIn(members.remarks));
+        assertTrue(monitors.get(monitors.size() - 1).judged());
     }
 
     @Test
