@@ -59,6 +59,15 @@ public final class Monitors {
         return passed;
     }
 
+    /** Stops checking an invariant for the rest of the execution. */
+    public void retire(String id) {
+        for (int i = 0; i < monitors.length; i++) {
+            if (invariants.get(i).id().equals(id)) {
+                monitors[i] = (any, acted) -> null;
+            }
+        }
+    }
+
     /** Replaces all monitors with new ones for the next execution. */
     public void begin() {
         monitors = new Monitor[invariants.size()];

@@ -49,6 +49,7 @@ public final class Coordinator implements AutoCloseable {
     private final Monitors monitors;
     private final PhaseDriver driver;
     private final List<Invariant> invariants;
+    private final WholeShutdown wholeShutdown;
     private final StepCounter stepCounter;
 
     /** The coordinator that runs references, once one has been needed. */
@@ -86,6 +87,7 @@ public final class Coordinator implements AutoCloseable {
 
     private Coordinator(Target target, List<Invariant> invariants, RunOptions options, StepCounter stepCounter) {
         this.invariants = List.copyOf(invariants);
+        wholeShutdown = new WholeShutdown(target, this.invariants);
         this.stepCounter = stepCounter;
         this.target = target;
         this.options = options;
@@ -285,6 +287,10 @@ public final class Coordinator implements AutoCloseable {
         private void conclude(Outcome.@Nullable Violated violated) {
             if (world.uncontrolled() != null) {
                 outcome = new Outcome.Unsupported(world.uncontrolled());
+            } else if (violated != null && wholeShutdown.mayExplain(violated.violation(), world)) {
+                world.port().question(WholeShutdown.question(violated.violation()));
+                monitors.retire(violated.violation().invariant());
+                conclude(null);
             } else if (violated != null) {
                 outcome = new Outcome.Violated(attribute(violated.violation()), violated.liveness());
             } else if (!lastFinding.isEmpty()) {

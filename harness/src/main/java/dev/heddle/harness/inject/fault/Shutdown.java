@@ -6,6 +6,7 @@ import dev.heddle.harness.schedule.Verb;
 import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.world.World;
+import dev.heddle.harness.world.delivery.Harm;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.NodeSet;
 import dev.heddle.harness.world.host.AppVersion;
@@ -13,10 +14,12 @@ import dev.heddle.harness.world.host.NodeProcess;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** A graceful shutdown of a node, as in a rolling update. Requires a {@link NodeProcess}. */
 public record Shutdown(String node) implements NodeAction {
+    /** The fewest nodes of a system that may count on keeping one of them running. */
+    public static final int MIN_CLUSTER_NODES = 3;
+
     private static final Move MOVE = new Move.WhileBusy("shutdown", 0.0005, 0.025) {
         @Override
         public int count(World world) {
@@ -25,9 +28,8 @@ public record Shutdown(String node) implements NodeAction {
         }
 
         @Override
-        public @Nullable Action at(World world, int i, Rng rng) {
-            Shutdown fault = new Shutdown(world.nodeSet().thatIs(true, i).name());
-            return fault.possible(world) ? fault : null;
+        public Action at(World world, int i, Rng rng) {
+            return new Shutdown(world.nodeSet().thatIs(true, i).name());
         }
     };
     public static final FaultKind KIND =
@@ -53,27 +55,18 @@ public record Shutdown(String node) implements NodeAction {
         return own.up() && canShutDown(own);
     }
 
-    @Override
-    public boolean possible(World world) {
-        return NodeAction.super.possible(world) && !isLastServing(world);
-    }
-
-    @Override
-    public @Nullable String blockedReason(World world) {
-        return isLastServing(world)
-                ? node + " is the last node that serves, and only an outage takes all nodes away"
-                : NodeAction.super.blockedReason(world);
-    }
-
-    /** A shutdown is planned, and no orchestrator plans to lose what three or more nodes hold in memory. */
+    /** Returns true if the node is the last of a cluster that still serves. */
     private boolean isLastServing(World world) {
         List<Node> replicas = world.nodes().stream().filter(one -> !one.isServer() && !one.reserved()).toList();
-        return replicas.size() > 2
+        return replicas.size() >= MIN_CLUSTER_NODES
                 && replicas.stream().filter(world::isReady).map(Node::name).toList().equals(List.of(node));
     }
 
     @Override
     public void applyTo(World world, Node own) {
+        if (isLastServing(world)) {
+            world.port().marks().add(own, Harm.LAST_SHUTDOWN);
+        }
         NodeProcess process = (NodeProcess) Objects.requireNonNull(own.handle());
         process.shutDown();
     }

@@ -120,8 +120,11 @@ final class OpenFaults {
         if (kind == Outage.KIND) {
             return rng.pick(List.of(VictimChoice.ALL, VictimChoice.ANY_SUBSET)).draw(candidates, leaders, rng);
         }
-        List<Node> victims = rng.pick(victimChoices).draw(candidates, leaders, rng);
-        boolean mayHitSeveral = kind == PartitionFault.KIND || kind == Faults.PAUSE;
+        VictimChoice choice = rng.pick(victimChoices);
+        List<Node> victims = choice.draw(candidates, leaders, rng);
+        boolean stopsCluster =
+                kind == Shutdown.KIND && choice == VictimChoice.ALL && victims.size() >= Shutdown.MIN_CLUSTER_NODES;
+        boolean mayHitSeveral = kind == PartitionFault.KIND || kind == Faults.PAUSE || stopsCluster;
         return mayHitSeveral ? victims : victims.subList(0, 1);
     }
 

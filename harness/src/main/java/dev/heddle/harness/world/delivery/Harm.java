@@ -13,5 +13,7 @@ public enum Harm {
     /** An actor fails without a chance to react, and may stay stopped for a while. */
     ACTOR_FAILURE,
     /** A connection carries no more data, and has not reported an error yet. */
-    SILENCE
+    SILENCE,
+    /** The node shuts down as the last that serves, so that whatever the nodes hold in memory is lost. */
+    LAST_SHUTDOWN
 }

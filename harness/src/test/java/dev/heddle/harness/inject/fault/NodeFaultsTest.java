@@ -18,7 +18,6 @@ import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.NodeClock;
 import dev.heddle.harness.world.disk.DiskError;
 import dev.heddle.harness.world.disk.DiskException;
-import dev.heddle.harness.world.host.NodeProcess;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,27 +27,6 @@ import org.junit.jupiter.api.Test;
 /** Tests disk faults, clock faults and message corruption. */
 class NodeFaultsTest {
     private final Bench bench = Bench.up(2, NetworkKind.UDP);
-
-    @Test
-    void theLastOfThreeNodesThatServesIsNotShutDown() {
-        Bench three = Bench.up(3, NetworkKind.FIFO);
-        three.world.nodes().forEach(node -> node.handle(new NodeProcess() {
-            private boolean isServing = true;
-
-            @Override
-            public void shutDown() {
-                isServing = false;
-            }
-
-            @Override
-            public boolean isServing() {
-                return isServing;
-            }
-        }));
-        assertTrue(three.follow("shutdown n1"));
-        assertTrue(three.follow("shutdown n2"));
-        assertFalse(three.follow("shutdown n3"));
-    }
 
     @Test
     void pendingStorageErrorCannotBeInjectedAgain() {

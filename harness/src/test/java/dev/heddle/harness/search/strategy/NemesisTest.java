@@ -10,6 +10,7 @@ import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.inject.fault.Outage;
 import dev.heddle.harness.inject.fault.PartitionFault;
 import dev.heddle.harness.inject.fault.Reset;
+import dev.heddle.harness.inject.fault.Shutdown;
 import dev.heddle.harness.invariant.RaftReport;
 import dev.heddle.harness.run.Limits;
 import dev.heddle.harness.run.Strategy;
@@ -20,6 +21,7 @@ import dev.heddle.harness.schedule.event.Action;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.toy.Bench;
+import dev.heddle.harness.toy.StoppableProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,9 @@ class NemesisTest {
                 .mapToObj(seed -> {
                     Bench bench = new Bench(5, NetworkKind.FIFO, Timing.SIMULATED);
                     bench.bootBeforeFirstRound();
+                    if (settings.faults().contains(Shutdown.KIND)) {
+                        StoppableProcess.runOnEachNode(bench.world);
+                    }
                     bench.world.report(bench.node("n3"), RaftReport.Kind.LEADS, 1, "");
                     Strategy strategy = new Round(settings, new Round.Bounds(limits, REACTION, 0, 0),
                             Profile.draw(0, new Rng(seed)), new Rng(~seed));
@@ -93,6 +98,12 @@ class NemesisTest {
         List<List<Event>> executions = executions(settings(Map.of(), Crash.KIND), LIMITS);
         long ofLeader = executions.stream().filter(events -> At.plain(events.get(0)).equals(new Crash("n3"))).count();
         assertTrue(ofLeader > executions.size() / 2, ofLeader + " of " + executions.size());
+    }
+
+    @Test
+    void aShutdownHitsOneNodeOrSometimesTheWholeCluster() {
+        List<List<Event>> executions = executions(settings(Map.of(), Shutdown.KIND), LIMITS);
+        assertEquals(Set.of(1, 5), executions.stream().map(List::size).collect(Collectors.toSet()));
     }
 
     @Test
