@@ -22,15 +22,18 @@ public final class ScalaFutures {
      * propagate it.
      */
     public static void beforeCallback(Object callback, Object result) {
-        if (result instanceof Failure && HANDLERS.contains((Integer) Internals.read(callback, "_xform"))) {
-            FutureCalls.beforeFailureIsRead();
+        if (result instanceof Failure<?> failure && HANDLERS.contains((Integer) Internals.read(callback, "_xform"))) {
+            FutureCalls.beforeFailureIsRead(failure.exception());
         }
     }
 
     /** Records that a failure was read, unless the future has succeeded. */
     public static void beforeRead(AtomicReference<?> promise) {
-        if (!(promise.getPlain() instanceof Success)) {
-            FutureCalls.beforeFailureIsRead();
+        Object state = promise.getPlain();
+        if (state instanceof AtomicReference<?> link) {
+            beforeRead(link);
+        } else if (!(state instanceof Success)) {
+            FutureCalls.beforeFailureIsRead(state instanceof Failure<?> failure ? failure.exception() : null);
         }
     }
 
@@ -44,8 +47,8 @@ public final class ScalaFutures {
 
     /** Like {@link #beforeCallback}, for Scala 2.12. */
     public static void beforeOldCallback(Object callback, Object result) {
-        if (result instanceof Failure && handlesFailures(Internals.read(callback, "onComplete"))) {
-            FutureCalls.beforeFailureIsRead();
+        if (result instanceof Failure<?> failure && handlesFailures(Internals.read(callback, "onComplete"))) {
+            FutureCalls.beforeFailureIsRead(failure.exception());
         }
     }
 

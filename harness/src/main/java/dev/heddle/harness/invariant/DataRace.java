@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 /**
  * Two conflicting accesses that could both have been the next operation of their process.
  *
- * @param harmful true for an object that is not thread-safe and for actor state; false if the race may be
- *     intended
+ * @param harmful true for an object that is not thread-safe and for actor state; false if a correct program
+ *     might have the race
  * @param sides the accesses; there is only one if that thread must not access the memory at all
  */
 public record DataRace(String node, Memory memory, boolean harmful, List<Side> sides) {
@@ -106,7 +106,13 @@ public record DataRace(String node, Memory memory, boolean harmful, List<Side> s
         return lines;
     }
 
-    /** Returns the race as an entry in the list of races that are not failures. */
+    /** Returns the race as a question. All races on the same memory are one question. */
+    public Violation question() {
+        return new Violation(INVARIANT, List.of(node), "on " + id(),
+                new Violation.Description(description(), String.join("\n", details()), Evidence.NONE));
+    }
+
+    /** Returns the race as an entry in the list of accepted races. */
     public Remark remark() {
         return new Remark(Remark.Topic.RACE, memory.words + " at " + locations().replace("+", " and "));
     }

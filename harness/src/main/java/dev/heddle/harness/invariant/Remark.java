@@ -85,8 +85,10 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         PROTOCOL,
         /** The name of a jar whose code ran without race detection, and with few preemption points or none. */
         NOT_PREEMPTED,
-        /** A data race that does not count as a failure. */
+        /** A data race that the project's settings accept. */
         RACE,
+        /** A limit of the search for flaky tests, which a pass has to state. */
+        BOUND,
         /** A warning that a check found nothing to examine, such as no actor of the expected class. */
         SOUGHT,
         /** A {@link #SOUGHT} warning to suppress, because the check was not vacuous in this execution. */

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.RunnableScheduledFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The calls with which futures catch exceptions, and pass them on; see {@link FailedFutures}. */
 public final class FutureCalls {
@@ -80,6 +81,9 @@ public final class FutureCalls {
         }
         if (StepNotes.current() != null) {
             note(task, thrown, process);
+        }
+        if (thrown != null && process.futures().listener().isPresent()) {
+            process.futures().listener().get().caught(thrown);
         }
         if (process.futures().isEmpty() && isReportable(thrown, process)) {
             process.futures().recordFirst(thrown);
@@ -152,7 +156,7 @@ public final class FutureCalls {
     @Intercept.BeforeBody(TASK + ".report")
     public static void beforeTaskReports(Object task, int state) {
         if (state == EXCEPTIONAL) {
-            beforeFailureIsRead();
+            beforeFailureIsRead(task);
         }
     }
 
@@ -160,19 +164,29 @@ public final class FutureCalls {
     @Intercept.BeforeBody({COMPLETABLE + ".reportGet", COMPLETABLE + ".reportJoin"})
     public static void beforeFutureReports(Object result) {
         if (result != null && result.getClass().getName().equals(COMPLETABLE + "$AltResult")) {
-            beforeFailureIsRead();
+            beforeFailureIsRead(result);
         }
     }
 
     @Intercept.BeforeBody({COMPLETABLE + ".uniHandle", COMPLETABLE + ".uniWhenComplete",
-        COMPLETABLE + ".uniExceptionally", COMPLETABLE + ".uniComposeExceptionallyStage",
+        COMPLETABLE + ".uniExceptionally"})
+    public static void beforeHandlerRuns(Object dependent, Object result) {
+        beforeFailureIsRead(result);
+    }
+
+    /** @param holder an exception, or a JDK object that may {@linkplain HeldExceptions hold} one */
+    @Intercept.BeforeBody({COMPLETABLE + ".uniComposeExceptionallyStage",
         COMPLETABLE + "$UniComposeExceptionally.tryFire", COMPLETABLE + ".isCompletedExceptionally",
         COMPLETABLE + ".state?", COMPLETABLE + ".exceptionNow?", TASK + ".state?", FORK_JOIN + ".getException",
         FORK_JOIN + ".getThrowableException?", FORK_JOIN + ".isCompletedAbnormally"})
-    public static void beforeFailureIsRead() {
+    public static void beforeFailureIsRead(@Nullable Object holder) {
         SimulatedProcess process = SimulatedProcess.current();
-        if (process != null) {
-            process.futures().recordRead();
+        if (process == null) {
+            return;
+        }
+        process.futures().recordRead();
+        if (process.futures().listener().isPresent()) {
+            Unsimulated.call(() -> HeldExceptions.seenIn(holder)).ifPresent(process.futures().listener().get()::read);
         }
     }
 }

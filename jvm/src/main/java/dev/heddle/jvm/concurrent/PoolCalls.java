@@ -158,6 +158,7 @@ public final class PoolCalls {
             return;
         }
         thread.executor().submitTo(executor);
+        thread.process().threads().listener().ifPresent(listener -> listener.submits(thread, task));
         if (task instanceof RunnableScheduledFuture<?> scheduled) {
             reportDelay(SimulatedProcess.of(thread), scheduled);
         }
@@ -219,6 +220,10 @@ public final class PoolCalls {
 
     @Intercept.BeforeCall(value = "java.util.concurrent.ThreadPoolExecutor.beforeExecute", by = Intercept.Callers.JDK)
     public static void beforeTask(Object executor, Thread worker, Object task) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            thread.process().threads().listener().ifPresent(listener -> listener.takes(thread, task));
+        }
         StepNotes notes = notes();
         if (notes != null) {
             notes.complete(executor, task);

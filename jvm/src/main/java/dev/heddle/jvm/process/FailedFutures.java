@@ -1,6 +1,7 @@
 package dev.heddle.jvm.process;
 
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The exceptions that the futures of one process have caught. They are lost unless the application retrieves them. A
@@ -10,8 +11,25 @@ import java.util.Optional;
 public final class FailedFutures {
     private Throwable first;
     private boolean read;
+    private @Nullable Listener listener;
+
+    /** An observer that follows each exception by itself. */
+    public interface Listener {
+        void caught(Throwable thrown);
+
+        /** Receives the exception of a future whose outcome is looked at. It may wrap the one that was caught. */
+        void read(Throwable thrown);
+    }
 
     FailedFutures() {}
+
+    public void listen(Listener observer) {
+        listener = observer;
+    }
+
+    public Optional<Listener> listener() {
+        return Optional.ofNullable(listener);
+    }
 
     public boolean isEmpty() {
         return first == null;

@@ -7,25 +7,38 @@ import dev.heddle.harness.world.Port;
 import dev.heddle.jvm.rewriting.RewriterOwner;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
-/** The rules that decide whether a data race is reported as a failure or a warning, or is ignored. */
+/** The rules that decide whether a data race is a failure, a question, or accepted. */
 public final class RaceReports {
+    /**
+     * Matches the fields that generated code fills on first use, so that all threads write equivalent values: the
+     * logger of {@code ActorLogging}, and the caches of Protobuf, ScalaPB, Groovy and Eclipse's compiler.
+     */
+    private static final Pattern GENERATED_CACHE = Pattern.compile("\\$ActorLogging\\$\\$_log$|\\.__serializedSize"
+            + "|\\.memoized(IsInitialized|Size|SerializedSize|HashCode)$"
+            + "|\\.(\\$callSiteArray|\\$staticClassInfo|\\$SWITCH_TABLE\\$|metaClass$)");
+
     private final Port port;
     private final ProjectSettings settings;
     private final Set<String> ignoredClasses = new HashSet<>();
-    private Consumer<DataRace> onFailure;
+    private Receiver receiver = this::passToEngine;
+
+    /** The destination of the races that the user has not accepted. */
+    public interface Receiver {
+        /** @param fails false if a correct program might have the race, so that it is a question */
+        void raced(DataRace race, boolean fails);
+    }
 
     /** Creates the rules configured by a class loader's project. */
     public RaceReports(Port port, ClassLoader loader) {
         this.port = port;
         settings = loader instanceof RewriterOwner own ? own.settings() : ProjectSettings.DEFAULT;
-        onFailure = port::raced;
     }
 
-    /** Passes the races that count as failures to a handler, instead of the engine. */
-    public void onFailure(Consumer<DataRace> handler) {
-        onFailure = handler;
+    /** Passes the races to another receiver than the engine. */
+    public void redirect(Receiver other) {
+        receiver = other;
     }
 
     /** Ignores races whose accesses are all in the given class, such as those in a fake's futures. */
@@ -34,15 +47,21 @@ public final class RaceReports {
     }
 
     public void report(DataRace race) {
-        if (race.sides().stream().allMatch(this::isIgnored)) {
+        if (race.sides().stream().allMatch(this::isIgnored) || GENERATED_CACHE.matcher(race.memory().name()).find()) {
             return;
         }
-        FailingRaces failing =
-                settings.acceptedRaces().contains(race.id()) ? FailingRaces.NONE : settings.failOnRaces();
-        if (failing == FailingRaces.ALL || (failing == FailingRaces.HARMFUL && race.harmful())) {
-            onFailure.accept(race);
-        } else {
+        if (settings.failOnRaces() == FailingRaces.NONE || settings.acceptedRaces().contains(race.id())) {
             port.remark(race.remark());
+        } else {
+            receiver.raced(race, race.harmful() || settings.failOnRaces() == FailingRaces.ALL);
+        }
+    }
+
+    private void passToEngine(DataRace race, boolean fails) {
+        if (fails) {
+            port.raced(race);
+        } else {
+            port.question(race.question());
         }
     }
 

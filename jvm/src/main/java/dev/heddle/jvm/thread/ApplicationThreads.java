@@ -36,6 +36,12 @@ public final class ApplicationThreads {
         /** @param origin the top stack frames of the code that started the thread */
         void started(SimulatedThread thread, String origin);
 
+        /** Called when a thread hands a task to a {@code ThreadPoolExecutor}. */
+        void submits(SimulatedThread thread, Object task);
+
+        /** Called when the thread of such a pool is about to run a task. */
+        void takes(SimulatedThread worker, Object task);
+
         /** Receives an exception for which the application has no handler. Returns true to hide it from the engine. */
         boolean died(SimulatedThread thread, Throwable thrown);
     }
@@ -137,6 +143,10 @@ public final class ApplicationThreads {
         listener = observer;
     }
 
+    public Optional<Listener> listener() {
+        return Optional.ofNullable(listener);
+    }
+
     /** Sets the code that runs each time a non-daemon application thread terminates. */
     public void onThreadEnd(Runnable action) {
         onThreadEnd = action;
@@ -202,6 +212,15 @@ public final class ApplicationThreads {
             return Unsimulated.call(() -> RewriterOwner.of(loader) != null) || handlesExceptions(group.getParent());
         } catch (NoSuchMethodException e) {
             throw new AssertionError(e);
+        }
+    }
+
+    /** Reports an exception that has escaped from the code of one of the {@link Workers}. */
+    void taskFailed(SimulatedThread worker, Throwable thrown) {
+        if (worker.pool != null && defaultHandler == null) {
+            died(worker, thrown);
+        } else {
+            worker.uncaught(thrown);
         }
     }
 

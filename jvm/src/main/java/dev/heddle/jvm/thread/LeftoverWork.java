@@ -2,6 +2,8 @@ package dev.heddle.jvm.thread;
 
 import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.thread.TestNode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -18,6 +20,9 @@ public final class LeftoverWork {
     private LongSupplier nextSerial = () -> 0;
     /** The serial number of the running test's first event. */
     private long firstSerial;
+    /** For each test that has ended, the serial number of the first event after it. */
+    private final List<Long> endSerials = new ArrayList<>();
+    private long stepSerial;
     /** The number of leftover events created during the running test. */
     private long events;
     private Membership lastRunning = new Membership();
@@ -28,6 +33,8 @@ public final class LeftoverWork {
     public final class Membership {
         /** The serial number of the event with which a test last started or woke the thread. */
         private long serial;
+        /** The serial number of the event that a pool's worker handles. */
+        private long taskSerial = stepSerial;
 
         private Membership() {}
 
@@ -45,6 +52,7 @@ public final class LeftoverWork {
         /** Assigns a worker to the test that the running work belongs to. */
         public void reassign() {
             serial = 0;
+            taskSerial = stepSerial;
             inherit();
         }
 
@@ -70,6 +78,7 @@ public final class LeftoverWork {
 
     /** Records that a step begins with the given message, timer or task. */
     public void beginStep(Pending pending) {
+        stepSerial = pending.serial();
         isLeftoverRunning = pending.isLeftover() || pending.serial() < firstSerial;
     }
 
@@ -101,9 +110,16 @@ public final class LeftoverWork {
     /** Marks all threads as leftovers, except the running thread, which belongs to the test framework. */
     public void endTest() {
         firstSerial = nextSerial.getAsLong();
+        endSerials.add(firstSerial);
         events = 0;
         isLeftoverRunning = false;
         lastRunning.inherit();
+    }
+
+    /** Returns the number of tests before the one that last started or woke a thread, or gave it its task. */
+    public int positionOf(SimulatedThread thread) {
+        long serial = Math.max(thread.membership.serial, thread.membership.taskSerial);
+        return (int) endSerials.stream().filter(end -> end <= serial).count();
     }
 
     /** Returns true if the work that ran last is left over. Any thread may call this method. */

@@ -35,7 +35,7 @@ public final class Workers {
             try {
                 code.run();
             } catch (Throwable thrown) {
-                worker.uncaught(thrown);
+                process.threads.taskFailed(worker, thrown);
             }
             return null;
         });

@@ -20,8 +20,6 @@ public record TestReport(String name, List<Case> cases) {
     /** The result of a test case. A skipped case has neither passed nor failed. */
     public enum Status {
         PASSED,
-        /** The case has passed, and its text is a warning. */
-        WARNING,
         FAILED,
         ERROR,
         SKIPPED
@@ -87,8 +85,6 @@ public record TestReport(String name, List<Case> cases) {
                 escaped(c.name()), escaped(name), c.seconds());
         if (c.status() == Status.PASSED) {
             return head + "/>";
-        } else if (c.status() == Status.WARNING) {
-            return head + ">\n    <system-err>" + escaped(c.text()) + "</system-err>\n  </testcase>";
         }
         String tag = switch (c.status()) {
             case FAILED -> "failure";

@@ -162,9 +162,6 @@ public final class EmbeddedSuite {
         RunObserver observer = new RunObserver() {
             @Override
             public void ofClass(String className, List<TestVerdict> verdicts) {
-                for (TestVerdict verdict : verdicts) {
-                    verdict.addTo(TextLayout.ofBuild()).wrap(verdict.warningLines()).forEach(TestLog::print);
-                }
                 receiver.accept(className, verdicts);
             }
 
@@ -186,6 +183,7 @@ public final class EmbeddedSuite {
         if (verdict.status() == Status.UNSUPPORTED) {
             lines.add("  " + Verdict.howToAccept(TestPolicy.IN_TEST_JVM));
         }
+        lines.addAll(verdict.warningLines());
         return verdict.addTo(TextLayout.ofBuild()).wrap(lines);
     }
 

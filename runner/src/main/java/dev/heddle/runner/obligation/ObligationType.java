@@ -28,7 +28,7 @@ public enum ObligationType {
     UNDER_LOAD,
     /** A regression schedule was followed. Its subject is the file's name. */
     REPLAYED,
-    /** An existing test with concurrency ran in more than one schedule. Its subject is {@code CLASS#METHOD}. */
+    /** An existing test with concurrency was searched to the end. Its subject is {@code CLASS#METHOD}. */
     INTERLEAVED;
 
     /** Returns the name in waivers and results, such as {@code fault-acted}. */

@@ -118,7 +118,7 @@ public record SearchPage(SearchSummary result, ReachedCode code, Stage stage) {
         }
         Stream.of(new Section.Notes("Not covered", result.notCovered()),
                 new Section.Notes("Leniencies", EvidenceLines.leniencies(tally.ledger(), Integer.MAX_VALUE)),
-                new Section.Notes("Data races that may be intended", result.caveats().races()))
+                new Section.Notes("Accepted data races", result.caveats().races()))
                 .filter(notes -> !notes.lines().isEmpty()).forEach(sections::add);
         sections.add(new Section.Table("Properties", List.of("property", "executions that tested it"),
                 counts(Remark.Topic.CHECKED,

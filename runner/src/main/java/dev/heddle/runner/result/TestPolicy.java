@@ -18,7 +18,7 @@ public record TestPolicy(Shard shard, boolean acceptsUnsupported, boolean failsO
 
     /** Returns a test's verdict under these settings. */
     public TestVerdict apply(TestVerdict test) {
-        return test.failingOnWarnings(failsOnWarnings).accepting(acceptsUnsupported);
+        return test.accepting(acceptsUnsupported).weighingQuestions(failsOnWarnings);
     }
 
     /** Judges tests to which these settings have been applied. */

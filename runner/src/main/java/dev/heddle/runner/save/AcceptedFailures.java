@@ -148,21 +148,30 @@ public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> ent
         return DirectoryLock.during(locked, () -> update(verdicts));
     }
 
+    /** Returns an entry with what a run has accepted. The questions about a test outlast the fix of its failures. */
+    private static Entry updated(Entry entry, TestVerdict verdict) throws IOException {
+        Set<String> seen = verdict.executions().signatures();
+        if (verdict.status() == Status.KNOWN) {
+            Path schedule = verdict.files() == null ? null : verdict.files().schedule();
+            return new Entry(entry.failures, schedule == null ? entry.schedule : Files.readString(schedule)).with(seen);
+        }
+        Entry kept = verdict.status() == Status.FIXED ? Entry.EMPTY.with(questions(entry.failures)) : entry;
+        return kept.with(questions(seen));
+    }
+
+    private static List<String> questions(Set<String> signatures) {
+        return signatures.stream().filter(TestVerdict.Warning::isQuestion).toList();
+    }
+
     private String update(List<TestVerdict> verdicts) {
         Objects.requireNonNull(file, "there is no file to update");
         // Another JVM in the same build may have added its tests since this one read the file.
         SortedMap<String, Entry> updated = read(file, false).entries;
         try {
             for (TestVerdict verdict : verdicts) {
-                if (verdict.status() == Status.FIXED) {
-                    updated.remove(key(verdict.name()));
-                } else if (verdict.status() == Status.KNOWN) {
-                    Path schedule = verdict.files() == null ? null : verdict.files().schedule();
-                    Entry entry = updated.getOrDefault(key(verdict.name()), Entry.EMPTY)
-                            .with(verdict.executions().signatures());
-                    updated.put(key(verdict.name()),
-                            schedule == null ? entry : new Entry(entry.failures, Files.readString(schedule)));
-                }
+                Entry entry = updated(updated.getOrDefault(key(verdict.name()), Entry.EMPTY), verdict);
+                updated.put(key(verdict.name()), entry);
+                updated.remove(key(verdict.name()), Entry.EMPTY);
             }
             if (updated.isEmpty() && !Files.exists(file)) {
                 return "there are no failures to accept, so " + file + " was not written";

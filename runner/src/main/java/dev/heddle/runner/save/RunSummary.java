@@ -42,9 +42,9 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
             .thenComparing(Row::warning).thenComparing(row -> row.verdict.status());
 
     /** A test's verdict, or one of its warnings in the form of a failure. */
-    private record Row(TestVerdict verdict, boolean warning) {
-        String label() {
-            return warning ? Warning.LABEL : verdict.status().id();
+    private record Row(TestVerdict verdict, boolean warning, String label) {
+        Row(TestVerdict verdict) {
+            this(verdict, false, verdict.status().id());
         }
 
         double failureRate() {
@@ -53,15 +53,15 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     }
 
     private Stream<Row> rows() {
-        return verdicts.stream().flatMap(verdict -> Stream.concat(Stream.of(new Row(verdict, false)),
-                verdict.remainingWarnings().stream().map(warning -> new Row(warning, true))));
+        return verdicts.stream().flatMap(verdict -> Stream.concat(Stream.of(new Row(verdict)),
+                verdict.remainingWarnings().stream().map(warning -> new Row(warning, true, Warning.LABEL))));
     }
 
     /** Returns a line such as {@code 214 tests, 100 schedules each: 1 flaky, 213 passed}. */
     public String summary() {
         String counts = Stream.of(Status.values()).filter(status -> count(status) > 0)
                 .map(status -> Quantity.of(count(status)) + " " + status.id()).collect(Collectors.joining(", "));
-        int warnings = verdicts.stream().mapToInt(verdict -> verdict.remainingWarnings().size()).sum();
+        int warnings = verdicts.stream().mapToInt(verdict -> verdict.warnings().size()).sum();
         return Quantity.of(verdicts.size(), "test") + orders() + (counts.isEmpty() ? "" : ": " + counts)
                 + (warnings == 0 ? "" : "; " + Quantity.of(warnings, Warning.LABEL));
     }
@@ -141,7 +141,8 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
 
     /** Returns the page, with further warnings in the form of failures, and further sections. */
     public String page(SummaryPage.Heading heading, List<TestVerdict> warnings, List<Section> sections) {
-        List<SummaryPage.Result> results = Stream.concat(rows(), warnings.stream().map(one -> new Row(one, true)))
+        Stream<Row> further = warnings.stream().map(one -> new Row(one, true, "warning"));
+        List<SummaryPage.Result> results = Stream.concat(rows(), further)
                 .sorted(WORST_FIRST.thenComparingDouble(row -> -row.failureRate())).map(this::result).toList();
         return new SummaryPage(heading, results, sections).html();
     }
@@ -170,9 +171,8 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     }
 
     private static TestReport.Case testCase(TestVerdict verdict) {
-        boolean warns = verdict.hasPassed() && !verdict.warnings().isEmpty();
-        TestReport.Status status = warns ? TestReport.Status.WARNING : verdict.status().inReport();
-        return new TestReport.Case(verdict.test(), verdict.executions().seconds(), status, verdict.headline(),
+        return new TestReport.Case(verdict.test(), verdict.executions().seconds(), verdict.status().inReport(),
+                verdict.headline(),
                 Stream.concat(verdict.explanation().stream(), verdict.warningLines().stream())
                         .collect(Collectors.joining("\n")));
     }

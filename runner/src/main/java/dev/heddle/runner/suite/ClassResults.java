@@ -1,28 +1,31 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.runner.verdict.TestVerdict.Warning;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestSelection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** The results of one class so far: a tally for each test, the thread warnings, and the remarks. */
+/** The results of one class so far: a tally for each test, the thread problems, and the remarks. */
 final class ClassResults {
     private final String className;
     private final SuiteOptions options;
     private final TestSignatures signatures;
     private final Map<String, TestTally> tallies = new LinkedHashMap<>();
-    /** For each test, the failures that need a longer delay than a busy machine gives. */
-    private final Map<String, TestTally> improbable = new HashMap<>();
-    private final ThreadWarnings warnings = new ThreadWarnings();
+    /** For each test, the failures that need a longer delay than a busy machine gives, by signature. */
+    private final Map<String, Map<String, TestTally>> improbable = new HashMap<>();
+    private final ThreadWarnings warnings = new ThreadWarnings(this::newTally);
     private final Set<Remark> remarks = ConcurrentHashMap.newKeySet();
     private Optional<SuiteExecution> defaultExecution = Optional.empty();
+    private boolean hasHungAfterTests;
 
     ClassResults(String className, SuiteOptions options) {
         this.className = className;
@@ -48,6 +51,15 @@ final class ClassResults {
         defaultExecution = Optional.of(execution);
     }
 
+    /** Returns true if an execution was abandoned after its tests, before their threads were checked. */
+    boolean hasHungAfterTests() {
+        return hasHungAfterTests;
+    }
+
+    void markHungAfterTests() {
+        hasHungAfterTests = true;
+    }
+
     /** Returns the tallies by test name, in the order in which they were added. */
     Map<String, TestTally> tallies() {
         return Collections.unmodifiableMap(tallies);
@@ -60,19 +72,27 @@ final class ClassResults {
 
     /** Counts a failure that needs a longer delay than a busy machine gives. The test's own tally has a pass for it. */
     void addImprobable(String test, SuiteExecution failing, int number) {
-        improbable.computeIfAbsent(test, this::newTally).add(test, failing, number);
+        String signature = Warning.LONG_DELAY + " with " + signatures.of(failing, test);
+        improbable.computeIfAbsent(test, any -> new LinkedHashMap<>())
+                .computeIfAbsent(signature, any -> new TestTally(execution -> signature, accepted(test)::contains))
+                .add(test, failing, number);
     }
 
-    /** Returns a test's improbable failures, with the passes of its own tally. */
-    Optional<TestTally> improbable(String test) {
-        Optional<TestTally> failures = Optional.ofNullable(improbable.get(test));
-        failures.ifPresent(tally -> tally.takePassesOf(tally(test)));
+    /** Returns a tally for each of a test's improbable failures, with the passes of its own tally. */
+    List<TestTally> improbable(String test) {
+        List<TestTally> failures = List.copyOf(improbable.getOrDefault(test, Map.of()).values());
+        failures.forEach(tally -> tally.takePassesOf(tally(test)));
         return failures;
     }
 
-    private TestTally newTally(String test) {
-        Set<String> accepted = options.known().signatures(className + "#" + test);
-        return new TestTally(execution -> signatures.of(execution, test).toString(), accepted::contains);
+    /** @param check the name of a test, or of another {@link TestCheck} */
+    private TestTally newTally(String check) {
+        Set<String> accepted = accepted(TestCheck.named(check).test());
+        return new TestTally(execution -> signatures.of(execution, check).toString(), accepted::contains);
+    }
+
+    private Set<String> accepted(String test) {
+        return options.known().signatures(className + "#" + test);
     }
 
     /** Returns the tallies of a test's invocations. */

@@ -8,6 +8,7 @@ import dev.heddle.system.suite.TestSelection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -66,7 +67,7 @@ final class ClassSearch {
     }
 
     /** Returns the failures of a test that need a longer delay than a busy machine gives. */
-    synchronized Optional<TestTally> improbable(String test) {
+    synchronized List<TestTally> improbable(String test) {
         return results.improbable(test);
     }
 
@@ -159,7 +160,7 @@ final class ClassSearch {
     /** Returns the results so far, keyed by test name. A test that never ran has an empty tally. */
     synchronized Map<String, TestTally> tallies(TestExecutor executor) {
         finalTallies.complete(executor);
-        finalTallies.explainSingleSchedules(hadNoTimeForSecondSchedule() ? pruner.openTests() : Set.of());
+        finalTallies.explainGaps(hadNoTimeForSecondSchedule() ? pruner.openTests() : Set.of());
         return new LinkedHashMap<>(results.tallies());
     }
 

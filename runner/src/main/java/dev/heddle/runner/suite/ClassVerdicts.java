@@ -11,14 +11,18 @@ import dev.heddle.report.explanation.ShortForms;
 import dev.heddle.runner.obligation.ObligationType;
 import dev.heddle.runner.pipeline.Pipeline;
 import dev.heddle.runner.save.AcceptedFailures;
+import dev.heddle.runner.save.AcceptingLine;
 import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Reason;
 import dev.heddle.runner.verdict.TestVerdict.Warning;
+import dev.heddle.system.suite.Symptom;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestFailure;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
+import dev.heddle.system.suite.ThreadProblem;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -31,9 +35,6 @@ import java.util.function.BooleanSupplier;
 
 /** Turns the results of a class's schedules into verdicts. It explains each failure only once. */
 final class ClassVerdicts {
-    /** The type of the warning about a failure that needs a longer delay than a busy machine gives. */
-    private static final String LONG_DELAY = "long-delay";
-
     private final TestSelection selection;
     private final FailureFiles files;
     private final BooleanSupplier stopped;
@@ -46,8 +47,6 @@ final class ClassVerdicts {
     private final Map<String, String> overLimit = new HashMap<>();
     /** The explanations, keyed by test name and failure signature. */
     private final Map<List<String>, TestCounterexample> explained = new HashMap<>();
-    /** The explanations of the {@link #LONG_DELAY} warnings, by test name. */
-    private final Map<String, TestCounterexample> improbable = new HashMap<>();
     private TestExecutor executor;
     private boolean repeatable = true;
     private double secondsPerTest;
@@ -62,6 +61,21 @@ final class ClassVerdicts {
     record Result(
             List<TestVerdict> verdicts, Set<String> comparable, Map<String, String> overLimit, boolean repeatable) {}
 
+    /**
+     * A problem that the test framework does not see: that of a thread, or an improbable failure.
+     *
+     * @param check the name under which it is replayed
+     */
+    private record Unseen(String check, TestTally tally) {
+        boolean isFailure() {
+            return tally.requireFailing().symptom(check).filter(Symptom::isFailure).isPresent();
+        }
+
+        String signature() {
+            return Objects.requireNonNull(tally.signature);
+        }
+    }
+
     /** @param stopped returns true if the run has to end early */
     ClassVerdicts(TestSelection selection, FailureFiles files, BooleanSupplier stopped) {
         this.selection = selection;
@@ -75,7 +89,7 @@ final class ClassVerdicts {
         comparable.clear();
         Map<String, TestTally> tallies = search.tallies(executor);
         tallies.forEach((test, tally) -> search.improbable(test)
-                .ifPresent(failures -> explainImprobable(test, failures, tally)));
+                .forEach(failures -> explainImprobable(test, failures, tally)));
         explainNewFailures(tallies);
         Interleaving byDefault = files.options().defaultSchedule(selection);
         DockerSkips skips = new DockerSkips(byDefault, tallies, search.remarks());
@@ -101,7 +115,7 @@ final class ClassVerdicts {
         });
         // Each test runs with the fixture, so rerunning any test without Heddle would also run the unsupported fixture.
         comparable.removeIf(test -> test.equals(TestProgress.FIXTURE) || ofFixture.rejection != null);
-        verdicts.replaceAll(verdict -> withWarnings(verdict, search));
+        verdicts.replaceAll(verdict -> withProblems(verdict, search));
         return new Result(skips.revise(verdicts, executor), comparable, overLimit, repeatable);
     }
 
@@ -123,13 +137,14 @@ final class ClassVerdicts {
         saved.forEach(pipeline::run);
     }
 
-    /** Explains an improbable failure of a test that has no other. If it shrinks to a probable one, the test fails. */
+    /** Explains an improbable failure unless its test has a new one. If it shrinks to a probable one, it counts. */
     private void explainImprobable(String test, TestTally failures, TestTally ofTest) {
-        if (ofTest.hasFailed() || improbable.containsKey(test)) {
+        boolean failsAnyway = ofTest.hasFailed() && !files.options().accepts(ofTest);
+        if (failsAnyway || failures.isListed() || explained.containsKey(List.of(test, failures.signature))) {
             return;
         }
-        TestCounterexample example = new TestCounterexample(executor, test, failures, files).asImprobable();
-        improbable.put(test, example);
+        TestCounterexample example = new TestCounterexample(executor, test, failures, files);
+        explained.put(List.of(test, failures.signature), example);
         new Pipeline(stopped, files.listener()::note).run(example);
         if (example.canHappenInPractice()) {
             ofTest.addMinimized(example.shortest().orElseThrow(), failures.firstFailed);
@@ -145,52 +160,83 @@ final class ClassVerdicts {
         return tally.passing != null && !earlier.passesSomehow() && !stopped.getAsBoolean();
     }
 
-    /** Explains the thread problems of a test that has passed, and adds them and its improbable failure as warnings. */
-    private TestVerdict withWarnings(TestVerdict verdict, ClassSearch search) {
-        if (!verdict.hasPassed()) {
+    /** Adds the {@link Unseen} problems to a test that has not failed. A failed assertion among them fails it. */
+    private TestVerdict withProblems(TestVerdict verdict, ClassSearch search) {
+        if (verdict.isFailure()) {
             return verdict;
         }
-        Map<String, TestTally> byCheck = search.warnings().of(verdict.test());
-        explainNewFailures(byCheck);
-        List<Warning> warnings = new ArrayList<>();
-        search.improbable(verdict.test()).ifPresent(failures -> warnings.add(longDelay(verdict.test(), failures)));
-        byCheck.forEach((check, tally) -> warnings.add(warning(check, tally)));
-        return verdict.withWarnings(warnings);
+        List<Unseen> problems = new ArrayList<>();
+        search.warnings().of(verdict.test()).forEach((check, tally) -> problems.add(new Unseen(check, tally)));
+        search.improbable(verdict.test()).forEach(tally -> problems.add(new Unseen(verdict.test(), tally)));
+        List<Unseen> open = problems.stream().filter(problem -> !files.options().accepts(problem.tally)).toList();
+        List<Unseen> assertions = open.stream().filter(Unseen::isFailure).toList();
+        if (!assertions.isEmpty()) {
+            TestVerdict failure = verdict.asFailure(warning(assertions.get(0)));
+            List<String> others =
+                    assertions.stream().skip(1).map(other -> "It also fails with " + other.signature() + ".").toList();
+            return failure.with(failure.status(), failure.reason().adding(others));
+        }
+        TestVerdict counted = verdict;
+        for (Unseen problem : problems) {
+            if (!open.contains(problem)) {
+                counted = withAccepted(counted, problem);
+            }
+        }
+        return counted.withWarnings(open.stream().map(this::warning).toList());
     }
 
-    private Warning longDelay(String test, TestTally failures) {
-        TestCounterexample example = Objects.requireNonNull(improbable.get(test));
-        List<String> details =
-                new ArrayList<>(example.shortest().orElse(failures.requireFailing()).failure(test).lines());
-        details.addAll(example.lines());
-        otherFailures(failures).ifPresent(details::add);
-        String message =
-                "fails in " + schedules(failures) + ", but only with a longer delay than is expected on a busy machine";
-        return new Warning(LONG_DELAY, executions(failures), new Reason(message, details), example.saved());
+    /** Counts an accepted problem. Only a failed assertion makes its test a known failure. */
+    private TestVerdict withAccepted(TestVerdict verdict, Unseen problem) {
+        TestVerdict counted = verdict;
+        if (problem.isFailure() && verdict.hasPassed()) {
+            Warning failure = warning(problem);
+            counted = verdict.asFailure(failure).with(Status.KNOWN, failure.reason());
+        }
+        String line = "accepted: " + problem.signature() + ", in " + schedules(problem.tally);
+        return new TestVerdict(verdict.className(), verdict.test(), counted.status(),
+                counted.executions().adding(verdict.executions().signatures()).adding(problem.tally.signatures),
+                counted.reason().adding(List.of(line)), counted.files());
     }
 
     private TestCounterexample exampleOf(String test, TestTally tally) {
         return Objects.requireNonNull(explained.get(List.of(test, tally.signature)), "the failure is not explained");
     }
 
-    private Warning warning(String check, TestTally tally) {
-        TestCounterexample example = exampleOf(check, tally);
-        TestFailure failure = example.shortest().orElse(tally.requireFailing()).failure(check);
-        List<String> details = new ArrayList<>(failure.linesWithStack());
-        details.set(0, failure.message());
+    /** Explains a problem, unless that has been done, and describes it. */
+    private Warning warning(Unseen problem) {
+        TestTally tally = problem.tally;
+        explainNewFailures(Map.of(problem.check, tally));
+        TestCounterexample example = exampleOf(problem.check, tally);
+        TestFailure failure = example.shortest().orElse(tally.requireFailing()).failure(problem.check);
+        List<String> details = new ArrayList<>(tally.isImprobable() ? failure.lines() : failure.linesWithStack());
+        if (!tally.isImprobable()) {
+            details.set(0, failure.message());
+        }
         details.addAll(example.lines());
         if (!example.repeats()) {
             repeatable = false;
             details.add("This did not happen again when the same schedule was replayed.");
         }
-        return new Warning(failure.type(), executions(tally), new Reason(finding(check, tally), details),
-                example.saved());
+        String accept = new AcceptingLine(name(TestCheck.named(problem.check).test()), problem.signature()).toString();
+        if (!files.options().accepts(tally)) {
+            Path list = files.options().known().file();
+            details.add("if this is intended, add this line to "
+                    + (list == null ? AcceptedFailures.FILE_NAME : list) + ":");
+            details.add("  " + accept);
+        }
+        return new Warning(tally.isImprobable() ? Warning.LONG_DELAY : failure.type(), executions(tally),
+                new Reason(finding(problem.check, tally), details), example.saved(), Optional.of(accept));
     }
 
     private static String finding(String name, TestTally tally) {
-        TestCheck check = TestCheck.named(name);
-        String ofThread = "has a thread that " + (check.isAboutWaiting() ? "stays blocked" : "dies");
-        return (check.isWarning() ? ofThread : "fails") + " in " + schedules(tally);
+        Optional<Symptom> symptom = tally.requireFailing().symptom(name);
+        if (symptom.isPresent()) {
+            boolean endsThread = symptom.get().isFailure() && symptom.get().type() == ThreadProblem.Type.DIED;
+            String what = endsThread ? "an assertion that fails on another thread" : symptom.get().type().words();
+            return "has " + what + " in " + schedules(tally);
+        }
+        return "fails in " + schedules(tally)
+                + (tally.isImprobable() ? ", but only with a longer delay than is expected on a busy machine" : "");
     }
 
     private static TestVerdict afterFixture(TestVerdict fixture, TestVerdict own) {
@@ -201,10 +247,12 @@ final class ClassVerdicts {
     }
 
     private TestVerdict verdict(String test, TestTally tally) {
+        boolean isWaived = files.options().plan().waivers().cover(ObligationType.INTERLEAVED, name(test));
+        Optional<TestTally.Gap> gap = tally.gap.filter(any -> !isWaived);
         if (tally.failing != null) {
             TestVerdict failure = failure(test, tally);
-            // An unsupported operation ended the test's search. A known failure must not hide that.
-            if (failure.isFailure() || !tally.isListed() || tally.rejection == null) {
+            // A known failure must not hide that the test's search has ended early.
+            if (failure.isFailure() || !tally.isListed() || (tally.rejection == null && gap.isEmpty())) {
                 return failure;
             }
         }
@@ -212,11 +260,9 @@ final class ClassVerdicts {
             return of(test, Status.UNSUPPORTED, tally, "cannot be controlled: " + inWordsOfTest(tally.rejection),
                     List.of("fix: " + tally.rejection.remedy()));
         }
-        if (tally.whyOneSchedule.isPresent()
-                && !files.options().plan().waivers().cover(ObligationType.INTERLEAVED, name(test))) {
-            return of(test, Status.INCONCLUSIVE, tally, "is concurrent, but ran only in the default schedule",
-                    List.of(tally.whyOneSchedule.get() + ", or waive "
-                            + ObligationType.INTERLEAVED.nameFor(name(test))));
+        if (gap.isPresent()) {
+            return of(test, Status.INCONCLUSIVE, tally, gap.get().message(),
+                    List.of(gap.get().advice() + ", or waive " + ObligationType.INTERLEAVED.nameFor(name(test))));
         }
         if (tally.passing != null && !tally.otherVersions.isEmpty()) {
             return of(test, Status.PASSED, tally, "", List.copyOf(tally.otherVersions));

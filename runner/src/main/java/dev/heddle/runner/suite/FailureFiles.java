@@ -17,22 +17,26 @@ import org.jspecify.annotations.Nullable;
 record FailureFiles(SuiteOptions options, RunListener listener) {
     private static final int MAX_NAME = 120;
 
-    /** Saves a schedule. Returns its file, or null if the schedule could only be printed. */
+    /**
+     * Saves a schedule. Returns its file, or null if the schedule could only be printed.
+     *
+     * @param stem a string that tells the failure from the others of its class
+     */
     @Nullable
-    Path saveSchedule(String test, SuiteExecution failing) {
+    Path saveSchedule(String stem, String test, SuiteExecution failing) {
         Schedule schedule = schedule(test, failing);
-        return files(schedule).saveSchedule(name(test) + ".schedule",
+        return files(schedule).saveSchedule(name(stem) + ".schedule",
                 ScheduleFormat.write(schedule, ScheduleOrigin.FOUND,
                         List.of(failing.failure(test).violation().detail())));
     }
 
     /** Saves the report page for a failure. Returns its file, or null. */
     @Nullable
-    Path savePage(String test, SuiteExecution failing, RecordedExecution execution, String replay) {
+    Path savePage(String stem, String test, SuiteExecution failing, RecordedExecution execution, String replay) {
         ReportPage page = new ReportPage(List.of(execution), replay, "../" + RunSummary.SUMMARY);
         RunFiles files = files(schedule(test, failing));
-        files.saveLog(name(test) + ".html", execution.explanation());
-        return files.save(name(test) + ".html", page.html());
+        files.saveLog(name(stem) + ".html", execution.explanation());
+        return files.save(name(stem) + ".html", page.html());
     }
 
     static Schedule schedule(String test, SuiteExecution failing) {

@@ -93,28 +93,31 @@ final class FinalTallies {
     }
 
     /**
-     * Notes why some concurrent tests had only one schedule. If several reasons apply, the last one wins.
+     * Notes the evidence that concurrent tests lack. If several reasons apply, the last one wins.
      *
      * @param outOfTime the tests that would have had a second schedule, if there had been time
      */
-    void explainSingleSchedules(Set<String> outOfTime) {
-        results.tallies().values().forEach(tally -> tally.whyOneSchedule = Optional.empty());
+    void explainGaps(Set<String> outOfTime) {
+        results.tallies().values().forEach(tally -> tally.gap = Optional.empty());
         for (String test : outOfTime) {
-            if (results.defaultExecution().orElseThrow().isConcurrent(test)) {
+            if (isConcurrent(test)) {
                 explain(test, "the time ran out; increase the time limit");
             }
         }
         for (String test : results.tallies().keySet()) {
+            if (results.hasHungAfterTests() && isConcurrent(test)) {
+                results.tally(test).gap = Optional.of(new TestTally.Gap("has threads that could not be checked",
+                        "a thread of its class kept computing or hung after the tests; stop that thread"));
+            }
             if (wasCutShortByLock(test)) {
                 explain(test, "a thread blocked on a JDK lock that Heddle does not simulate; guard the shared object"
                         + " with a separate lock");
             }
         }
         if (roster.isCutShort() && options.plan().executions() > 1) {
-            results.tallies().values().stream().filter(tally -> tally.executions == 1)
-                    .forEach(tally -> tally.whyOneSchedule =
-                            Optional.of("its spec has a test that cannot finish under Heddle: "
-                                    + String.join(", ", roster.retired().keySet()) + "; exclude that test"));
+            results.tallies().keySet().stream().filter(this::isConcurrent)
+                    .forEach(test -> explain(test, "its spec has a test that cannot finish under Heddle: "
+                            + String.join(", ", roster.retired().keySet()) + "; exclude that test"));
         }
         for (String test : roster.busy()) {
             if (results.tally(test).executions == 1 && options.plan().executions() > 1) {
@@ -123,19 +126,27 @@ final class FinalTallies {
         }
     }
 
-    private void explain(String test, String whyOneSchedule) {
-        results.tally(test).whyOneSchedule = Optional.of(whyOneSchedule);
+    private void explain(String test, String advice) {
+        TestTally tally = results.tally(test);
+        String message = tally.executions == 1
+                ? "is concurrent, but ran only in the default schedule"
+                : "is concurrent, but its search ended early";
+        tally.gap = Optional.of(new TestTally.Gap(message, advice));
     }
 
-    /** Returns true if an unsimulated lock ended the search for a concurrent test before its second schedule. */
+    /** Returns true for a test that has run, and that other schedules could affect. */
+    private boolean isConcurrent(String test) {
+        return !test.equals(TestProgress.FIXTURE) && results.tally(test).executions > 0
+                && results.defaultExecution().filter(execution -> execution.isConcurrent(test)).isPresent();
+    }
+
+    /** Returns true if an unsimulated lock ended the search for a concurrent test. */
     private boolean wasCutShortByLock(String test) {
-        if (test.equals(TestProgress.FIXTURE) || results.tally(test).executions != 1) {
-            return false;
-        }
         SuiteExecution last = roster.retired().getOrDefault(test, roster.retired().get(TestProgress.FIXTURE));
-        if (last == null || last.tests().stream().noneMatch(last::isInconclusive)) {
+        if (last == null || test.equals(TestProgress.FIXTURE)) {
             return false;
         }
-        return results.defaultExecution().orElseThrow().progress().concurrentTests().contains(test);
+        boolean hasBlocked = last.tests().stream().anyMatch(last::isInconclusive);
+        return last.isInconclusive(test) || (hasBlocked && isConcurrent(test));
     }
 }

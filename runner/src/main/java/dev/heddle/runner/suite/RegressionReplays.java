@@ -10,6 +10,7 @@ import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
+import dev.heddle.system.suite.ThreadProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -51,9 +52,9 @@ final class RegressionReplays {
             tally(test).addKept(test, execution);
             Caveats caveats = new Caveats(Set.copyOf(execution.progress().remarks()));
             tally(test).otherVersions.addAll(caveats.otherVersions(kept.header().servers()));
-            if (execution.passed(test) && options.plan().executions() > 0
-                    && options.known().lists(className + "#" + test)) {
-                confirmFix(test, execution.interleaving().selection());
+            if (execution.passed(test) && !execution.failed(check.name()) && options.plan().executions() > 0
+                    && options.known().hasSchedule(className + "#" + test)) {
+                confirmFix(check, execution.interleaving().selection());
             }
         } else if (execution.tests().contains(TestProgress.FIXTURE)) {
             tally(TestProgress.FIXTURE).addKept(TestProgress.FIXTURE, execution);
@@ -84,15 +85,23 @@ final class RegressionReplays {
      * Looks for another failing schedule for a known flaky test. Passing under the saved schedule is not enough,
      * because that schedule no longer matches once source lines have moved.
      */
-    private void confirmFix(String test, TestSelection tests) {
+    private void confirmFix(TestCheck check, TestSelection tests) {
+        String test = check.test();
+        String focus = check.isWarning() ? TestExecutor.NO_FOCUS : test;
         Interleaving fixed = options.defaultSchedule(tests);
         ClassChoicePoints own = ClassChoicePoints.NONE;
         for (int i = 0; i < InterleavingPlan.EXECUTIONS && tally(test).failing == null && !executor.isStopped(); i++) {
             SuiteExecution execution =
-                    executor.search(fixed, test, new NumberedExecution(options.plan().seed(), i), own);
+                    executor.search(fixed, focus, new NumberedExecution(options.plan().seed(), i), own);
             own = execution.points();
             if (execution.failed(test)) {
                 tally(test).addKept(test, execution);
+            }
+            for (ThreadProblem problem : execution.progress().threadProblems()) {
+                if (problem.test().equals(test) && problem.symptom().isFailure()) {
+                    warnings.addKept(problem.check(), execution);
+                    return;
+                }
             }
         }
     }

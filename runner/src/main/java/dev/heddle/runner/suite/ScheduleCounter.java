@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.invariant.Remark;
+import dev.heddle.harness.search.strategy.DelayLimit;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
 import java.util.HashSet;
@@ -76,6 +77,9 @@ final class ScheduleCounter {
     private boolean countConfirmed(Counting counting, SuiteExecution execution) {
         TestProgress progress = execution.progress();
         results.remarks().addAll(progress.remarks());
+        if (counting.number > 0) {
+            results.remarks().add(new Remark(Remark.Topic.BOUND, DelayLimit.boundOfSearch(progress.jvms().size())));
+        }
         if (endedAtUnknownTest(progress)) {
             // Once its tests are selected by name, a framework can report which of them hangs.
             List<String> names = executions.listTests(counting.executor, roster.selection());
@@ -134,7 +138,7 @@ final class ScheduleCounter {
         }
     }
 
-    /** Counts a failure as a pass with a warning, if it needs a longer delay than a busy machine gives. */
+    /** Counts a failure as a pass with a question, if it needs a longer delay than a busy machine gives. */
     private void countResult(Counting counting, String test, SuiteExecution execution) {
         Optional<SuiteExecution> inPractice = mayBeImprobable(test, execution)
                 ? counting.executor.passesWithin(execution.maxDelayNanos(), execution.interleaving(), test)
@@ -148,7 +152,7 @@ final class ScheduleCounter {
     }
 
     private boolean mayBeImprobable(String test, SuiteExecution execution) {
-        // A fixture that passes has no verdict, which could carry the warning.
+        // A fixture that passes has no verdict, which could carry the question.
         if (!execution.failed(test) || test.equals(TestProgress.FIXTURE) || executions.isStopped()) {
             return false;
         }
@@ -156,12 +160,14 @@ final class ScheduleCounter {
         if (execution.failure(test).isRace() || execution.uncontrolled(test) != null) {
             return false;
         }
-        return execution.isConcurrent(test) && !results.tally(test).hasFailedAs(execution);
+        TestTally tally = results.tally(test);
+        return execution.isConcurrent(test) && !tally.hasFailedAs(execution) && !tally.lists(execution);
     }
 
     private void countThreads(Counting counting, SuiteExecution execution) {
         results.warnings().add(execution, counting.number, counting.executor);
         if (executions.hungAfterTests(execution)) {
+            results.markHungAfterTests();
             results.remarks().add(new Remark(Remark.Topic.SOUGHT, "threads that die or stay blocked in "
                     + roster.selection().className() + " (a thread kept computing after the tests)"));
         }

@@ -3,11 +3,13 @@ package dev.heddle.runner.suite;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.search.strategy.DelayLimit;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.system.suite.Symptom;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestFailure;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestResult;
 import dev.heddle.system.suite.TestSelection;
+import dev.heddle.system.suite.ThreadProblem;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One execution of a set of tests, with its results.
  *
- * @param failures the failures by test name, followed by the thread problems by {@link TestCheck} name
+ * @param failures the failures by test name
  * @param steps the number of steps that the execution took
  * @param fingerprint a hash of the step sequence and the preemption locations
  * @param points the choice points that a search execution recorded or used
@@ -49,8 +51,10 @@ record SuiteExecution(
      * workers; {@link ThreadWarnings} confirms them with a replay.
      */
     List<String> problems() {
-        return Stream.concat(failures.keySet().stream().filter(name -> !TestCheck.named(name).isAboutWaiting()),
-                tests().stream().filter(test -> uncontrolled(test) != null)).distinct().toList();
+        Stream<String> ofThreads = progress.threadProblems().stream().map(ThreadProblem::check)
+                .filter(check -> !check.isAboutWaiting()).map(TestCheck::name);
+        return Stream.concat(tests().stream().filter(test -> failed(test) || uncontrolled(test) != null), ofThreads)
+                .toList();
     }
 
     /** Returns true if a test passed. The fixture passes unless it reports a failure. */
@@ -67,12 +71,19 @@ record SuiteExecution(
     }
 
     boolean failed(String test) {
-        return failures.containsKey(test);
+        return failures.containsKey(test) || symptom(test).isPresent();
+    }
+
+    /** Returns the symptom that has failed the {@link TestCheck} with the given name, unless that names a test. */
+    Optional<Symptom> symptom(String name) {
+        TestCheck check = TestCheck.named(name);
+        return check.isWarning() ? progress.problem(check).map(ThreadProblem::symptom) : Optional.empty();
     }
 
     /** Returns the failure of a test that has {@linkplain #failed failed}. */
     TestFailure failure(String test) {
-        return Objects.requireNonNull(failures.get(test), "the test has not failed");
+        return symptom(test).map(Symptom::failure)
+                .orElseGet(() -> Objects.requireNonNull(failures.get(test), "the test has not failed"));
     }
 
     /** Returns the reason why a test is unsupported, or null. */

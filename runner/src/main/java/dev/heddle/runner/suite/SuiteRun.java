@@ -80,7 +80,7 @@ public final class SuiteRun {
         return this;
     }
 
-    /** Sets whether warnings fail their tests, as they always do in a single-schedule replay. Returns this run. */
+    /** Sets whether questions fail their tests, as they always do in a single-schedule replay. Returns this run. */
     public SuiteRun failingOnWarnings(boolean fail) {
         failsOnWarnings = fail || options.plan().executions() == 0;
         return this;
@@ -166,7 +166,7 @@ public final class SuiteRun {
             schedule.run().runSchedule(executor, schedule.number());
         } else if (work instanceof ClassScheduler.Judge judge) {
             List<TestVerdict> verdicts = judge.run().judge(executor).stream()
-                    .map(verdict -> verdict.accepting(acceptsUnsupported).failingOnWarnings(failsOnWarnings)).toList();
+                    .map(verdict -> verdict.accepting(acceptsUnsupported).weighingQuestions(failsOnWarnings)).toList();
             judged.add(new Judged(judge.run(), verdicts, judge.last()));
         }
     }

@@ -35,6 +35,7 @@ final class TestCounterexample implements Counterexample {
 
     private final TestExecutor executor;
     private final String test;
+    private final String stem;
     private final TestTally tally;
     private final FailureFiles files;
     private final InterleavingPlan plan;
@@ -48,8 +49,6 @@ final class TestCounterexample implements Counterexample {
     private TestExecutor.@Nullable Recorded shortest;
     private boolean minimized;
     private Explanation explanation = Explanation.NONE;
-    /** True if the failure, as it was found, needs a longer delay than a busy machine gives. */
-    private boolean improbable;
     /** The delay that the shortest execution needs, if it has been measured. */
     private Optional<NeededDelay> delay = Optional.empty();
 
@@ -72,16 +71,17 @@ final class TestCounterexample implements Counterexample {
         this.test = test;
         this.tally = tally;
         this.files = files;
+        stem = stemOf(TestCheck.named(test), tally);
         plan = files.options().plan();
         replays = new TestReplays(executor, test);
         examples = new Examples(tally.requireFailing(), tally.passing);
-        schedule = files.saveSchedule(test, tally.requireFailing());
+        schedule = files.saveSchedule(stem, test, tally.requireFailing());
     }
 
-    /** Marks the failure as one that needs a longer delay than a busy machine gives. Returns this object. */
-    TestCounterexample asImprobable() {
-        improbable = true;
-        return this;
+    /** Returns the name of the files. A test has one failure of its own, but any number of other problems. */
+    private static String stemOf(TestCheck check, TestTally tally) {
+        boolean isOwnFailure = !check.isWarning() && !tally.isImprobable();
+        return isOwnFailure ? check.test() : check.test() + "-" + Integer.toHexString(tally.signature.hashCode());
     }
 
     @Override
@@ -142,7 +142,7 @@ final class TestCounterexample implements Counterexample {
     private boolean isolate() {
         boolean canRunAlone = !test.equals(TestProgress.FIXTURE) && !examples.requireFailing().progress().isMultiJvm();
         // The other tests may be the reason why a failure is improbable.
-        if (examples.passing != null && !tally.kept && canRunAlone && !improbable) {
+        if (examples.passing != null && !tally.kept && canRunAlone && !tally.isImprobable()) {
             int executions =
                     plan.isTimed() ? Math.max(InterleavingPlan.EXECUTIONS, tally.executions) : plan.executions();
             Examples alone = search(alone(),
@@ -199,7 +199,7 @@ final class TestCounterexample implements Counterexample {
             return false;
         }
         shortest = recorded;
-        schedule = files.saveSchedule(test, recorded.executed());
+        schedule = files.saveSchedule(stem, test, recorded.executed());
         return true;
     }
 
@@ -252,7 +252,7 @@ final class TestCounterexample implements Counterexample {
     private void describeDelay(SuiteExecution shortened) {
         long maxNanos = shortened.maxDelayNanos();
         NeededDelay needed = delayOf(shortened);
-        if (needed.exceeds(maxNanos) && !improbable) {
+        if (needed.exceeds(maxNanos) && !tally.isImprobable()) {
             // The minimizer counts deviations, and may have traded some of them for a longer delay.
             needed = delayOf(tally.requireFailing());
         }
@@ -287,7 +287,7 @@ final class TestCounterexample implements Counterexample {
             Outcome failed = new Outcome.Violated(failing.failure(test).violation());
             SpaceTime diagram = new SpaceTime(FailureFiles.schedule(test, failing), shortest.record(), failed);
             RecordedExecution execution = RecordedExecution.of("failing", diagram, explanation, executor::source);
-            page = files.savePage(test, failing, execution, saved().replay());
+            page = files.savePage(stem, test, failing, execution, saved().replay());
         }
     }
 

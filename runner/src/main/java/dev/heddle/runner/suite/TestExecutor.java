@@ -380,8 +380,6 @@ final class TestExecutor implements AutoCloseable {
                 failures.put(test, program.failure(result));
             }
         });
-        program.progress().threadProblems()
-                .forEach(problem -> failures.putIfAbsent(problem.check().name(), problem.failure()));
         return failures;
     }
 

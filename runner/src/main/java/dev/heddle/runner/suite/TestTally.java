@@ -1,6 +1,7 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.runner.verdict.TestVerdict.Warning;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -26,9 +27,8 @@ final class TestTally {
 
     /** True if the framework deliberately skipped the test. */
     boolean skipped;
-    /** The reason why this concurrent test ran in only one schedule, with the remedy; empty if it ran in more. */
-    Optional<String> whyOneSchedule = Optional.empty();
-
+    /** The evidence that this concurrent test lacks, because its search has ended early or was incomplete. */
+    Optional<Gap> gap = Optional.empty();
     /** A failing execution, preferably one in which no other test failed first; or null. */
     @Nullable
     SuiteExecution failing;
@@ -52,6 +52,14 @@ final class TestTally {
 
     private final Function<SuiteExecution, String> signatureOf;
     private final Predicate<String> listed;
+
+    /**
+     * Missing evidence.
+     *
+     * @param message the words that follow the test's name
+     * @param advice the reason, and the remedy
+     */
+    record Gap(String message, String advice) {}
 
     /** The sources of a failing execution. */
     private enum Source {
@@ -100,6 +108,11 @@ final class TestTally {
     /** Turns a pass into a failure, because an improbable failure has shrunk to one that needs only a short delay. */
     void addMinimized(SuiteExecution executed, @Nullable Long execution) {
         failures++;
+        confirm(executed, execution);
+    }
+
+    /** Records a failing execution that has already been counted. */
+    void confirm(SuiteExecution executed, @Nullable Long execution) {
         firstFailed = execution;
         addFailure(executed, Source.EXECUTION);
     }
@@ -138,6 +151,16 @@ final class TestTally {
     /** Returns true if the signature of the test's failure in an execution has been recorded before. */
     boolean hasFailedAs(SuiteExecution executed) {
         return signatures.contains(signatureOf.apply(executed));
+    }
+
+    /** Returns true if the test's failure in an execution is a known one. */
+    boolean lists(SuiteExecution executed) {
+        return listed.test(signatureOf.apply(executed));
+    }
+
+    /** Returns true if the failures need a longer delay than a busy machine gives. */
+    boolean isImprobable() {
+        return signature != null && signature.startsWith(Warning.LONG_DELAY);
     }
 
     /** Returns true if the test has failed, but only in known ways. */

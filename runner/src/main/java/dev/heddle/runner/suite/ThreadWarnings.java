@@ -1,9 +1,11 @@
 package dev.heddle.runner.suite;
 
+import dev.heddle.harness.invariant.Violation;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestSelection;
 import dev.heddle.system.suite.ThreadProblem;
 import dev.heddle.system.suite.ThreadProblem.Type;
+import dev.heddle.system.suite.ThreadReport;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,22 +13,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A collector of thread problems across a class's schedules, which decides which of them to report as warnings.
+ * A collector of thread problems across a class's schedules, which decides which of them to report.
  *
- * <p>Uncaught exceptions and deadlocks are always reported. A waiting thread may be an idle worker, so it is reported
- * only if the same thread terminates in another schedule.
+ * <p>All are reported, except that a waiting thread may be an idle worker. It is reported only if the same thread
+ * terminates in another schedule.
  */
 final class ThreadWarnings {
-    /** The maximum number of warnings for a test. Explaining one takes many replays. */
-    private static final int MAX_WARNINGS = 3;
     /** The maximum number of replays spent on confirming that a thread is blocked, and not just slow. */
     private static final int MAX_REPLAYS = 5;
 
+    private final Function<String, TestTally> newTally;
     private final Map<TestCheck, Suspect> suspects = new LinkedHashMap<>();
-    /** For each test, the executions in which it passed and its threads were checked. */
+    /** For each test, the executions in which it passed. */
     private final Map<String, TestTally> checked = new HashMap<>();
     /** For each thread that has terminated in some execution, such an execution with the fewest problems. */
     private final Map<Origin, SuiteExecution> witnesses = new HashMap<>();
@@ -43,32 +45,38 @@ final class ThreadWarnings {
 
     private record Sighting(SuiteExecution executed, long execution, ThreadProblem problem) {}
 
-    /** The circumstances of a problem. Problems with equal circumstances are taken to have one cause. */
-    private record Occasion(Interleaving firstSeenIn, int failures) {}
-
-    /** A suspected thread problem. It becomes a warning once a run confirms it. */
+    /** A suspected thread problem. It is reported once a run confirms it. */
     private static final class Suspect {
-        final TestTally tally = new TestTally();
+        final TestTally tally;
         final Map<Origin, Sighting> unconfirmed = new LinkedHashMap<>();
         int replays;
+
+        Suspect(TestTally tally) {
+            this.tally = tally;
+        }
+    }
+
+    /** @param newTally creates the tally for the check with a given name */
+    ThreadWarnings(Function<String, TestTally> newTally) {
+        this.newTally = newTally;
+    }
+
+    private Suspect suspect(TestCheck check) {
+        return suspects.computeIfAbsent(check, any -> new Suspect(newTally.apply(check.name())));
     }
 
     /** Counts a search execution. May replay it, or an earlier one, to confirm that a thread stays blocked. */
     void add(SuiteExecution executed, int execution, TestExecutor executor) {
-        if (executed.progress().threads().isEmpty()) {
-            return;
-        }
         List<String> passed = executed.tests().stream().filter(executed::passed).toList();
         passed.forEach(test -> checked.computeIfAbsent(test, any -> new TestTally()).add(test, executed, execution));
-        executed.progress().threads().get().ended().forEach((test, origins) -> {
+        executed.progress().threads().orElse(ThreadReport.NONE).ended().forEach((test, origins) -> {
             for (String calls : origins) {
                 witnesses.merge(Origin.of(executed, passed, test, calls), executed, ThreadWarnings::withFewerProblems);
             }
         });
         for (ThreadProblem problem : problems(executed)) {
-            Suspect suspect = suspects.computeIfAbsent(problem.check(), any -> new Suspect());
             Origin origin = Origin.of(executed, passed, problem.test(), problem.origin());
-            suspect.unconfirmed.putIfAbsent(origin, new Sighting(executed, execution, problem));
+            suspect(problem.check()).unconfirmed.putIfAbsent(origin, new Sighting(executed, execution, problem));
         }
         suspects.forEach((check, suspect) -> {
             if (executed.passed(check.test())) {
@@ -112,7 +120,7 @@ final class ThreadWarnings {
 
     /** @param witness an execution in which the same thread has terminated, or null */
     private static boolean mayBeIdleWorker(Sighting seen, @Nullable SuiteExecution witness) {
-        if (seen.problem.type() != Type.BLOCKED) {
+        if (seen.problem.symptom().type() != Type.BLOCKED) {
             return false;
         }
         TestCheck check = seen.problem.check();
@@ -120,7 +128,7 @@ final class ThreadWarnings {
             return true;
         }
         // In a pool that shrinks, the schedule only decides which of the workers remains.
-        return occurrences(witness, check) >= occurrences(seen.executed, check);
+        return occurrences(witness, seen.problem) >= occurrences(seen.executed, seen.problem);
     }
 
     private static void confirm(Suspect suspect, Sighting seen, TestExecutor executor) {
@@ -133,13 +141,14 @@ final class ThreadWarnings {
                 return;
             }
         }
-        suspect.tally.failing = seen.executed;
-        suspect.tally.firstFailed = seen.execution;
-        suspect.tally.signature = check.problem();
+        suspect.tally.confirm(seen.executed, seen.execution);
     }
 
-    private static long occurrences(SuiteExecution executed, TestCheck check) {
-        return problems(executed).stream().filter(problem -> problem.check().problem().equals(check.problem())).count();
+    /** Counts the threads that wait at the same line, whichever test has started them. */
+    private static long occurrences(SuiteExecution executed, ThreadProblem wait) {
+        Violation violation = wait.failure().violation();
+        return problems(executed).stream().filter(other -> other.failure().violation().sameSignature(violation))
+                .count();
     }
 
     private static List<ThreadProblem> problems(SuiteExecution executed) {
@@ -149,7 +158,7 @@ final class ThreadWarnings {
     /** Records the replay of a saved schedule. */
     void addKept(TestCheck check, SuiteExecution executed) {
         if (check.isWarning() && executed.failed(check.name())) {
-            suspects.computeIfAbsent(check, any -> new Suspect()).tally.addKept(check.name(), executed);
+            suspect(check).tally.addKept(check.name(), executed);
         }
     }
 
@@ -157,24 +166,20 @@ final class ThreadWarnings {
         return suspects.containsKey(check) && suspects.get(check).tally.failing != null;
     }
 
-    /** Returns the number of warnings that are ready to be explained. */
+    /** Returns the number of problems that are ready to be explained. */
     long settled() {
         return suspects.values().stream().filter(suspect -> suspect.tally.isSettledFailure()).count();
     }
 
-    /** Returns a test's warnings by check name. Problems that occur together, as in a deadlock, are one warning. */
+    /** Returns a test's confirmed problems by check name, one for each signature. */
     Map<String, TestTally> of(String test) {
-        Map<String, TestTally> warnings = new LinkedHashMap<>();
-        Set<Occasion> occasions = new HashSet<>();
+        Map<String, TestTally> problems = new LinkedHashMap<>();
+        Set<String> signatures = new HashSet<>();
         suspects.forEach((check, suspect) -> {
-            TestTally tally = suspect.tally;
-            if (!check.test().equals(test) || !tally.hasFailed() || warnings.size() == MAX_WARNINGS) {
-                return;
-            }
-            if (occasions.add(new Occasion(tally.requireFailing().interleaving(), tally.failures))) {
-                warnings.put(check.name(), tally);
+            if (check.test().equals(test) && suspect.tally.hasFailed() && signatures.add(suspect.tally.signature)) {
+                problems.put(check.name(), suspect.tally);
             }
         });
-        return warnings;
+        return problems;
     }
 }

@@ -24,6 +24,10 @@ public final class SharedCauses {
     }
 
     private static List<Object> causeOf(TestVerdict verdict) {
+        if (!verdict.warnings().isEmpty()) {
+            // Each question has its own accepting line.
+            return List.of(verdict.status(), verdict.name());
+        }
         return switch (verdict.status()) {
             case INCONCLUSIVE -> List.of(verdict.status(), verdict.message());
             // Two races may end in the same assertion, and each has its own schedule.

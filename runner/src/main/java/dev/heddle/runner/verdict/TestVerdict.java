@@ -33,13 +33,21 @@ public record TestVerdict(
     }
 
     /**
-     * A problem of a test that has passed: a thread that died or stayed blocked, or an improbable failure.
+     * An open question about a test that the framework sees pass: a problem of a thread, or an improbable failure.
      *
      * @param type a stable value such as {@code thread-died}
+     * @param accept the line that accepts the question; empty in the result of an older release
      */
-    public record Warning(String type, Executions executions, Reason reason, Saved files) {
+    public record Warning(String type, Executions executions, Reason reason, Saved files, Optional<String> accept) {
         /** The label that reports show in place of a status. */
-        public static final String LABEL = "warning";
+        public static final String LABEL = "question";
+        /** The type for a failure that needs a longer delay than a busy machine gives. */
+        public static final String LONG_DELAY = "long-delay";
+
+        /** Returns true for the signature of a question about a test, and false for that of a failure. */
+        public static boolean isQuestion(String signature) {
+            return signature.matches("(thread-[a-z]+|data-race|" + LONG_DELAY + ")( .*)?");
+        }
     }
 
     /**
@@ -101,6 +109,12 @@ public record TestVerdict(
         public Executions(int count, int failed, @Nullable Long firstFailed, double seconds) {
             this(count, failed, firstFailed, seconds, Set.of());
         }
+
+        /** Returns these executions with further signatures. */
+        public Executions adding(Set<String> more) {
+            return new Executions(count, failed, firstFailed, seconds,
+                    Set.copyOf(Stream.concat(signatures.stream(), more.stream()).toList()));
+        }
     }
 
     /**
@@ -137,9 +151,18 @@ public record TestVerdict(
         return new TestVerdict(className, test, status, executions, reason, files, others);
     }
 
-    /** Returns this verdict or, if warnings are treated as errors, a failure based on its first warning. */
-    public TestVerdict failingOnWarnings(boolean fail) {
-        return fail && !warnings.isEmpty() ? asFailure(warnings.get(0)).withWarnings(warnings) : this;
+    /**
+     * Returns this verdict, unless it passes although a question is open. The first question then makes the test
+     * inconclusive.
+     *
+     * @param fails true to treat questions as failures
+     */
+    public TestVerdict weighingQuestions(boolean fails) {
+        if (warnings.isEmpty() || (failsBuild() && !fails)) {
+            return this;
+        }
+        TestVerdict failure = asFailure(warnings.get(0)).withWarnings(warnings);
+        return fails ? failure : failure.with(Status.INCONCLUSIVE, failure.reason);
     }
 
     /** Returns the verdict that this test would have if a warning were its failure. */
@@ -148,9 +171,9 @@ public record TestVerdict(
         return new TestVerdict(className, test, asFailure, warning.executions, warning.reason, warning.files);
     }
 
-    /** Returns the warnings {@linkplain #asFailure as failures}, except for one that is already the test's failure. */
+    /** Returns the warnings {@linkplain #asFailure as failures}, except for one that is already the test's reason. */
     public List<TestVerdict> remainingWarnings() {
-        return warnings.stream().skip(isFailure() ? 1 : 0).map(this::asFailure).toList();
+        return warnings.stream().filter(warning -> !warning.reason.equals(reason)).map(this::asFailure).toList();
     }
 
     /** Returns a headline and an indented explanation for each of the {@link #remainingWarnings}. */
@@ -227,6 +250,8 @@ public record TestVerdict(
                     Optional.ofNullable(saved.replay).ifPresent(layout::addCommand);
                     layout.addPath(saved.page);
                 });
+        details().stream().map(String::strip).filter(line -> line.startsWith(".accepts(")).forEach(layout::addCommand);
+        warnings.forEach(warning -> warning.accept.ifPresent(layout::addCommand));
         return layout;
     }
 

@@ -91,6 +91,11 @@ public record Verdict(Status status, String reason) {
             return new Verdict(Status.UNSUPPORTED, Quantity.of(unsupported, "test is", "tests are")
                     + " unsupported and therefore not checked; " + howToAccept(setting));
         }
+        int questions = tests.stream().mapToInt(test -> test.warnings().size()).sum();
+        if (questions > 0) {
+            return inconclusive(Quantity.of(questions, "question is", "questions are")
+                    + " open: a correct test might do this, so fix it or accept it");
+        }
         long inconclusive = tests.stream().filter(test -> test.status() == Status.INCONCLUSIVE).count();
         if (inconclusive > 0) {
             return inconclusive(Quantity.of(inconclusive, "test is", "tests are") + " inconclusive, so races may have"

@@ -17,6 +17,7 @@ class FailingThreads {
 
     private final boolean sometimes = new Random().nextBoolean();
     private final Semaphore signal = new Semaphore(0);
+    private int count;
 
     @AfterAll
     static void close() {
@@ -27,7 +28,7 @@ class FailingThreads {
     void alwaysDiesAfterTheTest() {
         start(() -> {
             sleep(100);
-            assert false : "late";
+            throw new IllegalStateException("late");
         });
     }
 
@@ -55,6 +56,21 @@ class FailingThreads {
         Lock second = new ReentrantLock();
         start(() -> lockBoth(first, second));
         start(() -> lockBoth(second, first));
+    }
+
+    @Test
+    void diesInFourWays() {
+        start(() -> Integer.parseInt("one"));
+        start(() -> Long.parseLong("two"));
+        start(() -> Double.parseDouble("three"));
+        start(() -> Float.parseFloat("four"));
+    }
+
+    @Test
+    void racesOnAField() throws InterruptedException {
+        Thread other = start(() -> count++);
+        count++;
+        other.join();
     }
 
     @Test

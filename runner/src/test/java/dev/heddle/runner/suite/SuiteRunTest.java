@@ -125,7 +125,8 @@ class SuiteRunTest {
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
     void aPreemptionDoesNotMakeATestUnsupported() {
         Map<String, TestVerdict> verdicts = test("LocksInVector", 30, RunControl.NONE);
-        assertOutcome(Status.PASSED, verdicts.get("sound"));
+        assertOutcome(Status.INCONCLUSIVE, verdicts.get("sound"));
+        assertSays("or waive interleaved:" + PACKAGE + "LocksInVector#sound", verdicts.get("sound"));
         assertTrue(notCovered.toString().contains("further schedules of " + PACKAGE + "LocksInVector#sound"),
                 notCovered::toString);
         assertOutcome(Status.FLAKY, verdicts.get("deadlocks"));
@@ -137,7 +138,9 @@ class SuiteRunTest {
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "1s")
     void aTestIsNotSearchedWithoutAnEarlierTestThatItNeeds() {
         Map<String, TestVerdict> verdicts = test("SharesState", 30, RunControl.NONE);
-        verdicts.values().forEach(verdict -> assertOutcome(Status.PASSED, verdict));
+        assertOutcome(Status.PASSED, verdicts.get("standsAlone"));
+        assertOutcome(Status.PASSED, verdicts.get("reads"));
+        assertOutcome(Status.INCONCLUSIVE, verdicts.get("creates"));
         assertTrue(notCovered.toString().contains("SharesState#reads"), notCovered::toString);
         assertEquals(30, verdicts.get("standsAlone").executions().count());
     }
@@ -157,7 +160,7 @@ class SuiteRunTest {
     @Test
     @SetSystemProperty(key = Watchdog.PROPERTY, value = "2s")
     void theResultSaysIfThreadsCouldNotBeChecked() {
-        assertOutcome(Status.PASSED, test("ComputesAfterTests", 2, RunControl.NONE).get("passes"));
+        assertOutcome(Status.INCONCLUSIVE, test("ComputesAfterTests", 2, RunControl.NONE).get("passes"));
         assertTrue(notCovered.contains("threads that die or stay blocked in " + PACKAGE
                 + "ComputesAfterTests (a thread kept computing after the tests)"), notCovered::toString);
     }

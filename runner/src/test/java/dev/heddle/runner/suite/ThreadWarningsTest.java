@@ -1,10 +1,12 @@
 package dev.heddle.runner.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.embedded.EmbeddedSuite;
+import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.result.ResultFile;
 import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.result.SuiteSummary;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The warnings for threads that die or stay blocked. */
+/** The questions about threads that die, stay blocked or race. */
 class ThreadWarningsTest {
     private static final String CLASS = "dev.heddle.awkward.threads.FailingThreads";
 
@@ -39,49 +41,106 @@ class ThreadWarningsTest {
         return EmbeddedSuite.simulate(Class.forName(CLASS), tests, 12, settings::get);
     }
 
+    private static TestVerdict verdict(String test) {
+        return verdicts.stream().filter(one -> one.test().equals(test)).findAny().orElseThrow();
+    }
+
     private static Warning warning(String test) {
-        return verdicts.stream().filter(one -> one.test().equals(test)).findAny().orElseThrow().warnings().get(0);
+        return verdict(test).warnings().get(0);
     }
 
     @Test
-    void onlyTheTestsThatStartedAFailingThreadGetAWarning() {
-        assertTrue(verdicts.stream().allMatch(TestVerdict::hasPassed));
+    void onlyTheTestsThatStartedAFailingThreadGetAQuestion() {
+        verdicts.forEach(one -> assertEquals(
+                one.warnings().isEmpty() ? Status.PASSED : Status.INCONCLUSIVE, one.status(), one.test()));
         assertEquals(Map.of("alwaysDiesAfterTheTest", "thread-died", "sometimesDies", "thread-died",
-                "sometimesMissesItsSignal", "thread-blocked", "needsAnAbandonedLock", "thread-deadlocked",
-                "deadlocks", "thread-deadlocked"),
+                "diesInFourWays", "thread-died", "sometimesMissesItsSignal", "thread-blocked",
+                "needsAnAbandonedLock", "thread-deadlocked", "deadlocks", "thread-deadlocked",
+                "racesOnAField", "data-race"),
                 verdicts.stream().filter(one -> !one.warnings().isEmpty())
                         .collect(Collectors.toMap(TestVerdict::test, one -> one.warnings().get(0).type())));
-        assertEquals("has a thread that dies in all 12 schedules",
-                warning("alwaysDiesAfterTheTest").reason().message());
+        assertEquals("has a thread that dies in all 12 schedules", verdict("alwaysDiesAfterTheTest").message());
+        assertEquals(ExitCode.INCONCLUSIVE, Verdict.ofTests(verdicts, false, "").exit());
     }
 
     @Test
-    void theSavedScheduleShowsTheWarning() throws ClassNotFoundException {
+    void eachFindingIsOneQuestion() {
+        assertEquals(4, verdict("diesInFourWays").warnings().size());
+        assertEquals(1, verdict("deadlocks").warnings().size());
+        assertEquals(".accepts(\"data-race on FailingThreads.count\") // " + CLASS + "#racesOnAField",
+                warning("racesOnAField").accept().orElseThrow());
+    }
+
+    @Test
+    void thePrintedLinesAcceptTheirQuestionsAndNoOthers(@TempDir Path out) throws Exception {
+        String open = verdict("diesInFourWays").warnings().get(2).accept().orElseThrow();
+        Path list = Files.write(out.resolve("list.txt"), verdicts.stream().map(EmbeddedSuite::lines)
+                .flatMap(List::stream).filter(line -> line.contains(".accepts(") && !line.contains(open)).toList());
+
+        List<TestVerdict> again = run(List.of(), Map.of("heddle.accept", list.toString(), "heddle.jobs", "1"));
+
+        assertEquals(List.of(open), again.stream().flatMap(one -> one.warnings().stream())
+                .map(question -> question.accept().orElseThrow()).toList());
+        assertEquals(List.of("diesInFourWays"),
+                again.stream().filter(one -> one.status() != Status.PASSED).map(TestVerdict::test).toList());
+    }
+
+    @Test
+    void writeAcceptedAcceptsQuestions(@TempDir Path out) throws Exception {
+        List<String> tests = List.of("sometimesDies");
+        String list = out.resolve("list.txt").toString();
+        run(tests, Map.of("heddle.accept", list, "heddle.writeAccepted", "true", "heddle.jobs", "1"));
+
+        TestVerdict accepted = run(tests, Map.of("heddle.accept", list, "heddle.jobs", "1")).get(0);
+
+        assertEquals(Status.PASSED, accepted.status());
+        assertTrue(accepted.details().get(0)
+                .startsWith("accepted: thread-died with NumberFormatException at FailingThreads.sometimesDies+0, in "));
+    }
+
+    @Test
+    void theSavedScheduleShowsTheQuestion() throws ClassNotFoundException {
         String test = "sometimesMissesItsSignal";
         TestVerdict replayed =
                 run(List.of(test), Map.of("heddle.schedule", warning(test).files().schedule().toString())).get(0);
 
-        assertTrue(replayed.failsBuild());
+        assertTrue(replayed.isFailure());
         assertEquals("has a thread that stays blocked in its saved schedule", replayed.message());
     }
 
     @Test
-    void aSettingMakesWarningsFail() throws ClassNotFoundException {
+    void aScheduleThatNamesOnlyTheLineOfItsProblemReplays(@TempDir Path out) throws Exception {
+        String test = "sometimesDies";
+        String saved = Files.readString(warning(test).files().schedule());
+        String older = saved.replaceFirst("warning=thread-died-with-\\w+/", "warning=thread-died@");
+        assertFalse(older.equals(saved), saved);
+        Path file = Files.writeString(out.resolve("older.schedule"), older);
+
+        TestVerdict replayed = run(List.of(test), Map.of("heddle.schedule", file.toString())).get(0);
+
+        assertEquals("has a thread that dies in its saved schedule", replayed.message());
+    }
+
+    @Test
+    void aSettingMakesQuestionsFail() throws ClassNotFoundException {
         assertEquals(Status.FLAKY, run(List.of("sometimesDies"),
                 Map.of("heddle.failOnWarnings", "true", "heddle.jobs", "1")).get(0).status());
     }
 
     @Test
-    void allReportsShowTheWarningsOfAShard(@TempDir Path out) throws IOException {
-        RunResult result = RunResult.ofSuite(Verdict.PASS, Shard.WHOLE, new SuiteSummary(0, verdicts));
+    void allReportsShowTheQuestionsOfAShard(@TempDir Path out) throws IOException {
+        Verdict verdict = Verdict.ofTests(verdicts, true, "");
+        RunResult result = RunResult.ofSuite(verdict, Shard.WHOLE, new SuiteSummary(0, verdicts));
         List<TestVerdict> read = ResultFile.read(ResultFile.write(result, out)).suite().orElseThrow().verdicts();
         RunSummary summary = new RunSummary(read, out);
         RunSummary.writeXml(read, out);
 
-        assertEquals("12 tests, 12 schedules each: 12 passed; 5 warnings", summary.summary());
-        for (Path report : List.of(summary.writePage(Verdict.PASS), summary.writeMarkdown(Verdict.PASS),
+        assertEquals("14 tests, 12 schedules each: 7 inconclusive, 7 passed; 10 questions", summary.summary());
+        for (Path report : List.of(summary.writePage(verdict), summary.writeMarkdown(verdict),
                 out.resolve("TEST-" + CLASS + ".xml"))) {
-            assertTrue(Files.readString(report).contains("worker throws AssertionError: late"), report.toString());
+            String text = Files.readString(report);
+            assertTrue(text.contains("worker throws IllegalStateException: late"), report::toString);
+            assertTrue(text.contains("FailingThreads.diesInFourWays+3"), report::toString);
         }
     }
 }

@@ -140,17 +140,35 @@ class WholeBuildTest {
     }
 
     @Test
-    void aFailureThatNeedsALongDelayIsAWarning() {
+    void aFailureThatNeedsALongDelayIsAQuestion() throws IOException {
         String test = "afterALongLoop";
-        TestVerdict verdict =
-                run("Computing#" + test, new InterleavingPlan(1, null, 3, InterleavingPlan.UNTIMED)).get(test);
+        InterleavingPlan plan = new InterleavingPlan(1, null, 3, InterleavingPlan.UNTIMED);
+        TestVerdict verdict = run("Computing#" + test, plan).get(test);
 
-        assertEquals(Status.PASSED, verdict.status(), verdict::toString);
+        assertEquals(Status.INCONCLUSIVE, verdict.status(), verdict::toString);
         TestVerdict.Warning warning = verdict.warnings().get(0);
         assertEquals("long-delay", warning.type());
         assertTrue(warning.reason().details()
                 .contains("It needs a delay of 100 to 200 ms; delays on a busy machine are at most 100 ms."),
                 warning::toString);
+
+        Path list = Files.writeString(directory.resolve("list.txt"), warning.accept().orElseThrow());
+        assertEquals(Status.PASSED,
+                run("Computing#" + test, plan, AcceptedFailures.read(list, false), 1).get(test).status());
+    }
+
+    @Test
+    void anAssertionOnAnotherThreadFailsASpec() {
+        TestVerdict verdict = run("threads.Pair", UNTIMED).get("isAlwaysTheFirst");
+
+        assertEquals(Status.FAILED, verdict.status(), verdict::toString);
+        assertTrue(verdict.message().startsWith("has an assertion that fails on another thread"), verdict::toString);
+    }
+
+    @Test
+    void aPassStatesItsLongestStall() {
+        assertEquals(Status.PASSED, run("Mixed#joins", UNTIMED).get("joins").status());
+        assertTrue(notes.toString().contains("bounds: the longest stall is 10 ms, or 60 ms for"), notes::toString);
     }
 
     @ParameterizedTest

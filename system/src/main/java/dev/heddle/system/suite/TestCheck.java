@@ -4,7 +4,7 @@ package dev.heddle.system.suite;
  * The subject of a counterexample: a test's own result, or the absence of one {@link ThreadProblem}. Replays and the
  * pipeline accept its {@link #name} in place of a test name, and so treat a warning like a failure.
  *
- * @param problem a signature such as {@code thread-died@Reporter.java:32}; empty for the test's own result
+ * @param problem the {@linkplain Symptom#id id of a symptom}; empty for the test's own result
  */
 public record TestCheck(String test, String problem) {
     private static final String SEPARATOR = "\0warning\0";
@@ -28,6 +28,7 @@ public record TestCheck(String test, String problem) {
 
     /** Returns true if the problem is a thread that is blocked or deadlocked. */
     public boolean isAboutWaiting() {
-        return isWarning() && !problem.startsWith(ThreadProblem.Type.DIED.id());
+        return problem.startsWith(ThreadProblem.Type.BLOCKED.id())
+                || problem.startsWith(ThreadProblem.Type.DEADLOCKED.id());
     }
 }

@@ -57,8 +57,7 @@ public record TestFailure(
         if (thrown == null) {
             return new TestFailure("failure", "", "", List.of(), List.of());
         } else if (thrown instanceof DataRace.DataRaceError error) {
-            DataRace race = error.race();
-            return new TestFailure(DataRace.INVARIANT, race.description(), race.locations(), race.details(), List.of());
+            return ofRace(DataRace.INVARIANT, error.race());
         }
         List<Throwable> chain = CauseChain.distinct(thrown);
         Function<Throwable, String> locationOf = link -> locations.apply(link.getStackTrace());
@@ -71,6 +70,10 @@ public record TestFailure(
                         .toList());
     }
 
+    static TestFailure ofRace(String type, DataRace race) {
+        return new TestFailure(type, race.description(), race.locations(), race.details(), List.of());
+    }
+
     /** Describes a test that exceeded a limit, as a livelock does. */
     static TestFailure ofExcess(UncontrolledBehavior excess, Function<StackTraceElement[], String> locations) {
         String type = excess.isDeadlock() ? "deadlock" : LIVELOCK;
@@ -78,14 +81,14 @@ public record TestFailure(
                 frames(excess.culprit().getStackTrace()), List.of());
     }
 
-    /** Describes a thread that an exception has terminated. */
-    public static TestFailure ofDeath(
-            String thread, Throwable thrown, Function<StackTraceElement[], String> locations) {
+    /** Describes an exception that has terminated a thread, or that stays in a future. */
+    static TestFailure ofLost(
+            ThreadProblem.Type type, String thread, Throwable thrown, Function<StackTraceElement[], String> locations) {
         TestFailure cause = of(thrown, locations);
         // The JDK's frames differ between its versions.
         StackTraceElement[] own = Stream.of(thrown.getStackTrace())
                 .filter(frame -> ApplicationCode.contains(frame.getClassName())).toArray(StackTraceElement[]::new);
-        return new TestFailure(ThreadProblem.Type.DIED.id(), thread + " throws " + text(cause.type, cause.message),
+        return new TestFailure(type.id(), thread + " throws " + text(cause.type, cause.message),
                 cause.location, frames(own), cause.causes);
     }
 
@@ -162,14 +165,25 @@ public record TestFailure(
                 .map(quoted -> quoted.group(1)).toList(), -1);
     }
 
-    /** Returns true if a frame is the failure's {@link #location}. */
-    public boolean isAt(StackTraceElement frame) {
+    /** Returns the frames that tell this failure from others: its {@link #location}, and those in the test class. */
+    public List<StackTraceElement> decisiveFrames(Stream<StackTraceElement> frames, String testClass) {
+        return frames.filter(frame -> isAt(frame) || (frame.getClassName() + "$").startsWith(testClass + "$"))
+                .filter(frame -> frame.getLineNumber() > 0).toList();
+    }
+
+    /** Returns the decisive frames of an exception and its causes. */
+    public List<StackTraceElement> decisiveFrames(Throwable thrown, String testClass) {
+        return decisiveFrames(
+                CauseChain.distinct(thrown).stream().flatMap(cause -> Stream.of(cause.getStackTrace())), testClass);
+    }
+
+    private boolean isAt(StackTraceElement frame) {
         return location.equals(frame.getFileName() + ":" + frame.getLineNumber());
     }
 
     /** Returns true if the test passed its own assertions, but had a data race. */
     public boolean isRace() {
-        return type.equals(DataRace.INVARIANT);
+        return type.equals(DataRace.INVARIANT) || type.equals(ThreadProblem.Type.RACED.id());
     }
 
     /** Returns the first of the {@linkplain #lines lines}, omitting the livelock label if a limit was exceeded. */

@@ -62,6 +62,10 @@ public final class TestProgram {
         return jvms.get(0).type().getClassLoader();
     }
 
+    public String className() {
+        return selection.className();
+    }
+
     public List<String> jvmNames() {
         return jvms.stream().map(TestJvm::name).toList();
     }
@@ -157,8 +161,7 @@ public final class TestProgram {
 
                     @Override
                     public Violation atEnd(Cluster cluster, boolean afterRecovery) {
-                        return progress.threadProblems().stream().filter(problem -> problem.check().equals(check))
-                                .findFirst().map(problem -> problem.failure().violation()).orElse(null);
+                        return progress.problem(check).map(problem -> problem.failure().violation()).orElse(null);
                     }
                 };
             }

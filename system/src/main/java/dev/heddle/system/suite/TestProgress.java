@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -52,6 +53,8 @@ public final class TestProgress {
     private String running;
     /** The test name for each reported result. */
     private final List<String> reported = new ArrayList<>();
+    /** The symptoms other than waits, by the number of results before their test, and by id. */
+    private final Map<Integer, Map<String, Symptom>> symptoms = new TreeMap<>();
     private ThreadReport threads;
     private volatile int count;
     private UncontrolledBehavior uncontrolled;
@@ -312,6 +315,24 @@ public final class TestProgress {
         over = true;
     }
 
+    /**
+     * Records a symptom, unless a blocked call or an exceeded limit may have caused it.
+     *
+     * @param position the {@link #count} of results before the test that it belongs to
+     */
+    public synchronized void observed(int position, Symptom symptom) {
+        if (threads == null && uncontrolled == null && !hasUncontrolledResult()) {
+            symptoms.computeIfAbsent(position, any -> new LinkedHashMap<>()).putIfAbsent(symptom.id(), symptom);
+        }
+    }
+
+    /** Removes a symptom that the test has turned out to expect. */
+    public synchronized void withdraw(int position, String id) {
+        if (symptoms.containsKey(position)) {
+            symptoms.get(position).remove(id);
+        }
+    }
+
     /** Records the final state of the threads, unless it is already known. */
     public synchronized void threadsChecked(ThreadReport report) {
         if (threads == null) {
@@ -326,8 +347,19 @@ public final class TestProgress {
         return Optional.ofNullable(threads);
     }
 
-    public List<ThreadProblem> threadProblems() {
-        return threads().map(ThreadReport::problems).orElse(List.of());
+    /** Returns the problems of the tests that have passed. A future is unread only once all tests have run. */
+    public synchronized List<ThreadProblem> threadProblems() {
+        List<ThreadProblem> problems = new ArrayList<>();
+        symptoms.forEach((position, byId) -> passedTestAt(position).ifPresent(test -> byId.values().stream()
+                .filter(symptom -> complete || (position < count && symptom.type() != ThreadProblem.Type.UNREAD))
+                .forEach(symptom -> problems.add(new ThreadProblem(test, "", symptom)))));
+        threads().ifPresent(report -> problems.addAll(report.waits()));
+        return problems;
+    }
+
+    /** Returns the first problem that fails a check. */
+    public Optional<ThreadProblem> problem(TestCheck check) {
+        return threadProblems().stream().filter(problem -> problem.fails(check)).findFirst();
     }
 
     /** Returns true if a test has {@linkplain #started started}, and has not finished. */

@@ -1,43 +1,63 @@
 package dev.heddle.system.suite;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A thread that died or stayed blocked in one execution, although the test that started it passed.
+ * A symptom in one execution, and the test that has caused it but has passed.
  *
- * @param origin the calls that started the thread. Unlike its name, they identify it in other executions.
- * @param failure the description, whose type is the id of a {@link Type}
+ * @param origin the calls that started a waiting thread, which identify it in other executions; otherwise empty
  */
-public record ThreadProblem(String test, String origin, TestFailure failure) {
-    /** The id of the invariant that such a thread violates. */
+public record ThreadProblem(String test, String origin, Symptom symptom) {
+    /** The id of the invariant that such a problem violates. */
     static final String INVARIANT = "threads-finish";
 
-    /** The types of problem. An earlier type often causes a later one. */
+    /** The types of problem. */
     public enum Type {
         /** No handler received the exception that terminated the thread. */
-        DIED,
+        DIED("thread-died", "a thread that dies"),
+        /** An assertion failed in a future, and nothing has looked at the outcome. */
+        UNREAD("unread-assertion", "an assertion that fails in an unread future"),
         /** The thread waits in a cycle of threads, or for a lock whose owner has ended. */
-        DEADLOCKED,
-        /** The thread waits without a timeout, which may be intended. */
-        BLOCKED;
+        DEADLOCKED("thread-deadlocked", "a thread that stays blocked"),
+        /** The thread waits without a timeout. */
+        BLOCKED("thread-blocked", "a thread that stays blocked"),
+        /** Two threads have a data race that a correct test might have. */
+        RACED("data-race", "a data race");
+
+        private final String id;
+        private final String words;
+
+        Type(String id, String words) {
+            this.id = id;
+            this.words = words;
+        }
 
         public String id() {
-            return "thread-" + name().toLowerCase(Locale.ROOT);
+            return id;
+        }
+
+        /** Returns a noun phrase for what the test has. */
+        public String words() {
+            return words;
         }
 
         static Optional<Type> of(String id) {
-            return Stream.of(values()).filter(type -> type.id().equals(id)).findAny();
+            return Stream.of(values()).filter(type -> type.id.equals(id)).findAny();
         }
     }
 
-    public Type type() {
-        return Type.of(failure.type()).orElseThrow();
+    public TestFailure failure() {
+        return symptom.failure();
     }
 
     /** Returns the check that fails if an execution has this problem. */
     public TestCheck check() {
-        return new TestCheck(test, failure.signature());
+        return new TestCheck(test, symptom.id());
+    }
+
+    /** Returns true if this problem fails a check. Older schedules name only the type and the line of their problem. */
+    public boolean fails(TestCheck check) {
+        return check.equals(check()) || check.problem().equals(failure().signature());
     }
 }

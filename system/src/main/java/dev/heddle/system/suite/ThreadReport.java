@@ -9,4 +9,7 @@ import java.util.Set;
  *
  * @param ended for each test, the {@linkplain ThreadProblem#origin origins} whose threads have all ended
  */
-public record ThreadReport(List<ThreadProblem> problems, Map<String, Set<String>> ended) {}
+public record ThreadReport(List<ThreadProblem> waits, Map<String, Set<String>> ended) {
+    /** The report for threads that had no chance to finish. */
+    public static final ThreadReport NONE = new ThreadReport(List.of(), Map.of());
+}

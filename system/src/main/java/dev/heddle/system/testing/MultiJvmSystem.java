@@ -14,7 +14,6 @@ import dev.heddle.system.suite.ThreadReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 
@@ -121,8 +120,8 @@ final class MultiJvmSystem extends TestSystem {
     void end(boolean returned) {
         results.abandon();
         super.end(returned);
-        // The build ignores the threads of these JVMs, and a spec stops nodes abruptly on purpose.
-        progress.threadsChecked(new ThreadReport(List.of(), Map.of()));
+        // Each JVM exits after its tests, so none of its threads stays blocked.
+        progress.threadsChecked(ThreadReport.NONE);
     }
 
     @Override

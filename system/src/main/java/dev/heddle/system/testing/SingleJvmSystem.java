@@ -4,9 +4,11 @@ import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.ComputingCost;
 import dev.heddle.jvm.process.SimulatedProcess;
-import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.WorkerPool;
 import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestProgram;
+import dev.heddle.system.suite.ThreadReport;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -14,8 +16,6 @@ import java.util.function.BiConsumer;
 final class SingleJvmSystem extends TestSystem {
     private SimulatedProcess process;
     private Thread main;
-    /** The tracker for threads started by the tests, or null if only one test's result is needed. */
-    private ThreadWatch watch;
     /** The grace period for the remaining threads, or null until the tests have ended. */
     private GracePeriod grace;
 
@@ -27,11 +27,6 @@ final class SingleJvmSystem extends TestSystem {
     void launch(SimulatedProcess started) {
         process = started;
         grace = null;
-        boolean runsAllTests = focus.isEmpty();
-        if (runsAllTests || TestCheck.named(focus).isWarning()) {
-            watch = new ThreadWatch(program, process.threads(), this::note);
-            process.threads().listen(watch);
-        }
         progress.onResult((test, result) -> started.computes(ComputingCost.TEST, 1));
         process.onExit(this::onExit);
         startMain(process, 0, this::runMain);
@@ -41,8 +36,9 @@ final class SingleJvmSystem extends TestSystem {
         main = Thread.currentThread();
         runTests(process, progress);
         end(true);
+        boolean checksThreads = focus.isEmpty() || TestCheck.named(focus).isWarning();
         // A blocked call or an exceeded limit may have broken the threads of any test.
-        if (watch != null && !progress.hasUncontrolledResult()) {
+        if (checksThreads && !progress.hasUncontrolledResult()) {
             grace = new GracePeriod(world.time(), world.history(), world::armed,
                     TestCheck.named(focus).isAboutWaiting());
         }
@@ -52,7 +48,7 @@ final class SingleJvmSystem extends TestSystem {
     @Override
     void afterUncontrolledCall() {
         if (grace != null && progress != null) {
-            progress.threadsChecked(Carrier.withoutEffect(() -> watch.reportDeaths()));
+            progress.threadsChecked(ThreadReport.NONE);
         }
     }
 
@@ -84,12 +80,18 @@ final class SingleJvmSystem extends TestSystem {
         if (progress.threads().isPresent()) {
             return;
         }
-        if (process.threads().isAnyAlive()) {
+        if (process.threads().isAnyAlive() || hasUnfinishedTask()) {
             grace.chargeLastStep();
             if (grace.allowsAnotherStep()) {
                 return;
             }
         }
-        progress.threadsChecked(grace.isInconclusive() ? watch.reportDeaths() : watch.reportDeathsAndWaits());
+        progress.threadsChecked(grace.isInconclusive() ? ThreadReport.NONE : watch.report(process.threads()));
+    }
+
+    /** Returns true if a task is ready or waits, in a pool that has no threads of its own, such as the common pool. */
+    private boolean hasUnfinishedTask() {
+        return world.ready().stream().anyMatch(WorkerPool.Submitted.class::isInstance)
+                || process.runtime().suspended().stream().anyMatch(SimulatedThread::isInTask);
     }
 }

@@ -33,6 +33,7 @@ import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.system.container.DockerPresence;
 import dev.heddle.system.container.LocalServer;
+import dev.heddle.system.suite.Symptom;
 import dev.heddle.system.suite.TestFailure;
 import dev.heddle.system.suite.TestProgram;
 import dev.heddle.system.suite.TestProgress;
@@ -63,6 +64,7 @@ abstract sealed class TestSystem implements TargetSystem permits SingleJvmSystem
     final SimulatedJvm jvm;
     /** The progress of the current execution, or null between executions. */
     TestProgress progress;
+    ThreadWatch watch;
 
     private final BiConsumer<SimulatedProcess, TestProgram> plugin;
     private final StaticState initial = new StaticState(Region.ofBuild());
@@ -101,7 +103,7 @@ abstract sealed class TestSystem implements TargetSystem permits SingleJvmSystem
             }
         });
         jvm = new SimulatedJvm(world, program.loader(), initial);
-        jvm.races().onFailure(this::onRace);
+        jvm.races().redirect(this::onRace);
         if (program.loader() instanceof RewriterOwner owner) {
             world.network().impairments().allowOnLoopback(Impairment.ofTests(owner.settings().network()));
         }
@@ -141,6 +143,7 @@ abstract sealed class TestSystem implements TargetSystem permits SingleJvmSystem
 
     private void beginExecution() {
         progress = program.begin(world.history()::steps);
+        watch = new ThreadWatch(program, this::note);
         // Declare faults up front: a search would otherwise see a fault later than its replay does, and their verdicts
         // could differ.
         if (!world.network().impairments().onLoopback().stream().allMatch(Impairment::isOrdinary)) {
@@ -157,6 +160,8 @@ abstract sealed class TestSystem implements TargetSystem permits SingleJvmSystem
         SimulatedProcess process = jvm.start(node, initial.restarted(() -> seed, byAllNodes));
         process.runsAlone(Map.of());
         process.trackLeftovers(progress.leftovers());
+        process.threads().listen(watch);
+        process.futures().listen(new UnreadAssertions(progress, watch));
         plugin.accept(process, program);
         if (program.isDockerHidden()) {
             DockerPresence.hideFrom(process);
@@ -225,9 +230,10 @@ abstract sealed class TestSystem implements TargetSystem permits SingleJvmSystem
                 .anyMatch(SpecialCase.TEST_REPORTER::appliesTo));
     }
 
-    private void onRace(DataRace race) {
-        if (program.takesPartIn(race)) {
-            world.port().remark(race.remark());
+    private void onRace(DataRace race, boolean fails) {
+        if (!fails || program.takesPartIn(race)) {
+            SimulatedThread thread = SimulatedThread.current();
+            watch.record(thread == null ? progress.count() : watch.positionOf(thread), Symptom.ofRace(race));
         } else {
             progress.raced(race);
             noteFailure(new DataRace.DataRaceError(race));
@@ -243,7 +249,7 @@ abstract sealed class TestSystem implements TargetSystem permits SingleJvmSystem
         }
     }
 
-    final void note(TestFailure failure) {
+    private void note(TestFailure failure) {
         world.log().notes().add(Note.Kind.FAILURE,
                 Clause.value(Carrier.withoutEffect(() -> failure.violation().kind())), "");
     }

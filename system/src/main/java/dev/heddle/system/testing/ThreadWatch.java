@@ -3,17 +3,23 @@ package dev.heddle.system.testing;
 import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.world.error.InjectedException;
+import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.jvm.thread.ApplicationThreads;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.jvm.thread.SimulatedThread;
+import dev.heddle.jvm.thread.Unsimulated;
+import dev.heddle.system.suite.Symptom;
 import dev.heddle.system.suite.TestFailure;
 import dev.heddle.system.suite.TestProgram;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.ThreadProblem;
 import dev.heddle.system.suite.ThreadProblem.Type;
 import dev.heddle.system.suite.ThreadReport;
+import java.lang.ref.WeakReference;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,17 +27,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** The threads that the tests of one execution start, and how they end. */
+/** The threads that the tests of one execution start, and the problems that they have. */
 final class ThreadWatch implements ApplicationThreads.Listener {
+    /** The number of recent tasks whose tests are remembered. */
+    private static final int MAX_TASKS = 1_000;
+
     private final TestProgram program;
     private final TestProgress progress;
-    private final ApplicationThreads threads;
-    private final Consumer<TestFailure> onDeath;
+    private final Consumer<TestFailure> onProblem;
     private final Map<SimulatedThread, Start> starts = new LinkedHashMap<>();
-    private final Map<SimulatedThread, TestFailure> deaths = new HashMap<>();
+    private final Set<SimulatedThread> dead = new HashSet<>();
+    /** The recent tasks, latest first. A map would assign identity hashes, which would change the execution. */
+    private final Deque<Submission> submissions = new ArrayDeque<>();
+    /** For the threads of each {@code ThreadPoolExecutor}, which tests may share, the position of their last task. */
+    private final Map<SimulatedThread, Integer> taskPositions = new HashMap<>();
+
+    private record Submission(WeakReference<Object> task, int position) {}
 
     /**
      * @param position the number of results before the test that the thread belongs to
@@ -39,10 +54,9 @@ final class ThreadWatch implements ApplicationThreads.Listener {
      */
     private record Start(int position, boolean inTest, String origin) {}
 
-    ThreadWatch(TestProgram program, ApplicationThreads threads, Consumer<TestFailure> onDeath) {
+    ThreadWatch(TestProgram program, Consumer<TestFailure> onProblem) {
         this.program = program;
-        this.threads = threads;
-        this.onDeath = onDeath;
+        this.onProblem = onProblem;
         progress = program.progress();
     }
 
@@ -55,41 +69,59 @@ final class ThreadWatch implements ApplicationThreads.Listener {
     }
 
     @Override
-    public boolean died(SimulatedThread thread, Throwable thrown) {
-        boolean isReported = progress.threads().isPresent();
-        if (!isReported) {
-            recordDeath(thread, thrown);
+    public void submits(SimulatedThread thread, Object task) {
+        Unsimulated.run(() -> submissions.addFirst(new Submission(new WeakReference<>(task), positionOf(thread))));
+        if (submissions.size() > MAX_TASKS) {
+            submissions.removeLast();
         }
+    }
+
+    @Override
+    public void takes(SimulatedThread worker, Object task) {
+        Unsimulated.run(() -> submissions.stream().filter(submission -> submission.task.refersTo(task)).findFirst()
+                .ifPresent(submission -> taskPositions.put(worker, submission.position)));
+    }
+
+    @Override
+    public boolean died(SimulatedThread thread, Throwable thrown) {
+        describe(Type.DIED, thread, thrown).ifPresent(death -> {
+            dead.add(thread);
+            record(positionOf(thread), death);
+        });
         return progress.isComplete();
     }
 
-    private void recordDeath(SimulatedThread thread, Throwable thrown) {
-        TestFailure death = Carrier.withoutEffect(
-                () -> isIntended(thrown) ? null : TestFailure.ofDeath(thread.name(), thrown, program::location));
-        if (death != null) {
-            deaths.put(thread, death);
-            onDeath.accept(death);
-        }
+    /** Returns the symptom for an exception that nothing has handled, unless it has only stopped its thread. */
+    Optional<Symptom> describe(Type type, SimulatedThread thread, Throwable thrown) {
+        return Carrier.withoutEffect(() -> isIntended(thrown)
+                ? Optional.empty()
+                : Optional.of(Symptom.ofException(type, thread.name(), thrown, program)));
     }
 
     /** Returns true if Heddle or an interrupt has stopped a thread. Many tasks rethrow an interrupt in order to end. */
     private static boolean isIntended(Throwable thrown) {
         return thrown instanceof FailedExit || InjectedException.causes(thrown)
+                || UncontrolledBehavior.isRefusal(thrown)
                 || CauseChain.anyMatch(thrown, InterruptedException.class::isInstance);
     }
 
-    /** Returns the report for threads that had no chance to finish, so that only their deaths count. */
-    ThreadReport reportDeaths() {
-        return report(thread -> Optional.empty());
+    /** Returns the number of results before the test that a running thread works for. */
+    int positionOf(SimulatedThread thread) {
+        Start start = starts.get(thread);
+        if (start == null || thread.realThread() instanceof ForkJoinWorkerThread) {
+            return progress.leftovers().positionOf(thread);
+        }
+        return taskPositions.getOrDefault(thread, start.position);
     }
 
-    ThreadReport reportDeathsAndWaits() {
-        return report(this::blocked);
+    void record(int position, Symptom symptom) {
+        progress.observed(position, symptom);
+        onProblem.accept(symptom.failure());
     }
 
-    /** @param waitOf returns the problem of a thread that has not died */
-    private ThreadReport report(Function<SimulatedThread, Optional<TestFailure>> waitOf) {
-        List<ThreadProblem> problems = new ArrayList<>();
+    /** Returns the threads that have ended, and those that wait for good. */
+    ThreadReport report(ApplicationThreads threads) {
+        List<ThreadProblem> waits = new ArrayList<>();
         Map<String, Set<String>> ended = new HashMap<>();
         Map<String, Set<String>> unfinished = new HashMap<>();
         starts.forEach((thread, start) -> {
@@ -98,26 +130,37 @@ final class ThreadWatch implements ApplicationThreads.Listener {
                 return;
             }
             String test = passedTest.get();
-            boolean hasDied = deaths.containsKey(thread);
             ended.computeIfAbsent(test, name -> new HashSet<>()).add(start.origin);
-            if (!thread.hasEnded() || hasDied) {
+            if (!thread.hasEnded() || dead.contains(thread)) {
                 unfinished.computeIfAbsent(test, name -> new HashSet<>()).add(start.origin);
             }
-            Optional<TestFailure> problem = hasDied ? Optional.of(deaths.get(thread)) : waitOf.apply(thread);
-            problem.ifPresent(failure -> problems.add(new ThreadProblem(test, start.origin, failure)));
+            threads.blockedStack(thread).map(stack -> describeWait(stack, thread, threads.deadlock(thread)))
+                    .ifPresent(wait -> waits.add(new ThreadProblem(test, start.origin, wait)));
         });
         // Several threads may have one origin, which has ended only if all of them have.
         unfinished.forEach((test, origins) -> ended.get(test).removeAll(origins));
-        problems.sort(Comparator.comparing(ThreadProblem::type));
-        return new ThreadReport(problems, ended);
+        return new ThreadReport(waits.stream().map(wait -> withWholeDeadlock(wait, waits)).toList(), ended);
     }
 
-    private Optional<TestFailure> blocked(SimulatedThread thread) {
-        return threads.blockedStack(thread).map(stack -> {
-            Optional<String> deadlock = threads.deadlock(thread);
-            return TestFailure.ofWait(deadlock.isPresent() ? Type.DEADLOCKED : Type.BLOCKED,
-                    deadlock.orElse(thread.name() + " is still waiting after the tests, without a timeout"), stack,
-                    program::location);
-        });
+    private Symptom describeWait(StackTraceElement[] stack, SimulatedThread thread, Optional<String> deadlock) {
+        TestFailure wait = TestFailure.ofWait(deadlock.isPresent() ? Type.DEADLOCKED : Type.BLOCKED,
+                deadlock.orElse(thread.name() + " is still waiting after the tests, without a timeout"), stack,
+                program::location);
+        return new Symptom(wait, wait.type(), wait.decisiveFrames(Stream.of(stack), program.className()));
+    }
+
+    /** Gives the deadlocked threads of a test the same frames, so that they are one finding. */
+    private static ThreadProblem withWholeDeadlock(ThreadProblem wait, List<ThreadProblem> all) {
+        if (wait.symptom().type() != Type.DEADLOCKED) {
+            return wait;
+        }
+        List<StackTraceElement> frames = all.stream().filter(other -> other.test().equals(wait.test()))
+                .map(ThreadProblem::symptom).filter(symptom -> symptom.type() == Type.DEADLOCKED)
+                .flatMap(symptom -> symptom.frames().stream())
+                .sorted(Comparator.comparing(StackTraceElement::getClassName)
+                        .thenComparingInt(StackTraceElement::getLineNumber))
+                .toList();
+        Symptom whole = new Symptom(wait.failure(), wait.symptom().kind(), frames);
+        return new ThreadProblem(wait.test(), wait.origin(), whole);
     }
 }

@@ -66,9 +66,10 @@ class TestFailureTest {
 
     @Test
     void aDeadThreadViolatesAnotherInvariantThanAFailedTest() {
-        TestFailure death = TestFailure.ofDeath("worker", thrownAt(new Error("boom"), CART), program::location);
-        assertEquals("threads-finish thread-died@Cart.java:7", death.violation().signature());
-        assertEquals(ThreadProblem.Type.DIED, new ThreadProblem("adds", "", death).type());
+        Symptom death =
+                Symptom.ofException(ThreadProblem.Type.DIED, "worker", thrownAt(new Error("boom"), CART), program);
+        assertEquals("threads-finish thread-died@Cart.java:7", death.failure().violation().signature());
+        assertEquals(ThreadProblem.Type.DIED, death.type());
     }
 
     @Test

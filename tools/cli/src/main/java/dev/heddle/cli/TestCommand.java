@@ -99,7 +99,7 @@ final class TestCommand extends Subcommand {
                         "An obligation for which a pass needs no evidence. An inconclusive run names those that it"
                                 + " has not met. Repeatable.")
                 .describing("--fail-on-warnings",
-                        "Fail on warnings too, such as a thread that dies in a passing test.")
+                        "Fail on questions too, such as a thread that dies in a passing test.")
                 .describing("--write-accepted", "Add this run's flaky tests to the list of accepted failures.")
                 .describing("--shard",
                         "Run only the K-th of N shards, which has every N-th test class. 'heddle merge' combines"

@@ -305,7 +305,7 @@ abstract class HeddleMojo extends AbstractMojo {
             cases.add(one.inReport());
             String line = name + ", " + one.headline();
             switch (one.result().status().inReport()) {
-                case PASSED, WARNING -> getLog().info(line);
+                case PASSED -> getLog().info(line);
                 case SKIPPED -> getLog().warn(line);
                 case FAILED -> TextLayout.ofBuild().wrap(List.of(line)).forEach(getLog()::error);
                 case ERROR -> {}

@@ -82,7 +82,7 @@ private final case class HeddleJvm(project: ProjectRef, base: File, jars: Seq[Fi
     if (result.isError) log.error(result.verdict.reason)
     result.cases.forEach { one =>
       one.result.status.inReport match {
-        case Status.PASSED | Status.WARNING => log.info(one.headline)
+        case Status.PASSED => log.info(one.headline)
         case Status.SKIPPED => log.warn(one.headline)
         case Status.FAILED | Status.ERROR => log.error(one.headline)
       }

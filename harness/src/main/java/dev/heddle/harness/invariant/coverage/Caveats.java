@@ -77,22 +77,24 @@ public record Caveats(Set<Remark> remarks) {
                 .map(server -> "note: Heddle replaced " + server + "; the real server may behave differently").toList();
     }
 
-    /** Returns the data races that were not failures. */
+    /** Returns the data races that the project's settings accept. */
     public List<String> races() {
         return Topic.RACE.textsIn(remarks);
+    }
+
+    /** Returns the limits of a search for flaky tests. */
+    public List<String> bounds() {
+        return Topic.BOUND.textsIn(remarks);
     }
 
     /** Returns the lines for terminal output, with long lists truncated. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
-        races().stream().limit(MAX_NAMED).forEach(race -> lines.add("data race that may be intended: " + race));
+        races().stream().limit(MAX_NAMED).forEach(race -> lines.add("accepted data race: " + race));
         if (races().size() > MAX_NAMED) {
             lines.add("and " + Quantity.of(races().size() - MAX_NAMED, "more such race") + " (use --json to list all)");
         }
-        if (!races().isEmpty()) {
-            lines.add("to fail on races in the application's own fields, add failOnRaces=all to "
-                    + ProjectSettings.RESOURCE + "; a race in test code never fails");
-        }
+        bounds().forEach(bound -> lines.add("bounds: " + bound));
         notCovered(MAX_NAMED).forEach(line -> lines.add("not covered: " + line));
         return lines;
     }

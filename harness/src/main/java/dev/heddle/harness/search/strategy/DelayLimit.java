@@ -9,6 +9,7 @@ import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.delivery.ComputingCost;
 import dev.heddle.harness.world.delivery.Node;
 import dev.heddle.harness.world.delivery.Pending;
+import dev.heddle.harness.world.delivery.SimulatedTime;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,20 @@ public final class DelayLimit implements Preemptions.Preemptor {
     /** Returns the longest delay that a test with the given number of JVMs has to expect on a busy machine. */
     public static long ofBusyMachine(int jvms) {
         return jvms == 1 ? BUSY_MACHINE_NANOS : 2 * MachineLoad.MAX_STALL_NANOS;
+    }
+
+    /** Describes the longest delay that the search gives a test with the given number of JVMs. */
+    public static String boundOfSearch(int jvms) {
+        if (jvms == 1) {
+            return describeStalls(SimulatedTime.STALL_NANOS, Profile.DELAY_BUDGET_NANOS)
+                    + ", so a test that sleeps longer instead of waiting can pass";
+        }
+        return "in a multi-JVM spec, " + describeStalls(MachineLoad.MAX_STALL_NANOS, MachineLoad.BUDGET_NANOS);
+    }
+
+    private static String describeStalls(long longestNanos, long totalNanos) {
+        return "the longest stall is " + TimeUnit.NANOSECONDS.toMillis(longestNanos) + " ms, or "
+                + TimeUnit.NANOSECONDS.toMillis(totalNanos) + " ms for several in a row";
     }
 
     /** Returns the deviations of a schedule, with each postponement shortened to the limit. */

@@ -40,7 +40,7 @@ public final class MachineLoad implements Deviations.Chooser, Preemptions.Preemp
     /** The probability that a stall begins at a step that is new. */
     private static final LogUniform RATE = new LogUniform(0.01, 0.5);
     /** The total delay that a spec must tolerate at once. */
-    private static final long BUDGET_NANOS = 2 * MAX_STALL_NANOS;
+    static final long BUDGET_NANOS = 2 * MAX_STALL_NANOS;
     /** The time after which a step counts half as much towards the frequency of its kind. */
     private static final double HALF_LIFE_NANOS = 5e9;
 

@@ -38,7 +38,7 @@ public record ProjectSettings(SortedMap<String, Boolean> packages, FailingRaces 
      */
     public record LocalDatabase(String url, List<String> scripts) {}
 
-    /** The data races that count as failures. The others are only listed. */
+    /** The data races that count as failures. The others are questions, except that {@code NONE} accepts all. */
     public enum FailingRaces {
         NONE, HARMFUL, ALL
     }

@@ -16,6 +16,7 @@ public final class SuiteJson {
         SuiteSummary suite = result.suite().orElseThrow();
         return JsonParts.result(result.verdict().exit(), result.testConclusion())
                 .put("notCovered", suite.caveats().notCovered())
+                .put("bounds", suite.caveats().bounds())
                 .put("races", suite.caveats().races())
                 .put("seconds", Json.rounded(Launch.secondsSinceStart()))
                 .put("report", suite.pages().map(SuiteSummary.Pages::html))
@@ -31,7 +32,8 @@ public final class SuiteJson {
                 .put("accepted", verdict.status() == Status.ACCEPTED)
                 .put("fixed", verdict.status() == Status.FIXED);
         return withFailure(test, verdict).put("warnings", verdict.warnings().stream()
-                .map(warning -> withFailure(new Json().put("type", warning.type()), verdict.asFailure(warning)))
+                .map(warning -> withFailure(new Json().put("type", warning.type()), verdict.asFailure(warning))
+                        .put("accept", warning.accept()))
                 .toList());
     }
 

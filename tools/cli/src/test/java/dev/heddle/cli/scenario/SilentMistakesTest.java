@@ -76,15 +76,20 @@ class SilentMistakesTest {
     }
 
     @Test
-    void aRaceOnAPlainFieldFailsOnlyOnRequest(@TempDir Path resources) throws IOException {
-        expect(passes("plainField"), "data race that may be intended: the field SilentMistakes$Statistics.requests");
+    void aRaceOnAPlainFieldIsAQuestionAndFailsOnlyOnRequest(@TempDir Path resources) throws IOException {
+        String asked = fuzz("plainField", ExitCode.INCONCLUSIVE, "");
+        List<String> lines = asked.lines().filter(line -> line.contains(".accepts(")).toList();
+        assertEquals(1, lines.size(), asked);
+        expect(lines.get(0), ".accepts(\"no-data-race on SilentMistakes$Statistics.requests\")");
+        fuzz("plainField", ExitCode.OK, " --accept " + Files.write(resources.resolve("list.txt"), lines));
+
         Files.writeString(resources.resolve("heddle.properties"), "failOnRaces = all");
         expect(fuzz("plainField", ExitCode.VIOLATION, " --classpath " + resources), "no-data-race");
     }
 
     @Test
     void aFieldThatALibraryAddsToAnActorIsNotItsState() {
-        expect(passes("libraryField"), "data race that may be intended: the field SilentMistakes$Logging.akka$actor");
+        assertFalse(passes("libraryField").contains("data race"));
     }
 
     @Test
@@ -92,7 +97,7 @@ class SilentMistakesTest {
         finds("actorField", "add acceptRaces=SilentMistakes$Desk.count to heddle.properties");
         Files.writeString(resources.resolve("heddle.properties"), "acceptRaces = SilentMistakes$Desk.count");
 
-        expect(fuzz("actorField", ExitCode.OK, " --classpath " + resources), "may be intended: the actor's field");
+        expect(fuzz("actorField", ExitCode.OK, " --classpath " + resources), "accepted data race: the actor's field");
         expect(fuzz("scalaBuffer", ExitCode.VIOLATION, " --classpath " + resources), "no-data-race");
     }
 
@@ -181,7 +186,7 @@ class SilentMistakesTest {
         ToolProvider.getSystemJavaCompiler().run(null, null, null, "-nowarn", source.toString());
         CliRun run = CliRun.distribution("test", "GuestsTest", "--classpath", out.toString(), "--classpath",
                 TestCommandTest.JUNIT, "--executions", "30", "--out", out.resolve("runs").toString());
-        expect(run.out(), "flaky: GuestsTest#inProduct", "at Guests.add(GuestsTest.java:4)", "1 flaky, 1 passed");
-        expect(run.err(), "may be intended: an ArrayList (created at GuestsTest.java:3) at GuestsTest.java:15");
+        expect(run.out(), "flaky: GuestsTest#inProduct", "at Guests.add(GuestsTest.java:4)", "1 flaky, 1 inconclusive",
+                ".accepts(\"data-race on GuestsTest.java:3\") // GuestsTest#inTest");
     }
 }

@@ -1,0 +1,3 @@
+package dev.heddle.awkward.threads;
+
+public class PairMultiJvmNode1 extends Pair {}
