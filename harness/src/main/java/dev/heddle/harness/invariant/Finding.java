@@ -7,8 +7,20 @@ import dev.heddle.harness.support.secret.Secrets;
  * the execution is over, a question, or one that a known defect excuses.
  *
  * @param difference the exact difference, by which the user can accept this finding and no other
+ * @param topic the words by which the user accepts a question in place of its kind and its difference, because it
+ *     arises with many values and in many trials; or an empty string
  */
-public record Finding(Violation violation, Weight weight, String difference) {
+public record Finding(Violation violation, Weight weight, String difference, String topic) {
+
+    /** Creates a finding without a topic. */
+    public Finding(Violation violation, Weight weight, String difference) {
+        this(violation, weight, difference, "");
+    }
+
+    /** Returns this finding without its topic, so that its signature covers only its exact difference. */
+    public Finding exactly() {
+        return new Finding(violation, weight, difference);
+    }
     /** The effect of a finding on the verdict. */
     public enum Weight {
         /** No correct program does this. */
@@ -39,7 +51,8 @@ public record Finding(Violation violation, Weight weight, String difference) {
             KnownDefect defect = violation.defect().get();
             return weight == Weight.EXCUSED ? defect.excusedSignature() : defect.signature();
         }
-        String line = violation.signature() + (difference.isEmpty() ? "" : ": " + difference);
+        String exact = violation.signature() + (difference.isEmpty() ? "" : ": " + difference);
+        String line = topic.isEmpty() ? exact : violation.invariant() + " " + topic;
         return Secrets.mask(line).replaceAll("\\s+", " ").strip();
     }
 }

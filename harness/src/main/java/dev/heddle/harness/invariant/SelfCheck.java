@@ -17,6 +17,8 @@ public enum SelfCheck implements Invariant {
     SURVIVES_RESTART,
     /** A GET, and the second of two equal PUTs, change nothing that is read. */
     IDEMPOTENCE,
+    /** The kind of an actor's reply in a serial run does not depend on the timing. */
+    SAME_REPLY,
     NO_SERVER_ERROR,
     NO_RECURRING_EXCEPTION,
     /** After faults, a system under load serves as many requests in time as before. */

@@ -3,11 +3,11 @@ package dev.heddle.harness.world;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Observation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -50,8 +50,8 @@ public interface ListSession {
     /** Returns an outcome in which a mark stands for each of the unique values that have been sent. */
     Observation withMarkedUniqueValues(Observation outcome);
 
-    /** Returns the names of the fields that the scenario ignores, as far as they have occurred. */
-    Set<String> ignoredFields();
+    /** Returns the fields that the scenario ignores and the calls that are left out, as far as they have occurred. */
+    List<Leniency> leniencies();
 
     /** Returns the bodies that change one field each of what a completed operation has edited. */
     List<String> singleFieldEdits(int operation);

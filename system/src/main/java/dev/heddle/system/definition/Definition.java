@@ -157,6 +157,7 @@ public final class Definition {
         List<Invariant> checks = new ArrayList<>();
         if (hasList()) {
             checks.addAll(SelfCheck.OF_OUTCOMES);
+            checks.add(SelfCheck.SAME_REPLY);
         }
         if (hasProcesses()) {
             checks.addAll(SelfCheck.OF_HEALTH);

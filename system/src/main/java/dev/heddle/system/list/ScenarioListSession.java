@@ -5,6 +5,7 @@ import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.FieldPath;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.ReadFacts;
 import dev.heddle.harness.support.text.ObjectDocument;
@@ -144,8 +145,9 @@ public final class ScenarioListSession implements ListSession {
     }
 
     @Override
-    public Set<String> ignoredFields() {
-        return Set.copyOf(ignoredSoFar);
+    public List<Leniency> leniencies() {
+        return Stream.concat(ignoredSoFar.stream().map(Leniency.Rule.IGNORED_FIELD::of),
+                data.sources().stream().flatMap(source -> source.leniencies().stream())).toList();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.heddle.system.outcome;
 
 import dev.heddle.harness.invariant.outcome.Fact;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -18,4 +19,9 @@ public interface OutcomeSource {
      * values of one are not mistaken for those of another.
      */
     default void advanceSequences() {}
+
+    /** Returns the effects that may have been left out of the facts so far. */
+    default List<Leniency> leniencies() {
+        return List.of();
+    }
 }

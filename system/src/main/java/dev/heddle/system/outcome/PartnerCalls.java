@@ -2,11 +2,14 @@ package dev.heddle.system.outcome;
 
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.support.text.RequestKinds;
 import dev.heddle.system.http.HttpMessage;
+import java.lang.reflect.Method;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,13 +17,31 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 /** The calls that a partner has received and that may change something there. */
 public final class PartnerCalls implements OutcomeSource {
     private final List<Received> received = new ArrayList<>();
 
     /** The methods of fakes that have been seen to change their state. */
-    private final Set<String> changingMethods = new HashSet<>();
+    private final Set<FakeMethod> changingMethods = new HashSet<>();
+    /** The methods of fakes that have returned a value without changing anything. */
+    private final Set<FakeMethod> queries = new LinkedHashSet<>();
+
+    /** A method of the fake with the given name. */
+    public record FakeMethod(String fake, Method method) {
+        /** Matches the types without a value, in Java, Akka and Scala, and the futures of these. */
+        private static final Pattern NO_VALUE =
+                Pattern.compile("void|(.*<)?(java.lang.Void|(akka|org.apache.pekko).Done|scala.runtime.BoxedUnit)>?");
+
+        private boolean returnsValue() {
+            return !NO_VALUE.matcher(method.getGenericReturnType().getTypeName()).matches();
+        }
+
+        private String name() {
+            return fake + "." + method.getName();
+        }
+    }
 
     /**
      * @param name the partner and the purpose of the call, without values
@@ -43,19 +64,28 @@ public final class PartnerCalls implements OutcomeSource {
     }
 
     /**
-     * Adds a call to a fake. A repetition does not count if the fake has ignored it, as a map ignores an equal entry.
+     * Adds a call to a fake. One that leaves the fake as it is counts only if it returns no value, so that it was made
+     * for its effect, and if the fake has not ignored it as a repetition, as a map ignores an equal entry.
      *
      * @param changedFake true if the call has changed the fields of the fake
      */
-    public void add(String method, Object arguments, boolean changedFake) {
-        Received call = new Received(method, "", arguments);
+    public void add(FakeMethod method, Object arguments, boolean changedFake) {
+        Received call = new Received(method.name(), "", arguments);
         if (changedFake) {
             changingMethods.add(method);
-        }
-        boolean isIgnoredRepetition = !changedFake && changingMethods.contains(method) && received.contains(call);
-        if (!isIgnoredRepetition) {
+            received.add(call);
+        } else if (method.returnsValue()) {
+            queries.add(method);
+        } else if (!changingMethods.contains(method) || !received.contains(call)) {
             received.add(call);
         }
+    }
+
+    /** Returns the queries of the fakes that no call has changed. A stub or a mock may stand for a real effect. */
+    @Override
+    public List<Leniency> leniencies() {
+        return queries.stream().filter(query -> changingMethods.stream().noneMatch(one -> one.fake.equals(query.fake)))
+                .map(query -> Leniency.Rule.UNCHANGED_FAKE.of(query.name())).toList();
     }
 
     /**

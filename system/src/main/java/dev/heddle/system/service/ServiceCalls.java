@@ -148,8 +148,7 @@ public final class ServiceCalls implements ServiceContext {
             jvm.port().contacts().usesEmbeddedService(caller.owner().node());
         }
         String name = comparesOutcomes ? Unsimulated.call(() -> service + "." + method.getName()) : "";
-        boolean isInOutcome = comparesOutcomes && caller != null
-                && Unsimulated.call(() -> CallPurpose.of(name).consequence() != CallPurpose.Consequence.NONE);
+        boolean isInOutcome = comparesOutcomes && caller != null;
         Object before = isInOutcome ? fieldsOf(service) : Map.of();
         Object result = caller == null
                 ? Internals.call(method, service.state(), arguments)
@@ -157,7 +156,8 @@ public final class ServiceCalls implements ServiceContext {
         // A call that throws or returns false was refused. Correct code repeats those, as with compare-and-set.
         if (isInOutcome && !Boolean.FALSE.equals(result)) {
             Object after = fieldsOf(service);
-            Unsimulated.run(() -> toFakes.add(name, documentOf(name, arguments), !after.equals(before)));
+            Unsimulated.run(() -> toFakes.add(new PartnerCalls.FakeMethod(service.toString(), method),
+                    documentOf(name, arguments), !after.equals(before)));
         }
         if (result instanceof CompletionStage<?> stage) {
             return after(reply(service, method, arguments), stage);

@@ -13,6 +13,7 @@ import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.invariant.outcome.ClockSpan;
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.requests.httpfile.ResolvedRequest;
 import dev.heddle.system.http.HttpMessage;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -183,7 +185,7 @@ class RequestListSessionTest {
         createCart(7);
         BooleanSupplier restore = session.checkpoint().orElseThrow();
         createCart(8);
-        calls.add("charge", "5", true);
+        calls.add("payments", HttpMessage.of("POST /charges HTTP/1.1", Map.of(), "5"), 200);
         assertEquals(1, session.keptFacts().size());
 
         assertTrue(restore.getAsBoolean());
@@ -205,7 +207,8 @@ class RequestListSessionTest {
     void aNameIgnoresAWholeFieldOrList() {
         var ofCommands = new ScenarioListSession(Optional.empty(), new SystemWithSources(), Instant.EPOCH);
         assertEquals(List.of(Map.of("hitsToday", "1")), ofCommands.actorFacts().stream().map(Fact::fields).toList());
-        assertEquals(Set.of("Cache: hits", "Cache: recent[]"), ofCommands.ignoredFields());
+        assertEquals(Stream.of("Cache: hits", "Cache: recent[]").map(Leniency.Rule.IGNORED_FIELD::of).toList(),
+                ofCommands.leniencies());
     }
 
     @Test

@@ -3,10 +3,12 @@ package dev.heddle.system.outcome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.heddle.harness.invariant.outcome.Fact;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.system.http.HttpMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,15 +53,43 @@ class PartnerCallsTest {
         assertEquals(2, facts().size());
     }
 
-    @Test
-    void aRepeatedCallToAFakeCountsOnceIfOnlyTheFirstHasChangedIt() {
-        calls.add("store.put", "tea", true);
-        calls.add("store.put", "tea", false);
-        assertEquals(1, facts().size());
+    private interface Store {
+        void put();
 
-        calls.add("mailer.send", "hello", false);
-        calls.add("mailer.send", "hello", false);
+        CompletionStage<Void> send();
+
+        CompletionStage<String> status();
+
+        int getAndIncrement();
+    }
+
+    private void call(String fake, String method, boolean changedFake) throws NoSuchMethodException {
+        calls.add(new PartnerCalls.FakeMethod(fake, Store.class.getMethod(method)), "tea", changedFake);
+    }
+
+    @Test
+    void aRepeatedCallToAFakeCountsOnceIfOnlyTheFirstHasChangedIt() throws NoSuchMethodException {
+        call("store", "put", true);
+        call("store", "put", false);
+        assertEquals(1, facts().size());
+        call("mailer", "send", false);
+        call("mailer", "send", false);
         assertEquals(3, facts().size());
+    }
+
+    @Test
+    void aCallThatReturnsAValueCountsOnlyIfItChangesTheFake() throws NoSuchMethodException {
+        call("store", "status", false);
+        call("store", "getAndIncrement", true);
+        assertEquals(List.of("store.getAndIncrement"), facts().stream().map(fact -> fact.source().name()).toList());
+        assertEquals(List.of(), calls.leniencies());
+    }
+
+    @Test
+    void theQueriesOfAFakeThatNeverChangesAreNamed() throws NoSuchMethodException {
+        call("store", "put", true);
+        call("stub", "status", false);
+        assertEquals(List.of(Leniency.Rule.UNCHANGED_FAKE.of("stub.status")), calls.leniencies());
     }
 
     @Test

@@ -9,7 +9,9 @@ import static dev.heddle.cases.ListedServices.service;
 
 import akka.actor.AbstractActor;
 import akka.actor.AbstractActorWithStash;
+import akka.actor.AbstractActorWithTimers;
 import akka.actor.ActorRef;
+import akka.pattern.Patterns;
 import com.sun.net.httpserver.HttpExchange;
 import dev.heddle.api.Fault;
 import dev.heddle.api.ProcessScenario;
@@ -20,6 +22,7 @@ import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
@@ -353,6 +356,64 @@ public final class ComparedPrograms {
                         cents = loaded.cents;
                         (savesCaller ? caller : loaded.replyTo).tell(new Price(cents), getSelf());
                     }).build();
+        }
+    }
+
+    /** A remote store for the state of one job. */
+    public interface JobTable {
+        CompletionStage<String> state();
+
+        CompletionStage<String> change(String to);
+    }
+
+    private static final class FakeJobTable implements JobTable {
+        private String state = "none";
+
+        @Override
+        public CompletionStage<String> state() {
+            return CompletableFuture.completedFuture(state);
+        }
+
+        @Override
+        public CompletionStage<String> change(String to) {
+            state = to;
+            return state();
+        }
+    }
+
+    /** Polls a table for its job. With the mistake, it cannot abort a job that it has yet to fetch. */
+    public static Scenario jobs(Setup setup) {
+        boolean needsFetch = setup.bug(MISTAKE, "only a fetched job can be aborted");
+        var table = Scenario.fake(JobTable.class, FakeJobTable::new);
+        var engine = node("engine", context -> new Engine(context.use(table), needsFetch));
+        return Scenario.of(engine).tolerates(Fault.SERVICE)
+                .commandsInOrder(engine, client -> "submit", client -> "abort");
+    }
+
+    private static final class Engine extends AbstractActorWithTimers {
+        private final JobTable table;
+        private final boolean needsFetch;
+        private boolean isRunning;
+
+        Engine(JobTable table, boolean needsFetch) {
+            this.table = table;
+            this.needsFetch = needsFetch;
+            getTimers().startTimerWithFixedDelay("poll", "poll", Duration.ofSeconds(20));
+        }
+
+        @Override
+        public Receive createReceive() {
+            ActorRef self = getSelf();
+            return receiveBuilder().matchEquals("submit", submit -> change("active"))
+                    .matchEquals("abort", abort -> isRunning || !needsFetch, abort -> change("aborted"))
+                    .matchEquals("abort", abort -> getSender().tell("unknown", self))
+                    .matchEquals("poll",
+                            poll -> table.state().thenAccept(state -> self.tell(state.equals("active"), self)))
+                    .match(Boolean.class, isActive -> isRunning = isActive).build();
+        }
+
+        private void change(String state) {
+            Patterns.pipe(table.change(state), getContext().getDispatcher()).to(getSender());
         }
     }
 

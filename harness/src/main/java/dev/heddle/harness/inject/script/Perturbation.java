@@ -116,6 +116,24 @@ public sealed interface Perturbation {
     }
 
     /**
+     * A request with a fault, which is sent once more when the system has had its time to heal. It shows whether the
+     * damage lasts, and has no schedule.
+     *
+     * @param sameValues true for a retry, and false for a request with new unique values
+     */
+    record ResentAfter(FailedCall failed, boolean sameValues) implements Perturbation {
+
+        @Override
+        public List<ListedSend> sends() {
+            return List.of(failed.send, failed.send);
+        }
+
+        public List<Slot> slots() {
+            return Slot.ofPair(failed.send, failed.send, sameValues);
+        }
+    }
+
+    /**
      * A request that should change nothing: a GET, a PUT that has just been sent, or any request that is refused. If
      * the setup has the same request, this one has the same unique values.
      */

@@ -39,6 +39,11 @@ public record FactSource(SourceKind kind, String name, String part) implements C
             return this == ROW || this == EVENT;
         }
 
+        /** Returns true for stored data, and for what a partner has received. */
+        public boolean isLasting() {
+            return isStored() || this == CALL;
+        }
+
         public boolean isReply() {
             return this == READ || this == REPLY;
         }

@@ -30,7 +30,9 @@ public record Leniency(Rule rule, String subject) implements Comparable<Leniency
         WRITING_READ("GET", "not used to read outcomes, for writing rows"),
         SIMILAR_WRITE("request", "with no effect, but of the same kind as one that has an effect"),
         ONLY_FILES("request", "with an effect only on files, which shows after a restart"),
-        ONLY_REPLY("request", "with no visible effect but the reply");
+        ONLY_REPLY("request", "with no visible effect but the reply"),
+        UNCHANGED_FAKE("method",
+                "taken for a query, as no call changes its fake (to compare calls, record them there)");
 
         private final String noun;
         private final String description;

@@ -91,6 +91,37 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
                 Stream.concat(missing.stream(), other.missing.stream()).toList());
     }
 
+    /** Returns the part of this difference that comes from some sources. */
+    public OutcomeDiff only(Predicate<FactSource> wanted) {
+        Predicate<Fact> isKept = fact -> wanted.test(fact.source());
+        return new OutcomeDiff(extra.stream().filter(isKept).toList(), missing.stream().filter(isKept).toList());
+    }
+
+    /** Returns the names of the changed fields, and of the sources that differ in their status or in whole records. */
+    public SortedSet<String> places() {
+        SortedSet<String> places = new TreeSet<>();
+        Set<FactSource> withOtherStatus = withOtherStatus();
+        for (FactSource source : sources()) {
+            if (withOtherStatus.contains(source.whole())) {
+                places.add(source.name());
+                continue;
+            }
+            OutcomeDiff own = only(source::equals);
+            if (own.extra.size() != own.missing.size() || own.fields().isEmpty()) {
+                places.add(source.nameOf(""));
+            } else {
+                // The keys of a map may be new ids.
+                own.fields().forEach(path -> places.add(source.nameOf(IdsAndTimes.stable(path.field()))));
+            }
+        }
+        return places;
+    }
+
+    private Set<FactSource> withOtherStatus() {
+        return sources().stream().filter(source -> source.part().equals(ReadFacts.STATUS)).map(FactSource::whole)
+                .collect(Collectors.toSet());
+    }
+
     /** Returns the number of values that differ. */
     public int size() {
         return valuesOnlyIn(extra, missing).values().stream().mapToInt(List::size).sum()
@@ -181,8 +212,7 @@ public record OutcomeDiff(List<Fact> extra, List<Fact> missing) {
     public List<String> clauses() {
         List<String> clauses = new ArrayList<>();
         // If a request has another status, its body says nothing more.
-        Set<FactSource> withOtherStatus = sources().stream().filter(source -> source.part().equals(ReadFacts.STATUS))
-                .map(FactSource::whole).collect(Collectors.toSet());
+        Set<FactSource> withOtherStatus = withOtherStatus();
         for (FactSource source : sources()) {
             if (withOtherStatus.contains(source.whole()) && !source.part().equals(ReadFacts.STATUS)) {
                 continue;

@@ -172,11 +172,21 @@ public final class Checker {
 
     /** Returns the findings of the last execution, which must have passed. This may run references. */
     public List<Finding> findings() {
-        Optional<Finding> ofOutcome =
-                comparison().flatMap(Comparison::finding).filter(this::isEnabled).map(this::attributed);
+        List<Finding> ofOutcome = comparison().stream().flatMap(decision -> decision.findings().stream())
+                .filter(this::isEnabled).map(this::attributed).toList();
         Optional<Finding> ofLoad = loadVerdict().flatMap(LoadVerdict::violation)
                 .map(violation -> new Finding(violation, Weight.FAILURE, ""));
-        return Stream.of(ofOutcome.stream(), ofLoad.stream(), healthFindings().stream()).flatMap(some -> some).toList();
+        return Stream.of(ofOutcome, varyingReplies(), ofLoad.stream().toList(), healthFindings()).flatMap(List::stream)
+                .toList();
+    }
+
+    private List<Finding> varyingReplies() {
+        Optional<Script> plain = coordinator.script().filter(script -> script.perturbation().equals(Perturbation.NONE));
+        if (plain.isEmpty() || scripts.transcript().isEmpty() || !coordinator.checks(SelfCheck.SAME_REPLY.id())) {
+            return List.of();
+        }
+        return new VaryingReplies(plain.get(), scripts.transcript().get().setup(), workload.requestList())
+                .findings(new ReferenceRuns(coordinator, referencesOfLastSeed())::afterFreshStart);
     }
 
     /** Returns the questions and the excused violations that the last execution has gone past. */

@@ -44,9 +44,14 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
 
     /** Returns a request without its values. Requests of one kind run the same code, and so have the same bugs. */
     String kindOf(ListedSend send) {
-        String kind = list.get(send.command()).kind();
+        String kind = routeOf(send);
         // Two edits of different fields can show a bug that two equal requests cannot.
         return send.command().equals(send.name()) ? kind : kind + " of one field";
+    }
+
+    /** Like {@link #kindOf}, but the same for a request and for its edits of one field. */
+    String routeOf(ListedSend send) {
+        return list.get(send.command()).kind();
     }
 
     /** Returns the requests that took part in the perturbation. */
@@ -64,9 +69,21 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
 
     /** Returns the part of a difference that is closest to its cause. A reply mostly repeats what is stored. */
     static OutcomeDiff core(OutcomeDiff difference) {
-        boolean reachesOthers = difference.sources().stream()
-                .anyMatch(source -> source.kind().isStored() || source.kind() == FactSource.SourceKind.CALL);
+        boolean reachesOthers = difference.sources().stream().anyMatch(source -> source.kind().isLasting());
         return reachesOthers ? difference.ignoring(path -> path.source().kind().isReply()) : difference;
+    }
+
+    /** Returns the places in which a difference is closest to its cause, without their values. */
+    static String places(OutcomeDiff difference) {
+        OutcomeDiff lasting = difference.only(source -> source.kind().isLasting());
+        OutcomeDiff visible = difference.only(source -> source.kind() != FactSource.SourceKind.PRIVATE_STATE);
+        return Stream.of(lasting, visible, difference).filter(part -> !part.isEmpty()).findFirst()
+                .map(part -> String.join(", ", part.places())).orElse("nothing");
+    }
+
+    /** Returns the topic of the question about a refused request that has an effect, with an overlap or without. */
+    String refusalTopic(ListedSend send, OutcomeDiff difference) {
+        return routeOf(send) + " is refused, but changes " + places(difference);
     }
 
     /**
@@ -84,7 +101,7 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
         Evidence evidence = Evidence.ofDifferences(places, sentences.stream().map(list::withTitles).toList());
         // The clauses are for the reader of a list of accepted failures. The digest covers what they leave out.
         String exactly = difference.isEmpty() ? statuses() : words(difference) + " (" + difference.digest() + ")";
-        return new Finding(violation.with(evidence), claim.weight, exactly);
+        return new Finding(violation.with(evidence), claim.weight, exactly, claim.topic);
     }
 
     /** Returns the ways in which the compared requests have ended, whatever their order. */
@@ -95,6 +112,18 @@ record ComparedRun(Script script, Transcript transcript, RequestList list) {
                 .sorted().collect(Collectors.joining(", "));
     }
 
-    /** @param text the beginning of the violation's description, which the first difference completes */
-    record Headline(SelfCheck check, Finding.Weight weight, String text) {}
+    /**
+     * @param text the beginning of the violation's description, which the first difference completes
+     * @param topic see {@link Finding#topic}
+     */
+    record Headline(SelfCheck check, Finding.Weight weight, String text, String topic) {
+
+        static Headline failure(SelfCheck check, String text) {
+            return new Headline(check, Finding.Weight.FAILURE, text, "");
+        }
+
+        static Headline question(SelfCheck check, String text, String topic) {
+            return new Headline(check, Finding.Weight.QUESTION, text, topic);
+        }
+    }
 }

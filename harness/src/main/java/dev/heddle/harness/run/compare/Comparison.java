@@ -21,6 +21,7 @@ import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,6 +79,7 @@ public final class Comparison {
             }
         });
         slowedOverlap().ifPresent(overlap -> needed.addAll(List.of(overlap, prolonged(overlap))));
+        needed.addAll(expectation.followUps());
         return needed.stream().filter(reference -> !runs.containsKey(reference)).findFirst();
     }
 
@@ -296,13 +298,20 @@ public final class Comparison {
                 .findFirst();
     }
 
-    /** Returns the finding, if the outcome is not that of any reference. No reference may be missing. */
+    /** Returns the first of the {@link #findings}, which is a failure if any is. */
     public Optional<Finding> finding() {
+        return findings().stream().min(Comparator.comparing(Finding::weight));
+    }
+
+    /** Returns the findings, if the outcome is not that of any reference. No reference may be missing. */
+    public List<Finding> findings() {
         assert nextReference().isEmpty() : "the comparison is not decided";
         if (expectation.references().isEmpty() || expectation.isMetBy(references()) || obstacle().isPresent()) {
-            return Optional.empty();
+            return List.of();
         }
-        return Optional.of(expectation.findingGiven(references()));
+        Map<Script, Transcript> followUps = new HashMap<>();
+        completed(expectation.followUps()).forEach(followUp -> followUps.put(followUp.script(), followUp.run()));
+        return expectation.findingsGiven(references(), followUps);
     }
 
     /** Returns the names of the requests whose replies differ from those of some reference. */

@@ -7,6 +7,7 @@ import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.List;
+import java.util.Map;
 
 /** The rule for the outcome of one kind of perturbation. */
 interface Expectation {
@@ -36,6 +37,11 @@ interface Expectation {
         return List.of();
     }
 
+    /** Returns the runs that tell a failure from a question. They come last, and only if the rule is not met. */
+    default List<Script> followUps() {
+        return List.of();
+    }
+
     /** Returns the last outcome of a run, as far as this rule compares it. */
     Observation outcomeOf(Transcript run);
 
@@ -45,6 +51,10 @@ interface Expectation {
     /** Returns the exceptions to this rule that the outcome has needed, besides the masks. The rule must be met. */
     List<Leniency> leniencies(References references);
 
-    /** Describes the outcome, which none of all the references explains. */
-    Finding findingGiven(References references);
+    /**
+     * Describes the outcome, which none of all the references explains.
+     *
+     * @param followUps the complete runs among the {@link #followUps}
+     */
+    List<Finding> findingsGiven(References references, Map<Script, Transcript> followUps);
 }

@@ -6,7 +6,6 @@ import dev.heddle.harness.inject.script.Perturbation.Overlap;
 import dev.heddle.harness.inject.script.Perturbation.Slot;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
-import dev.heddle.harness.invariant.Finding.Weight;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.outcome.FactSource;
 import dev.heddle.harness.invariant.outcome.Leniency;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
@@ -255,7 +255,7 @@ final class Isolation extends SerialOrders {
     }
 
     @Override
-    public Finding findingGiven(References references) {
+    public List<Finding> findingsGiven(References references, Map<Script, Transcript> followUps) {
         int moment = Math.max(0, healedAt(references).orElse(moments(references)) - 1);
         List<Reference> orders = admissible(references);
         List<Reference> withBoth =
@@ -269,13 +269,18 @@ final class Isolation extends SerialOrders {
         String names =
                 slots.stream().map(slot -> run.kindOf(slot.send())).sorted().collect(Collectors.joining(" with "));
         Verdict verdict = verdictOn(difference, moment, references);
-        return run.finding(verdict.headline, names + verdict.suffix, difference, sentences);
+        return List.of(run.finding(verdict.headline, names + verdict.suffix, difference, sentences));
     }
 
     /** @param suffix the words that tell this kind of finding from others about the same requests */
     private record Verdict(Headline headline, String suffix) {
-        static Verdict of(Weight weight, String claim, String suffix) {
-            return new Verdict(new Headline(SelfCheck.ISOLATION, weight, claim), suffix);
+        static Verdict failure(String claim, String suffix) {
+            return new Verdict(Headline.failure(SelfCheck.ISOLATION, claim), suffix);
+        }
+
+        /** The topic names no request, since a cache or a counter behaves alike in all pairs. */
+        static Verdict question(String claim, String suffix, String topic) {
+            return new Verdict(Headline.question(SelfCheck.ISOLATION, claim, topic), suffix);
         }
     }
 
@@ -284,28 +289,29 @@ final class Isolation extends SerialOrders {
         if (unanswered.isPresent()) {
             String claim = "when " + overlapping() + ", " + unanswered.get().send().name()
                     + " gets no reply, although it gets one in every serial order";
-            return Verdict.of(Weight.FAILURE, claim, " without a reply");
+            return Verdict.failure(claim, " without a reply");
         }
         if (admissible(references).isEmpty()) {
             boolean bothSucceed = run.compared().stream().allMatch(Exchange::succeeded);
             String success = bothSucceed ? " and both succeed, which they do" : " and one succeeds, which it does";
-            return Verdict.of(Weight.FAILURE, overlapping() + success + " in no serial order", "");
+            return Verdict.failure(overlapping() + success + " in no serial order", "");
         }
         List<Transcript.Sample> samples = run.transcript().observations();
+        String places = ComparedRun.places(difference);
         if (healedAt(references).isPresent()) {
             String claim = "for " + samples.get(moment).seconds() + " to " + samples.get(moment + 1).seconds()
                     + " seconds after " + overlapping() + ", the outcome is that of no serial order";
-            return Verdict.of(Weight.QUESTION, claim, " for a while");
+            return Verdict.question(claim, " for a while", "for a while in " + places);
         }
         if (mayStillHeal(difference)) {
             String claim = "for at least " + run.transcript().last().seconds() + " seconds after " + overlapping()
                     + ", the reads are those of no serial order";
-            return Verdict.of(Weight.QUESTION, claim, " for a while");
+            return Verdict.question(claim, " for a while", "for an unknown time in " + places);
         }
         Visibility visibility = new Visibility(difference, run.transcript());
         if (visibility.isInternal()) {
             String claim = overlapping() + ", and the replies are those of a serial order, but " + visibility.words();
-            return Verdict.of(Weight.QUESTION, claim, " internally");
+            return Verdict.question(claim, " internally", "internally in " + places);
         }
         Optional<Exchange> refused = slots.stream()
                 .filter(slot -> !run.isRead(slot.send()) && mayBeLeftOut(slot, references)).map(this::exchangeOf)
@@ -313,9 +319,10 @@ final class Isolation extends SerialOrders {
         if (refused.isPresent()) {
             String claim = "when " + overlapping() + ", " + refused.get().send().name() + " "
                     + refused.get().result() + ", but is left half done";
-            return new Verdict(new Headline(SelfCheck.ATOMICITY, Weight.QUESTION, claim), "");
+            String topic = run.refusalTopic(refused.get().send(), difference);
+            return new Verdict(Headline.question(SelfCheck.ATOMICITY, claim, topic), "");
         }
-        return Verdict.of(Weight.FAILURE, overlapping() + ", and the outcome is that of no serial order", "");
+        return Verdict.failure(overlapping() + ", and the outcome is that of no serial order", "");
     }
 
     /** Returns true if only copies of stored data differ, and the system was too busy to wait for them to expire. */

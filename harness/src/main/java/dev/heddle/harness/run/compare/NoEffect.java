@@ -9,7 +9,9 @@ import dev.heddle.harness.invariant.outcome.FieldPath;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
 import dev.heddle.harness.run.compare.ComparedRun.Headline;
 import dev.heddle.harness.run.script.Exchange;
+import dev.heddle.harness.run.script.Transcript;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The rule for a request that should change nothing. A refused request leaves no trace. A GET, and the second of two
@@ -58,20 +60,21 @@ final class NoEffect extends SerialOrders {
     }
 
     @Override
-    public Finding findingGiven(References references) {
+    public List<Finding> findingsGiven(References references, Map<Script, Transcript> followUps) {
         String name = exchange().send().name();
         String kind = run.kindOf(exchange().send());
         OutcomeDiff difference = difference(references.plain().get(0), references);
         List<String> sentences = List.of("Compared with a run without it: " + ComparedRun.words(difference) + ".");
         if (isRefused()) {
             String claim = name + " " + exchange().result() + ", but is left half done";
-            return run.finding(
-                    new Headline(SelfCheck.ATOMICITY, Finding.Weight.QUESTION, claim), kind + " refused", difference,
-                    sentences);
+            String topic = run.refusalTopic(exchange().send(), difference);
+            return List.of(run.finding(
+                    Headline.question(SelfCheck.ATOMICITY, claim, topic), kind + " refused", difference, sentences));
         }
         boolean isRead = run.isRead(exchange().send());
         String claim = (isRead ? name : "repeating " + name) + " changes what is read";
-        return run.finding(
-                new Headline(SelfCheck.IDEMPOTENCE, Finding.Weight.QUESTION, claim), kind, difference, sentences);
+        String topic = run.routeOf(exchange().send()) + " changes " + ComparedRun.places(difference);
+        return List.of(
+                run.finding(Headline.question(SelfCheck.IDEMPOTENCE, claim, topic), kind, difference, sentences));
     }
 }

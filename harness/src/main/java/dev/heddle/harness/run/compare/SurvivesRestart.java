@@ -5,7 +5,6 @@ import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Perturbation.Restart;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
-import dev.heddle.harness.invariant.Finding.Weight;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.invariant.outcome.FactSource;
@@ -18,6 +17,7 @@ import dev.heddle.harness.invariant.outcome.ReadFacts;
 import dev.heddle.harness.run.compare.ComparedRun.Headline;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /**
  * The rule for a restart: what acknowledged requests have changed in a read is there again, and later requests go on as
  * they would have. The reference is the run without the crash, at the same simulated time. State that the service never
- * stores is lost by design, so that only gets a warning.
+ * stores may be lost by design, so that is a question.
  */
 final class SurvivesRestart implements Expectation {
     /** Matches the values that may be equal by chance. Any other is taken to come from a column that has it too. */
@@ -60,8 +60,14 @@ final class SurvivesRestart implements Expectation {
      * A way in which the run after the restart differs from the reference.
      *
      * @param kind the words that tell this kind of loss from the others
+     * @param topic the topic of the question, or an empty string for a failure
      */
-    private record Loss(OutcomeDiff difference, String claim, String kind, Weight weight) {}
+    private record Loss(OutcomeDiff difference, String claim, String kind, String topic) {
+
+        boolean isFailure() {
+            return topic.isEmpty();
+        }
+    }
 
     @Override
     public List<Script> references() {
@@ -102,7 +108,7 @@ final class SurvivesRestart implements Expectation {
     private Optional<Reference> firstMatch(References references) {
         return references.all().stream()
                 .filter(reference -> reference.script().perturbation().equals(withoutCrash.perturbation()))
-                .filter(reference -> loss(reference.run(), references).isEmpty()).findFirst();
+                .filter(reference -> losses(reference.run(), references).isEmpty()).findFirst();
     }
 
     @Override
@@ -116,25 +122,38 @@ final class SurvivesRestart implements Expectation {
         return Stream.concat(ofFields, ofChoice.stream()).toList();
     }
 
-    private Optional<Loss> loss(Transcript reference, References references) {
+    /** Returns the first failure with the questions before it, or else all questions. */
+    private List<Loss> losses(Transcript reference, References references) {
+        List<Loss> losses = new ArrayList<>();
         OutcomeDiff afterRestart = ofWrites(readsAt(0, run.transcript()), readsAt(0, reference), references,
                 Set.of());
         if (!afterRestart.isEmpty()) {
-            return Optional.of(lossOf(afterRestart, 0, reference, references));
+            losses.add(lossOf(afterRestart, 0, reference, references));
         }
+        if (losses.stream().noneMatch(Loss::isFailure)) {
+            laterLoss(reference, references, !losses.isEmpty()).ifPresent(losses::add);
+        }
+        if (losses.stream().noneMatch(Loss::isFailure)) {
+            unseenLoss(reference, references).ifPresent(losses::add);
+        }
+        return losses;
+    }
+
+    /** @param hasLostMemory true if state in memory is gone, so that later requests may rightly store other values */
+    private Optional<Loss> laterLoss(Transcript reference, References references, boolean hasLostMemory) {
         for (int i = 1; i < run.compared().size(); i++) {
             Exchange actual = run.compared().get(i);
             if (reference.compared().get(i).succeeded() && !actual.succeeded()) {
-                return Optional.of(lossOf(actual, reference));
+                return Optional.of(lossOf(actual, reference, hasLostMemory));
             }
         }
         OutcomeDiff atEnd = ofWrites(
                 lastReplies(run.transcript(), reference), lastReplies(reference, run.transcript()), references,
                 numberedBySequences(reference, references));
-        if (!atEnd.isEmpty()) {
-            return Optional.of(lossOf(atEnd, 1, reference, references));
+        if (atEnd.isEmpty()) {
+            return Optional.empty();
         }
-        return unseenLoss(reference, references);
+        return Optional.of(hasLostMemory ? lossOfMemory(atEnd, reference) : lossOf(atEnd, 1, reference, references));
     }
 
     /** Returns the difference, without the values that any start changes, such as the number of starts. */
@@ -186,21 +205,35 @@ final class SurvivesRestart implements Expectation {
                     .min(Comparator.comparing(path -> !path.field().equals(ReadFacts.STATUS)))
                     .map(FieldPath::plainName).filter(name -> !name.isEmpty()).orElse("a reply");
             String kind = (difference.isSurplus() ? "too much in " : "too little in ") + place;
-            return new Loss(difference, crash + " and a restart undo an acknowledged request", kind, Weight.FAILURE);
+            return new Loss(difference, crash + " and a restart undo an acknowledged request", kind, "");
         }
+        return lossOfMemory(difference, reference);
+    }
+
+    private static Loss lossOfMemory(OutcomeDiff difference, Transcript reference) {
         return new Loss(difference, "a crash loses state that is never stored", "state kept in memory",
-                Weight.QUESTION);
+                topicOfMemory(ComparedRun.places(difference), reference));
+    }
+
+    /** A service that keeps nothing outside of its memory gets only one question. */
+    private static String topicOfMemory(String lost, Transcript reference) {
+        boolean keepsAnything = reference.hasStored()
+                || reference.last().outcome().sources().stream().anyMatch(source -> source.kind().isLasting());
+        return keepsAnything ? "kept in memory: " + lost : "all state is kept in memory";
     }
 
     /** Returns the loss that a later request shows by failing. A refusal may be the rightful loss of a session. */
-    private Loss lossOf(Exchange failed, Transcript reference) {
+    private Loss lossOf(Exchange failed, Transcript reference, boolean hasLostMemory) {
         String claim = "after a crash and a restart, " + failed.send().name() + " " + failed.result()
                 + ", but it succeeds without them";
         boolean isBroken = failed.fate() != Exchange.Fate.REFUSED && reference.hasStored();
-        if (isBroken || !missingRecords(reference).isEmpty()) {
-            return new Loss(OutcomeDiff.NONE, claim, "later request", Weight.FAILURE);
+        boolean lacksRecords = !missingRecords(reference).isEmpty();
+        boolean mayFollowLoss = hasLostMemory && !failed.isBroken();
+        if ((isBroken || lacksRecords) && !mayFollowLoss) {
+            return new Loss(OutcomeDiff.NONE, claim, "later request", "");
         }
-        return new Loss(OutcomeDiff.NONE, claim, "later request kept in memory", Weight.QUESTION);
+        return new Loss(OutcomeDiff.NONE, claim, "later request kept in memory",
+                topicOfMemory("what " + run.routeOf(failed.send()) + " needs", reference));
     }
 
     /** Returns the loss of records that no reply shows. They may be written with best effort, as statistics are. */
@@ -209,7 +242,8 @@ final class SurvivesRestart implements Expectation {
         OutcomeDiff difference = references.masks()
                 .difference(storedAt(0, run.transcript()).only(isShort), storedAt(0, reference).only(isShort));
         String claim = "a crash loses what " + run.compared().get(0).send().name() + " stores after its reply";
-        return Optional.of(new Loss(difference, claim, "unread state", Weight.QUESTION))
+        String topic = "stored after the reply: " + ComparedRun.places(difference);
+        return Optional.of(new Loss(difference, claim, "unread state", topic))
                 .filter(any -> !difference.isEmpty());
     }
 
@@ -274,12 +308,15 @@ final class SurvivesRestart implements Expectation {
     }
 
     @Override
-    public Finding findingGiven(References references) {
-        Loss loss = loss(references.runOf(withoutCrash).orElseThrow(), references).orElseThrow();
+    public List<Finding> findingsGiven(References references, Map<Script, Transcript> followUps) {
+        return losses(references.runOf(withoutCrash).orElseThrow(), references).stream().map(this::findingOf).toList();
+    }
+
+    private Finding findingOf(Loss loss) {
         List<String> sentences = loss.difference.isEmpty() ? List.of()
                 : List.of("Compared with a run without the crash: " + ComparedRun.words(loss.difference) + ".");
-        return run.finding(
-                new Headline(SelfCheck.SURVIVES_RESTART, loss.weight, loss.claim), loss.kind, loss.difference,
-                sentences);
+        Headline headline = loss.isFailure() ? Headline.failure(SelfCheck.SURVIVES_RESTART, loss.claim)
+                : Headline.question(SelfCheck.SURVIVES_RESTART, loss.claim, loss.topic);
+        return run.finding(headline, loss.kind, loss.difference, sentences);
     }
 }

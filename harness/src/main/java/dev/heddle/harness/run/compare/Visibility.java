@@ -6,7 +6,7 @@ import dev.heddle.harness.invariant.outcome.OutcomeDiff;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.List;
 
-/** The rules for the differences that neither a client nor another system depends on. They only get a warning. */
+/** The rules for the differences that neither a client nor another system depends on. They are questions. */
 record Visibility(OutcomeDiff difference, Transcript trial) {
 
     /** Returns true if only actors' private fields differ, or if events were added that have left no effect. */
@@ -23,7 +23,8 @@ record Visibility(OutcomeDiff difference, Transcript trial) {
     /** Returns the end of a sentence about an {@linkplain #isInternal internal} difference. */
     String words() {
         boolean hasEvents = difference.sources().stream().anyMatch(source -> source.kind() == SourceKind.EVENT);
-        return hasEvents ? "events were stored and then compensated" : "an actor's private fields are not";
+        return hasEvents ? "further events are stored, which may cancel each other"
+                : "an actor's private fields are not";
     }
 
     private boolean hasSameState() {

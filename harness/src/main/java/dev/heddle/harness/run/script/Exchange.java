@@ -5,6 +5,7 @@ import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.outcome.Fact;
 import dev.heddle.harness.support.text.Excerpt;
+import dev.heddle.harness.support.text.RequestKinds;
 import java.util.List;
 
 /**
@@ -89,6 +90,21 @@ public record Exchange(ListedSend send, Fate fate, int status, String reply, Det
     /** Returns true if both requests have ended in the same way, whatever the bodies of their replies. */
     public boolean endsLike(Exchange other) {
         return fate == other.fate && status == other.status;
+    }
+
+    /** Returns true if both requests have ended in the same way, and the replies of actors are of the same kind. */
+    public boolean repliesLike(Exchange other) {
+        return endsLike(other) && (status > 0 || replyKind().equals(other.replyKind()));
+    }
+
+    public boolean hasReplyOfActor() {
+        return status <= 0 && !reply.isEmpty();
+    }
+
+    /** A word with a digit is a value, such as a new id. */
+    private String replyKind() {
+        String kind = RequestKinds.of(reply);
+        return kind.contains("*") ? "*" : kind;
     }
 
     /** Returns a phrase such as {@code gets 409}. */

@@ -9,6 +9,7 @@ import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation.Slot;
 import dev.heddle.harness.invariant.Reply;
 import dev.heddle.harness.invariant.outcome.Fact;
+import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.StartingState;
 import dev.heddle.harness.run.routine.Routine;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -264,9 +264,9 @@ public final class ScriptClient {
         return session.beginning().plusNanos(clock.nowNanos() - World.EPOCH_NANOS);
     }
 
-    /** See {@link ListSession#ignoredFields}. */
-    public Set<String> ignoredFields() {
-        return session.ignoredFields();
+    /** See {@link ListSession#leniencies}. */
+    public List<Leniency> leniencies() {
+        return session.leniencies();
     }
 
     /** Returns a routine that reads what the lists hold in a starting state, so that only their changes count. */

@@ -163,6 +163,10 @@ public final class ScriptPlayer {
                 return overlap(prolonged.overlap(), PROLONGATION);
             } else if (perturbation instanceof FailedCall failed) {
                 return withFault(failed);
+            } else if (perturbation instanceof Perturbation.ResentAfter resent) {
+                List<Slot> second = resent.slots().subList(1, 2);
+                Attempt attempt = attempts(second).get(0);
+                return Routine.of(withFault(resent.failed()), attempt.complete(), conclude(second, List.of(attempt)));
             } else if (perturbation instanceof Repetition repetition) {
                 Attempt attempt = client.repetition(repetition.send(), ScriptClient.OF_PAIR.get(0));
                 return Routine.of(attempt.send(), attempt.awaitReply(),

@@ -16,7 +16,7 @@ public enum TrialStatus {
     /** A limit ended the trial before its properties were decided, or before an expected redelivery. */
     UNDECIDED("undecided", "undecided"),
     PASSED("passed", "passed"),
-    WARNED("warned", "with a warning"),
+    WARNED("warned", "with a question"),
     FAILED("failed", "failed");
 
     /** The states that results show. Only the progress line tells an unchecked trial from one that has not begun. */

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.command.ListedRequest;
 import dev.heddle.harness.inject.command.RequestList;
+import dev.heddle.harness.inject.fault.CallFault;
 import dev.heddle.harness.inject.script.HoldPoint;
 import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Perturbation.FailedCall;
 import dev.heddle.harness.inject.script.Perturbation.InOrder.Numbering;
 import dev.heddle.harness.inject.script.Perturbation.Overlap;
 import dev.heddle.harness.inject.script.Perturbation.Restart;
@@ -25,6 +27,7 @@ import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
+import dev.heddle.harness.schedule.event.CallId;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -92,8 +95,13 @@ class ComparisonTest {
     }
 
     private static Comparison compare(Script script, Transcript trial, Function<Script, Transcript> references) {
+        return compare(LIST, script, trial, references);
+    }
+
+    private static Comparison compare(
+            RequestList list, Script script, Transcript trial, Function<Script, Transcript> references) {
         Map<Script, Transcript> runs = new HashMap<>();
-        Comparison comparison = new Comparison(script, trial, new Comparison.Known(LIST, Masks.BUILT_IN), runs);
+        Comparison comparison = new Comparison(script, trial, new Comparison.Known(list, Masks.BUILT_IN), runs);
         while (comparison.nextReference().isPresent()) {
             Script next = comparison.nextReference().get();
             runs.put(next, references.apply(next));
@@ -273,13 +281,13 @@ class ComparisonTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PRIVATE_STATE, WARNING", "SELECTED_STATE, FAILURE", "EVENT, FAILURE", "CALL, FAILURE"})
+    @CsvSource({"PRIVATE_STATE, QUESTION", "SELECTED_STATE, FAILURE", "EVENT, FAILURE", "CALL, FAILURE"})
     void onlyWhatOthersCanSeeFails(SourceKind kind, Weight weight) {
         assertEquals(weight, findingIfOnlyTheTrialHas(fact(kind, "cents", 500)).weight());
     }
 
     @Test
-    void aChargeWithItsRefundOnlyWarns() {
+    void aChargeWithItsRefundIsAQuestion() {
         assertEquals(Weight.QUESTION, findingIfOnlyTheTrialHas(
                 fact(SourceKind.EVENT, "cents", 500), fact(SourceKind.EVENT, "cents", -500)).weight());
     }
@@ -314,7 +322,7 @@ class ComparisonTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"640, FAILURE", "160, WARNING"})
+    @CsvSource({"640, FAILURE", "160, QUESTION"})
     void aStaleReadFailsOnlyIfItHadTheTimeToHeal(long seconds, Weight weight) {
         Function<String, Transcript> showing = name -> run(sample(seconds,
                 Map.of(fact(SourceKind.ROW, "name", "new"), 1, fact(SourceKind.READ, "name", name), 1)), 200, 200);
@@ -366,5 +374,93 @@ class ComparisonTest {
     @Test
     void aCounterBesideAJournalMayBeLost() {
         assertEquals(Optional.of(Weight.QUESTION), weightOfLostTotal());
+    }
+
+    @Test
+    void aQuestionCoversItsPlacesWithAnyValuesButNoOtherPlace() {
+        Finding asked = findingIfOnlyTheTrialHas(fact(SourceKind.PRIVATE_STATE, "misses", 1));
+        Finding again = findingIfOnlyTheTrialHas(fact(SourceKind.PRIVATE_STATE, "misses", 2));
+        Finding other = findingIfOnlyTheTrialHas(stored(SourceKind.PRIVATE_STATE, "ledger"));
+        assertEquals(asked.signature(), again.signature());
+        assertNotEquals(asked.signature(), other.signature());
+        assertNotEquals(asked.exactly().signature(), again.exactly().signature());
+    }
+
+    @Test
+    void aCounterThatIsLostHidesNoLaterServerError() {
+        Script script = script(new Restart(Optional.of(WRITE), Restart.Stop.KILL, List.of(WRITE)));
+        IntFunction<Transcript.Sample> showing = hits -> sample(HEALING_SECONDS,
+                Map.of(stored(SourceKind.ROW, "orders"), 1, fact(SourceKind.READ, "hits", hits), 1));
+        Comparison comparison = compare(script, run(showing.apply(0), 200, 500),
+                serial -> run(showing.apply(serial.perturbation().sends().size()), 200, 200));
+        assertEquals(List.of(Weight.QUESTION, Weight.FAILURE),
+                comparison.findings().stream().map(Finding::weight).toList());
+    }
+
+    private static Fact stored(SourceKind kind, String name) {
+        return Fact.ofDocument(new FactSource(kind, name), Map.of("text", name)).get(0);
+    }
+
+    /** Returns a run with the given statuses, whose outcome has a fact for each word such as {@code ROW:orders}. */
+    private static Transcript leaving(long seconds, String facts, String statuses) {
+        Map<Fact, Integer> outcome = new HashMap<>(Map.of(fact(SourceKind.READ, "shown", facts.contains("READ")), 1));
+        Stream.of(facts.split(" ")).filter(word -> word.contains(":")).map(word -> word.split(":"))
+                .forEach(parts -> outcome.merge(stored(SourceKind.valueOf(parts[0]), parts[1]), 1, Integer::sum));
+        return run(sample(seconds, outcome), Stream.of(statuses.split(" ")).mapToInt(Integer::parseInt).toArray());
+    }
+
+    /** The word READ means that a read shows the request. Clients can read events, but none of these tables. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            nothing stored  | FAILURE  | 640 | 200 200 | ROW:a           | ROW:a ROW:a     | -       | ROW:a
+            too little time | QUESTION | 160 | 200 200 | ROW:a           | ROW:a ROW:a     | -       | ROW:a
+            read lacks part | FAILURE  | 640 | 200 200 | ROW:a ROW:b READ | -              | ROW:a   | -
+            best effort     | QUESTION | 640 | 200 200 | ROW:a ROW:b     | -               | ROW:a   | -
+            marked failed   | QUESTION | 640 | 200 200 | ROW:a READ      | -               | ROW:err | -
+            dead worker     | FAILURE  | 640 | 200 200 | CALL:a          | CALL:a CALL:a   | ROW:job | ROW:job ROW:job
+            one stuck job   | QUESTION | 640 | 200 200 | CALL:a          | CALL:a CALL:a   | ROW:job | ROW:job CALL:a
+            hole            | FAILURE  | 640 | 500 409 | EVENT:a EVENT:b | EVENT:a EVENT:b | EVENT:a | EVENT:a
+            unread hole     | QUESTION | 640 | 500 409 | EVENT:a ROW:log | EVENT:a ROW:log | EVENT:a | EVENT:a
+            burnt token     | QUESTION | 640 | 500 409 | ROW:a EVENT:b   | ROW:a EVENT:b   | ROW:a   | ROW:a
+            partial import  | QUESTION | 640 | 500 200 | EVENT:a EVENT:b | EVENT:a EVENT:b | EVENT:a | EVENT:a EVENT:b
+            at most once    | QUESTION | 640 | 500 409 | EVENT:a CALL:b  | EVENT:a CALL:b  | EVENT:a | EVENT:a
+            false success   | FAILURE  | 640 | 500 200 | EVENT:a CALL:b  | EVENT:a CALL:b  | EVENT:a | EVENT:a
+            """)
+    void aFaultFailsOnlyIfAnEffectIsLostForGood(String story, Weight weight, long seconds, String statuses,
+            String once, String twice, String withFault, String resent) {
+        String[] replies = statuses.split(" ");
+        FailedCall failed = new FailedCall(
+                WRITE, CallFault.LOST_BEFORE, "fail-call", CallId.parse("n1 -> db insert #1").orElseThrow());
+        Comparison comparison = compare(script(failed), leaving(seconds, withFault, replies[0]), other -> {
+            if (other.perturbation() instanceof Perturbation.ResentAfter) {
+                return leaving(seconds, resent, statuses);
+            }
+            return switch (other.perturbation().sends().size()) {
+                case 0 -> run(sample(seconds, Map.of(fact(SourceKind.READ, "shown", false), 1)));
+                case 1 -> leaving(seconds, once, "200");
+                default -> leaving(seconds, twice, "200 " + replies[1]);
+            };
+        });
+        assertEquals(Optional.of(weight), comparison.finding().map(Finding::weight), story);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Unavailable[], ", "Saved[], FAILURE"})
+    void anActorThatStoresNothingMustNotGiveItsUsualReply(String reply, Weight weight) {
+        ListedRequest ask = listed(WRITE, ListedRequest.Semantics.ASK);
+        Function<String, List<Exchange>> replying = text -> List.of(new Exchange(WRITE, Exchange.Fate.ACKNOWLEDGED, 0,
+                text, new Exchange.Details(List.of(), new Exchange.Work(List.of(), List.of(), false), List.of(), 0)));
+        Transcript.Sample nothing = sample(HEALING_SECONDS, Map.of());
+        Transcript saved = run(sample(HEALING_SECONDS, Map.of(stored(SourceKind.EVENT, "a"), 1)),
+                replying.apply("Saved[]"));
+        FailedCall failed = new FailedCall(
+                WRITE, CallFault.LOST_BEFORE, "fail-call", CallId.parse("n1 persist #1").orElseThrow());
+        Comparison comparison = compare(new RequestList(List.of(ask)), script(failed),
+                run(nothing, replying.apply(reply)), other -> switch (other.perturbation().sends().size()) {
+                    case 0 -> run(nothing);
+                    case 1 -> saved;
+                    default -> Transcript.UNFINISHED;
+                });
+        assertEquals(Optional.ofNullable(weight), comparison.finding().map(Finding::weight));
     }
 }

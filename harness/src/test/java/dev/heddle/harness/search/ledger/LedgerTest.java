@@ -49,7 +49,7 @@ class LedgerTest {
         Matrix matrix = Ledger.sum(List.of(Ledger.of(cell(7, "get", CallFault.SLOW), TrialStatus.WARNED),
                 Ledger.of(cell(0, "get", CallFault.SLOW), TrialStatus.PASSED),
                 Ledger.of(cell(0, "get", CallFault.STAYS_SLOW), TrialStatus.PASSED))).matrix();
-        assertEquals("1 call, failing in 2 ways: 1 trial with a warning, 1 passed", matrix.summary());
+        assertEquals("1 call, failing in 2 ways: 1 trial with a question, 1 passed", matrix.summary());
     }
 
     @Test

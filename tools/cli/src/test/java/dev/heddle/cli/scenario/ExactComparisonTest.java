@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.cli.CliRun;
 import dev.heddle.runner.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,6 @@ class ExactComparisonTest {
             cleanedUpRpc | isolation              | POST /queue/count: messages is 1, not 2
             viewsIgnored | isolation              | likes is 1, not 2
             projection   | no-recurring-exception | no view
-            prices       | isolation              | gets no reply
             cart         | atomicity              | gets no reply even 640 seconds after
             """)
     void aMistakeFailsAndItsTwinPasses(String program, String check, String detail) {
@@ -70,9 +71,31 @@ class ExactComparisonTest {
     }
 
     @Test
-    void aPrivateCounterOnlyWarns() {
-        CliRun run = fuzz("prices", "");
-        assertTrue(run.out().contains("misses is 2, not 1"), run::toString);
+    void aPrivateCounterIsAQuestionWhoseLineCoversNoFailure() throws IOException {
+        CliRun asking = fuzz("prices", "");
+        assertTrue(asking.out().contains("misses is 2, not 1"), asking::toString);
+        String accepting = acceptingLinesOf(asking, ".accepts(\"isolation internally in cache: misses\")");
+        assertEquals(ExitCode.OK, fuzz("prices", accepting).exit());
+
+        CliRun broken = fuzz("prices", MISTAKE + accepting);
+        assertEquals(ExitCode.VIOLATION, broken.exit(), broken::toString);
+        assertTrue(broken.out().replaceAll("\\s+", " ").contains("gets no reply"), broken::toString);
+    }
+
+    @Test
+    void aReplyThatDependsOnTheTimingIsAQuestionButAPollOfAFakeIsNot() throws IOException {
+        CliRun correct = fuzz("jobs", "");
+        assertEquals(ExitCode.OK, correct.exit(), correct::toString);
+        String accepting = acceptingLinesOf(fuzz("jobs", MISTAKE), ".accepts(\"same-reply abort\")");
+        assertEquals(ExitCode.OK, fuzz("jobs", MISTAKE + accepting).exit());
+    }
+
+    /** Checks that a run asks only one question, and returns the option that accepts it. */
+    private String acceptingLinesOf(CliRun run, String expected) throws IOException {
+        assertEquals(ExitCode.INCONCLUSIVE, run.exit(), run::toString);
+        List<String> lines = run.out().lines().map(String::strip).filter(line -> line.startsWith(".accepts(")).toList();
+        assertEquals(List.of(expected), lines.stream().map(line -> line.split(" //")[0]).toList(), run::toString);
+        return "--accept " + Files.write(out.resolve("accepted.txt"), lines);
     }
 
     @ParameterizedTest

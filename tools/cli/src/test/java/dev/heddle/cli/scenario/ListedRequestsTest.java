@@ -71,7 +71,7 @@ class ListedRequestsTest {
     @ParameterizedTest
     @ValueSource(strings = {"counter", "shop", "stored", "charging", "stuckWorker", "queueing", "stopwatch",
         "retrying", "seats"})
-    void aCorrectServicePassesWithoutWarnings(String scenario) {
+    void aCorrectServicePassesWithoutQuestions(String scenario) {
         CliRun run = fuzz(scenario, "--json");
         assertEquals(ExitCode.OK, run.exit(), run::toString);
         assertEquals(List.of(), warnings(run), run::toString);
@@ -95,9 +95,9 @@ class ListedRequestsTest {
     @ParameterizedTest
     @CsvSource({"forgetful, '', survives-restart", "charging, --bug mistake, atomicity",
         "countsReads, '', idempotence"})
-    void behaviorThatMayBeIntendedGetsAWarning(String scenario, String bug, String check) {
+    void behaviorThatMayBeIntendedIsAQuestion(String scenario, String bug, String check) {
         CliRun run = fuzz(scenario, "--json " + bug);
-        assertEquals(ExitCode.OK, run.exit(), run::toString);
+        assertEquals(ExitCode.INCONCLUSIVE, run.exit(), run::toString);
         assertEquals(List.of(check), warnings(run), run::toString);
         Map<?, ?> warning = (Map<?, ?>) ((List<?>) run.json().get("warnings")).get(0);
         assertTrue(Files.exists(Path.of((String) warning.get("report"))));
@@ -106,26 +106,29 @@ class ListedRequestsTest {
     }
 
     @Test
-    void theLastLineCountsTheWarnings() {
-        List<String> lines = fuzz("forgetful", "").out().lines().toList();
-        assertTrue(lines.get(lines.size() - 1).startsWith("1 warning about "), lines::toString);
-    }
-
-    @Test
-    void aWarningCanFailTheRunUntilItsDifferenceIsAccepted() throws IOException {
+    void aQuestionCanFailTheRunUntilItIsAccepted() throws IOException {
         Path kept = out.resolve("kept");
         String strict = "--fail-on-warnings --no-minimize --regressions " + Files.createDirectory(kept);
         assertEquals(ExitCode.VIOLATION, fuzz("forgetful", strict).exit());
         fuzz("forgetful", strict + " --write-accepted");
+        assertTrue(Files.readString(kept.resolve("accepted-failures.txt")).contains("all state is kept in memory"));
         assertEquals(ExitCode.OK, fuzz("forgetful", strict).exit());
-
-        Path accepted = kept.resolve("accepted-failures.txt");
-        Files.writeString(accepted, Files.readString(accepted).replace("is 0, not 1", "is 0, not 7"));
-        assertEquals(ExitCode.VIOLATION, fuzz("forgetful", strict).exit());
     }
 
     @Test
-    void oneRunReportsAFailureAndAWarning() {
+    void anEntryWithAnExactDifferenceCoversJustThat() throws IOException {
+        String entry = """
+                dev.heddle.cases.ListedServices#forgetful
+                  fails with survives-restart state kept in memory: GET /count: count is 0, not 1 (c6476d34)
+                """;
+        Path accepted = Files.writeString(out.resolve("accepted.txt"), entry);
+        assertEquals(ExitCode.OK, fuzz("forgetful", "--accept " + accepted).exit());
+        Files.writeString(accepted, entry.replace("not 1", "not 7"));
+        assertEquals(ExitCode.INCONCLUSIVE, fuzz("forgetful", "--accept " + accepted).exit());
+    }
+
+    @Test
+    void oneRunReportsAFailureAndAQuestion() {
         CliRun run = fuzz("forgetful", MISTAKE + " --json --no-minimize");
         assertEquals("isolation", member(run.json(), "violation").get("invariant"));
         assertEquals(List.of("survives-restart"), warnings(run));

@@ -2,6 +2,7 @@ package dev.heddle.harness.search.plan.serial;
 
 import dev.heddle.harness.inject.script.Perturbation;
 import dev.heddle.harness.inject.script.Script;
+import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.script.Transcript;
 import dev.heddle.harness.search.ledger.Ledger;
@@ -10,16 +11,21 @@ import dev.heddle.harness.search.plan.serial.ListTrial.ComparedScript;
 import dev.heddle.harness.search.plan.serial.ListTrial.Confirmation;
 import dev.heddle.harness.search.plan.serial.ListTrial.Probe;
 import dev.heddle.harness.search.plan.serial.ListTrial.Recheck;
+import dev.heddle.harness.search.plan.serial.ListTrial.Tracing;
 import dev.heddle.harness.search.trial.Attempt;
 import dev.heddle.harness.search.trial.Sharing;
 import dev.heddle.harness.search.trial.Suspects;
 import dev.heddle.harness.search.trial.TrialPlayer;
 import dev.heddle.harness.search.trial.TrialQueue;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The player of one batch of comparisons. If a cheap {@link DataReset} can be trusted, its trials share a start. */
 final class ComparisonPlayer implements TrialPlayer<ListTrial> {
@@ -40,6 +46,8 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
     private final ListContext context;
     private final ResetTrust trust;
     private final Ledger whenEnded;
+    /** The signatures of the findings within executions that have been reported, or looked for in vain. */
+    private final Set<String> traced = new HashSet<>();
 
     /** @param whenEnded the entries that show that the whole batch has run */
     ComparisonPlayer(ListBatch batch, Ledger whenEnded) {
@@ -98,6 +106,9 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
             playFromFreshStart(recheck.script());
             return Attempt.of(trial, TrialStatus.PASSED).recording(recheck.withheld());
         }
+        if (trial instanceof Tracing tracing) {
+            return trace(tracing);
+        }
         Inquiry inquiry = inquiryInto(trial);
         for (Optional<Script> next = inquiry.nextScript(); next.isPresent(); next = inquiry.nextScript()) {
             if (!context.reporter().wantsMore()) {
@@ -106,6 +117,20 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
             inquiry.accept(next.get(), playFromFreshStart(next.get()));
         }
         return inquiry.result();
+    }
+
+    private Attempt<ListTrial> trace(Tracing tracing) {
+        for (Script suspect : tracing.suspects()) {
+            if (traced.contains(tracing.finding().signature())) {
+                break;
+            }
+            if (!context.reporter().wantsMore()) {
+                return unfinished(tracing);
+            }
+            playFromFreshStart(suspect);
+        }
+        traced.add(tracing.finding().signature());
+        return Attempt.of(tracing, TrialStatus.PASSED);
     }
 
     private Inquiry inquiryInto(ListTrial trial) {
@@ -117,20 +142,22 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
         return Attempt.of(trial, TrialStatus.UNDECIDED).repeatableAs(trial);
     }
 
-    /** Plays a script, and reports its violation or its recurring exceptions. */
+    /** Plays a script, and reports its violation, or else its questions and its recurring exceptions. */
     private Transcript playFromFreshStart(Script script) {
         Outcome outcome = context.play(script);
         Transcript transcript = context.transcript();
-        if (outcome instanceof Outcome.Passed) {
-            context.checker().recurrences()
-                    .forEach(finding -> context.reporter().report(finding, TrialWords.of(script)));
+        boolean isClean = outcome instanceof Outcome.Passed && context.checker().findingsOfSteps().isEmpty();
+        // A violation or a question needs a schedule, and not every reference can be written as one.
+        Script written = isClean ? script : Script.of(script.events());
+        Outcome repeated = written.equals(script) ? outcome : context.play(written);
+        if (repeated instanceof Outcome.Passed) {
+            Stream.concat(context.checker().findingsOfSteps().stream(), context.checker().recurrences().stream())
+                    .forEach(finding -> {
+                        context.reporter().report(finding, TrialWords.of(written));
+                        traced.add(finding.signature());
+                    });
         } else {
-            // A violation needs a schedule, and not every reference can be written as one.
-            Script written = Script.of(script.events());
-            Outcome repeated = written.equals(script) ? outcome : context.play(written);
-            if (!(repeated instanceof Outcome.Passed)) {
-                context.reporter().hold(repeated, TrialWords.of(written)).report();
-            }
+            context.reporter().hold(repeated, TrialWords.of(written)).report();
         }
         context.reporter().keepEvidence();
         return transcript;
@@ -143,6 +170,8 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
         /** The results of comparisons, which count only if the system stays healthy. */
         private final List<Attempt<ListTrial>> compared = new ArrayList<>();
 
+        /** The findings within this execution, by their signatures. */
+        private final Map<String, Tracing> arisen = new LinkedHashMap<>();
         private Optional<Running> running;
         /** The script that has begun, until its transcript is accepted. */
         private Optional<Script> playing = Optional.empty();
@@ -176,7 +205,24 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
                 trust.useFreshStarts();
             }
             context.reporter().keepEvidence();
+            noteFindings(context.checker().findingsOfSteps());
+            if (isHealthy) {
+                noteFindings(context.checker().recurrences());
+            }
+            arisen.values().forEach(tracing -> queue.complete(unfinished(tracing)));
             return completeAllBut(isHealthy ? List.of() : suspectScripts(outcome));
+        }
+
+        /** Records new findings, for which any script so far may be to blame. This execution has no schedule. */
+        private void noteFindings(List<Finding> findings) {
+            for (Finding finding : findings) {
+                arisen.computeIfAbsent(finding.signature(), first -> {
+                    List<Script> suspects = new ArrayList<>(played);
+                    playing.ifPresent(suspects::add);
+                    Collections.reverse(suspects);
+                    return new Tracing(finding, suspects);
+                });
+            }
         }
 
         /** Concludes the trials that need no further script, and returns the next script of the others. */
@@ -223,6 +269,7 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
             }
             playing = Optional.empty();
             played.add(script);
+            noteFindings(context.checker().findingsOfSteps());
             isSpoiled |= transcript.progress() == Transcript.Progress.NO_EFFECT;
             running.orElseThrow().inquiry.accept(script, transcript);
         }

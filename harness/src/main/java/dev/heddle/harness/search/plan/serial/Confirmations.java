@@ -1,5 +1,6 @@
 package dev.heddle.harness.search.plan.serial;
 
+import dev.heddle.harness.inject.script.ListedSend;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.run.Outcome;
@@ -18,9 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The runs from a fresh start in one batch of comparisons. Each kind of suspected failure needs only one. */
+/** The runs from a fresh start in one batch of comparisons. Each kind of suspected finding needs only one. */
 final class Confirmations {
     /** The time for which a confirmed difference may heal. It outlasts the longest cache, and a read after that. */
     private static final int HEALING_SECONDS = (int) TrialDurations.LONGEST_DELAY.plusSeconds(40).toSeconds();
@@ -41,9 +43,9 @@ final class Confirmations {
     }
 
     /** Records a suspected failure. Returns true if none of its kind has been suspected or confirmed before. */
-    boolean announce(ComparedScript trial, Finding suspected) {
-        boolean isFirst = announcedKinds.add(kindOf(suspected));
-        return isFirst && knownResult(trial, suspected).isEmpty();
+    boolean announce(ComparedScript trial, Suspicion suspicion) {
+        boolean isFirst = announcedKinds.add(kindOf(suspicion.finding()));
+        return isFirst && knownResult(trial, suspicion).isEmpty();
     }
 
     /** Runs a confirmation unless its result is known, and reports what it shows. */
@@ -55,7 +57,7 @@ final class Confirmations {
             return run.report(trial);
         }
         Suspicion suspicion = confirmation.suspicion().get();
-        return knownResult(trial, suspicion.finding()).orElseGet(() -> confirm(trial, suspicion));
+        return knownResult(trial, suspicion).orElseGet(() -> confirm(trial, suspicion));
     }
 
     /** Runs a script for a trial from a fresh start, and reports what it shows. */
@@ -66,40 +68,70 @@ final class Confirmations {
     private TrialStatus confirm(ComparedScript trial, Suspicion suspicion) {
         Finding suspected = suspicion.finding();
         int seconds = suspicion.isAboutOutcome() ? HEALING_SECONDS : 0;
+        Supplier<FreshRun> whole = () -> play(withHealing(trial.script(), seconds), suspicion.isAboutOutcome());
         FreshRun run = play(withHealing(suspicion.shortest(), seconds), suspicion.isAboutOutcome());
         if (!suspicion.shortest().equals(trial.script()) && run.findingsLike(suspected).findAny().isEmpty()) {
-            run = play(withHealing(trial.script(), seconds), suspicion.isAboutOutcome());
+            run = whole.get();
         }
         TrialStatus status = run.report(trial);
-        // A warning must not stand for other trials whose differences may turn out to be failures.
-        boolean standsForKind = run.findingsLike(suspected).anyMatch(finding -> !context.reporter().accepts(finding));
-        if (standsForKind) {
-            byKind.putIfAbsent(kindOf(suspected), status);
+        if (trial.hasFault() && status == TrialStatus.WARNED && readsOf(run.script) < readsOf(trial.script())) {
+            // Only these reads may show that the effect is lost.
+            FreshRun withAllReads = whole.get();
+            status = withAllReads.hasFailure() ? withAllReads.report(trial) : status;
+        }
+        List<Finding> standing = run.findingsLike(suspected).filter(this::standsForKind).toList();
+        if (!standing.isEmpty()) {
+            String scope = standing.stream().allMatch(Finding::isWarning) ? suspicion.scope() : "";
+            byKind.putIfAbsent(kindOf(suspected) + scope, status);
             return status;
         }
-        byDifference.put(differenceOf(trial, suspected), status);
+        byDifference.put(differenceOf(trial, suspicion), status);
         if (status == TrialStatus.PASSED) {
             trust.refuted();
         }
         return status;
     }
 
+    /** Returns the number of reads that can be sent after a script. */
+    private long readsOf(Script script) {
+        List<String> sent = script.sends().stream().map(ListedSend::name).toList();
+        return context.list().requests().stream()
+                .filter(request -> request.isRead() && sent.containsAll(request.links().needs())).count();
+    }
+
+    /** Returns false if the user has accepted a finding by a line that covers less than its kind. */
+    private boolean standsForKind(Finding finding) {
+        return !context.reporter().accepts(finding.exactly())
+                || (finding.isWarning() && context.reporter().accepts(finding));
+    }
+
+    /** Returns a finding in the form in which the user has accepted it, if so. */
+    private Finding asAccepted(Finding finding) {
+        return context.reporter().accepts(finding) || !context.reporter().accepts(finding.exactly())
+                ? finding
+                : finding.exactly();
+    }
+
     private static Script withHealing(Script script, int seconds) {
         return script.with(script.waits().withHealing(seconds));
     }
 
-    private Optional<TrialStatus> knownResult(ComparedScript trial, Finding suspected) {
-        return Optional.ofNullable(byKind.get(kindOf(suspected)))
-                .or(() -> Optional.ofNullable(byDifference.get(differenceOf(trial, suspected))));
+    private Optional<TrialStatus> knownResult(ComparedScript trial, Suspicion suspicion) {
+        String kind = kindOf(suspicion.finding());
+        return Optional.ofNullable(byKind.get(kind)).or(() -> Optional.ofNullable(byKind.get(kind + suspicion.scope())))
+                .or(() -> Optional.ofNullable(byDifference.get(differenceOf(trial, suspicion))));
     }
 
+    /** A failure needs only one example, but each question needs its accepting line. */
     static String kindOf(Finding finding) {
-        return finding.weight() + " " + finding.violation().signature();
+        return finding.weight() + " " + (finding.isWarning() ? finding.signature() : finding.violation().signature());
     }
 
     /** Returns the key of the findings with just this difference. A finding without one is specific to its trial. */
-    private static String differenceOf(ComparedScript trial, Finding finding) {
-        return finding.difference().isEmpty() ? trial.script().events().toString() : finding.signature();
+    private static String differenceOf(ComparedScript trial, Suspicion suspicion) {
+        Finding finding = suspicion.finding();
+        return finding.difference().isEmpty() ? trial.script().events().toString()
+                : finding.exactly().signature() + suspicion.scope();
     }
 
     private FreshRun play(Script script, boolean comparesOutcome) {
@@ -124,18 +156,23 @@ final class Confirmations {
             comparison = hasPassed && comparesOutcome ? context.checker().comparison() : Optional.empty();
         }
 
-        /** Returns the findings of the same check as another that weigh at least as much. */
+        /** Returns the failures of the same check as a suspected finding and, for a question, those of its topic. */
         Stream<Finding> findingsLike(Finding suspected) {
             return findings.stream()
                     .filter(finding -> finding.violation().invariant().equals(suspected.violation().invariant()))
-                    .filter(finding -> suspected.isWarning() || !finding.isWarning());
+                    .filter(finding -> !finding.isWarning()
+                            || (suspected.isWarning() && finding.topic().equals(suspected.topic())));
+        }
+
+        boolean hasFailure() {
+            return !(outcome instanceof Outcome.Passed) || !findings.stream().allMatch(Finding::isWarning);
         }
 
         TrialStatus report(ComparedScript trial) {
             if (!(outcome instanceof Outcome.Passed)) {
                 return context.trials().conclude(outcome, TrialWords.of(script));
             }
-            findings.forEach(finding -> context.reporter().report(finding, TrialWords.of(script)));
+            findings.forEach(finding -> context.reporter().report(asAccepted(finding), TrialWords.of(script)));
             context.reporter().keepEvidence();
             comparison.ifPresent(context::recordLeniencies);
             // Only an overlap or a restart can be excused from being compared, and not a single call.
@@ -145,10 +182,11 @@ final class Confirmations {
         }
 
         private TrialStatus status() {
-            if (findings.stream().anyMatch(finding -> finding.violation().defect().isPresent())) {
+            if (findings.stream()
+                    .anyMatch(finding -> !finding.isWarning() && finding.violation().defect().isPresent())) {
                 return TrialStatus.UNDECIDED;
             }
-            if (!findings.stream().allMatch(Finding::isWarning)) {
+            if (hasFailure()) {
                 return TrialStatus.FAILED;
             }
             if (comparison.flatMap(Comparison::obstacle).isPresent()) {

@@ -6,6 +6,7 @@ import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.SelfCheck;
 import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Masks;
+import dev.heddle.harness.run.Outcome;
 import dev.heddle.harness.run.compare.Comparison;
 import dev.heddle.harness.run.routine.Routine;
 import dev.heddle.harness.run.script.Exchange;
@@ -30,6 +31,7 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The executions that make a {@link ListSurvey}. A plain run shows the statuses and the calls. Two more runs observe
@@ -49,7 +51,8 @@ public final class ListSurveyor {
 
     private List<String> writingReads = List.of();
     private Duration loginAge = Duration.ZERO;
-    private Set<String> ignoredFields = Set.of();
+    private List<Leniency> leftOut = List.of();
+    private boolean hasFindingInPass;
 
     private enum PassKind {
         FIRST,
@@ -103,6 +106,11 @@ public final class ListSurveyor {
         if (disagreement.isPresent()) {
             context.cannotCompare(new Claim.SerialRuns(), disagreement.get());
             return Optional.empty();
+        }
+        if (hasFindingInPass || IntStream.range(0, first.exchanges.size())
+                .anyMatch(index -> !first.exchanges.get(index).repliesLike(second.exchanges.get(index)))) {
+            // The passes have no schedule, but a plain run at their pace has.
+            reportFindings(runAtPace(plain, (int) ObservedPass.SETTLING.toSeconds()));
         }
         Masks masks = Masks.BUILT_IN;
         for (int write : first.settled.keySet()) {
@@ -168,7 +176,7 @@ public final class ListSurveyor {
                     () -> first.repeatAfterRestoring(sends, again -> passes.put(PassKind.AFTER_RESTORING, again))),
                     Routine.run(() -> {
                         loginAge = player.client().provenLoginAge();
-                        ignoredFields = player.client().ignoredFields();
+                        leftOut = player.client().leniencies();
                     }));
         });
         if (context.reporter().wantsMore()) {
@@ -202,6 +210,7 @@ public final class ListSurveyor {
             player.client().leaveOutReads(writingReads);
             return player.afterStartup(waits, () -> program.apply(player));
         });
+        hasFindingInPass |= !context.checker().findingsOfSteps().isEmpty();
         context.discardRemarks();
     }
 
@@ -214,15 +223,29 @@ public final class ListSurveyor {
 
     /** Returns a plain run at a slower pace, unless that makes requests fail, as it does if a reservation expires. */
     private SerialRun atPace(SerialRun plain, int seconds) {
-        Script.Waits waits = plain.script().waits();
-        if (seconds <= waits.pace()) {
+        if (seconds <= plain.script().waits().pace()) {
             return plain;
         }
-        SerialRun slower =
-                SerialRun.of(context.checker(), context.trials().executionSeed(),
-                        plain.script().with(waits.withPace(seconds)));
+        SerialRun slower = runAtPace(plain, seconds);
+        if (slower.successes() < plain.successes()) {
+            return plain;
+        }
+        reportFindings(slower);
+        return slower;
+    }
+
+    private SerialRun runAtPace(SerialRun plain, int seconds) {
+        Script script = plain.script().with(plain.script().waits().withPace(seconds));
+        SerialRun run = SerialRun.of(context.checker(), context.trials().executionSeed(), script);
         context.discardRemarks();
-        return slower.successes() >= plain.successes() ? slower : plain;
+        return run;
+    }
+
+    /** Reports the findings of the last execution, unless a violation has ended it. */
+    private void reportFindings(SerialRun last) {
+        if (last.outcome() instanceof Outcome.Passed) {
+            context.reporter().reportFindings(TrialWords.of(last.script()));
+        }
     }
 
     private DataReset trustedReset(Masks masks, Set<String> fromMemory, boolean probesSharedState) {
@@ -242,7 +265,7 @@ public final class ListSurveyor {
 
     private List<Leniency> leniencies(Masks masks) {
         List<Leniency> all = new ArrayList<>(masks.leniencies());
-        ignoredFields.forEach(field -> all.add(Leniency.Rule.IGNORED_FIELD.of(field)));
+        all.addAll(leftOut);
         writingReads.forEach(read -> all.add(Leniency.Rule.WRITING_READ.of(read)));
         if (context.list().requests().stream().allMatch(request -> request.semantics().isHttp() && !request.isRead())) {
             all.add(Leniency.Rule.NO_READS.of("add a GET for what the requests change"));

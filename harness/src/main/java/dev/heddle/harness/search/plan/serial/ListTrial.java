@@ -60,8 +60,14 @@ sealed interface ListTrial {
      *
      * @param shortest the smallest script that seems to show it
      * @param isAboutOutcome false if the outcome was as expected, so that only errors and exceptions are left to judge
+     * @param scope the words that tell this suspicion from equal ones for which its result cannot stand
      */
-    record Suspicion(Finding finding, Script shortest, boolean isAboutOutcome) {}
+    record Suspicion(Finding finding, Script shortest, boolean isAboutOutcome, String scope) {
+
+        Suspicion with(Script shorter) {
+            return new Suspicion(finding, shorter, isAboutOutcome, scope);
+        }
+    }
 
     /**
      * The repetition of a script that may have broken the execution in which it ran with others.
@@ -69,4 +75,11 @@ sealed interface ListTrial {
      * @param withheld the entries that count once it has run
      */
     record Recheck(Script script, Ledger withheld) implements ListTrial {}
+
+    /**
+     * The search for a script that has a finding by itself, which has arisen in an execution with others.
+     *
+     * @param suspects the scripts that have run before it arose, the last one first
+     */
+    record Tracing(Finding finding, List<Script> suspects) implements ListTrial {}
 }

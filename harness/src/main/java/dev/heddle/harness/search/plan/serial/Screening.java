@@ -2,6 +2,8 @@ package dev.heddle.harness.search.plan.serial;
 
 import dev.heddle.harness.inject.command.RequestList;
 import dev.heddle.harness.inject.script.Perturbation;
+import dev.heddle.harness.inject.script.Perturbation.InOrder;
+import dev.heddle.harness.inject.script.Perturbation.Slot;
 import dev.heddle.harness.inject.script.Script;
 import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.SelfCheck;
@@ -48,6 +50,9 @@ final class Screening implements Inquiry {
 
     @Override
     public Optional<Script> nextScript() {
+        if (earlyReference().isPresent()) {
+            return earlyReference();
+        }
         if (judged.isEmpty()) {
             Optional<Script> next = showsOutage() ? Optional.empty() : own.nextScript();
             if (next.isPresent()) {
@@ -58,8 +63,22 @@ final class Screening implements Inquiry {
         return shrinking.flatMap(ScriptShrinking::nextScript);
     }
 
+    /** Returns the run without the fault, if it must precede the trial: a worker that dies would be missing in both. */
+    private Optional<Script> earlyReference() {
+        if (!trial.hasFault() || own.transcript().isPresent() || !trust.canShare(trial.script())) {
+            return Optional.empty();
+        }
+        Slot request = Slot.of(trial.script().perturbation().sends().get(0));
+        return Optional.of(trial.script().with(new InOrder(List.of(request))))
+                .filter(reference -> !trust.references.containsKey(reference));
+    }
+
     @Override
     public void accept(Script script, Transcript transcript) {
+        if (earlyReference().isPresent()) {
+            trust.references.put(script, transcript);
+            return;
+        }
         shrinking.ifPresentOrElse(search -> search.accept(script, transcript), () -> own.accept(script, transcript));
     }
 
@@ -70,8 +89,7 @@ final class Screening implements Inquiry {
         }
         Suspicion found = suspicion.get();
         Script shortest = shrinking.map(ScriptShrinking::shortest).orElse(found.shortest());
-        return judged.orElseThrow().repeatableAs(
-                new Confirmation(trial, Optional.of(new Suspicion(found.finding(), shortest, found.isAboutOutcome()))));
+        return judged.orElseThrow().repeatableAs(new Confirmation(trial, Optional.of(found.with(shortest))));
     }
 
     /** Returns true if the trial may have left the running system in a state that spoils later ones. */
@@ -137,22 +155,33 @@ final class Screening implements Inquiry {
         }
         // A pair may run in a state that one of its requests was never meant for.
         boolean isOverlap = trial.script().perturbation() instanceof Perturbation.Overlap;
-        return transcript.compared().stream().filter(exchange -> exchange.status() > 0)
+        List<String> errors = transcript.compared().stream().filter(exchange -> exchange.status() > 0)
                 .filter(exchange -> exchange.fate() == Exchange.Fate.FAILED)
-                .filter(exchange -> !isOverlap || !comparison.failsOnItsOwn(exchange.send())).findFirst()
-                .map(failed -> serverError(batch.context().request(failed.send()).kind(), Finding.Weight.QUESTION));
+                .filter(exchange -> !isOverlap || !comparison.failsOnItsOwn(exchange.send()))
+                .map(failed -> failed.status() + " for " + batch.context().request(failed.send()).kind()).distinct()
+                .sorted().toList();
+        return errors.isEmpty() ? Optional.empty()
+                : Optional.of(serverError(String.join(", ", errors), Finding.Weight.QUESTION));
     }
 
     private static Finding serverError(String kind, Finding.Weight weight) {
         return new Finding(new Violation(SelfCheck.NO_SERVER_ERROR.id(), List.of(), kind, ""), weight, "");
     }
 
+    /** Returns the failed call of a request that has succeeded. At one call its effect may be late, at another lost. */
+    private String scope() {
+        boolean hasSucceeded = own.transcript().orElseThrow().compared().stream().allMatch(Exchange::succeeded);
+        return hasSucceeded && trial.script().perturbation() instanceof Perturbation.FailedCall failed
+                ? " at " + failed.call().line()
+                : "";
+    }
+
     /** @param reads the reads that must stay possible in a shorter script */
     private Attempt<ListTrial> suspect(Finding finding, List<String> reads, boolean isAboutOutcome) {
         RequestList list = batch.context().list();
         Script sliced = batch.planner().footprints.slice(trial.script(), list, reads);
-        suspicion = Optional.of(new Suspicion(finding, sliced, isAboutOutcome));
-        boolean isNew = batch.confirmations().announce(trial, finding);
+        suspicion = Optional.of(new Suspicion(finding, sliced, isAboutOutcome, scope()));
+        boolean isNew = batch.confirmations().announce(trial, suspicion.get());
         boolean restoresRows = trust.reset() == DataReset.ROWS && trial.script().stateless();
         if (isNew && isAboutOutcome && restoresRows && !hasSpoiledSystem()) {
             shrinking = Optional.of(new ScriptShrinking(suspicion.get(), trial.script(), list, this::pending));

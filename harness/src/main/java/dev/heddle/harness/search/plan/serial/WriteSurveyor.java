@@ -275,7 +275,8 @@ final class WriteSurveyor {
     /** Returns true if a request without an effect only seems to ask for something. */
     private boolean isQuery(int index) {
         if (!request(index).semantics().isHttp()) {
-            boolean showsState = observed.after(index).sources().stream().anyMatch(source -> source.kind().isState());
+            boolean showsState = effects.keySet().stream().flatMap(any -> observed.after(any).sources().stream())
+                    .anyMatch(source -> !source.kind().isReply());
             return (showsState && !hasMaskedEffect(index)) || masks.hasData(replyAsOutcome(exchange(index)));
         }
         if (request(index).semantics() != Semantics.WRITE || writesRows(exchange(index))) {
