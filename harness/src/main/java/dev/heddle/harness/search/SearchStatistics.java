@@ -57,7 +57,9 @@ public record SearchStatistics(
         SearchCoverage coverage = SearchCoverage.ofLast(coordinator);
         SortedMap<Remark, Long> remarks = new TreeMap<>();
         coverage.remarks().forEach(remark -> remarks.put(remark, 1L));
-        remarks.putAll(new SentRequests(coordinator.world(), coordinator.target().workload().catalog()).replyCounts());
+        SentRequests sent = new SentRequests(coordinator.world(), coordinator.target().workload().catalog());
+        ExecutionEnd end = coordinator.end();
+        remarks.putAll(sent.replyCounts(end == ExecutionEnd.DELIVERY_LIMIT || end == ExecutionEnd.FAILURE));
         long withFaults = Remark.Topic.FAULT.textsIn(remarks.keySet()).isEmpty() ? 0 : 1;
         Map<String, Long> signatures = signature.isEmpty() ? Map.of() : Map.of(signature, 1L);
         return new SearchStatistics(millis, millis, millis, new TreeMap<>(Map.of(coordinator.end(), 1L)), withFaults,

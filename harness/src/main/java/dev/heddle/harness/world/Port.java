@@ -276,6 +276,11 @@ public final class Port {
         return clients.handled.get(operation);
     }
 
+    /** Returns the simulated time at which an operation began. */
+    public long beginNanos(int operation) {
+        return clients.origin(operation).time().nanos();
+    }
+
     /** Reports that a session has checked the status of a {@linkplain #called call}, and found it as expected. */
     public void expectedStatus(int operation) {
         clients.asExpected.set(operation);

@@ -19,6 +19,9 @@ class Counters {
                     .matchEquals("count", count -> getSender().tell(stock, getSelf()))
                     .matchEquals("ask", ask -> replyTheFifthTime("yes"))
                     .matchEquals("return", back -> replyTheFifthTime(new Status.Failure(new Exception("too many"))))
+                    .matchEquals("search", search -> getSelf().forward(questions++ == 0 ? 0 : 100_000, getContext()))
+                    .matchEquals(0, done -> getSender().tell("found", getSelf()))
+                    .match(Integer.class, shelves -> getSelf().forward(shelves - 1, getContext()))
                     .matchAny(other -> {})
                     .build();
         }
@@ -48,6 +51,10 @@ class Counters {
 
     Scenario seldomReplies() {
         return sending("ask");
+    }
+
+    Scenario busy() {
+        return sending("search");
     }
 
     Scenario mostlyOneWay() {

@@ -19,12 +19,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /** The requests of an execution that has ended, and the rules for which of them succeeded. */
 public final class SentRequests {
     private static final Best SUCCESS = new Best(RequestOutcome.SUCCEEDED, "");
     private static final Best UNANSWERED = new Best(RequestOutcome.SENT, "");
     private static final int MAX_REPLY_LENGTH = 120;
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final World world;
     private final RequestCatalog catalog;
@@ -65,8 +67,12 @@ public final class SentRequests {
         return results;
     }
 
-    /** Returns the remarks on which commands got a reply, with their counts. */
-    public Map<Remark, Long> replyCounts() {
+    /**
+     * Returns the remarks on which commands got a reply, with their counts.
+     *
+     * @param wasCutShort true if the execution ended while the system may still have been working on recent commands
+     */
+    public Map<Remark, Long> replyCounts(boolean wasCutShort) {
         Map<Remark, Long> counts = new TreeMap<>();
         Set<Integer> operations = new HashSet<>();
         for (ClientEvent command : sent(ClientEvent.Role.COMMAND)) {
@@ -76,7 +82,9 @@ public final class SentRequests {
                 counts.put(new Remark(Remark.Topic.HAS_REPLIES, kind, ""), 1L);
             }
             boolean isRetry = !operations.add(command.operation());
-            if (world.faultFree() && !isRetry) {
+            long waitedNanos = world.nowNanos() - world.port().beginNanos(command.operation());
+            boolean mayGetReply = repliesTo(command).isEmpty() && wasCutShort && waitedNanos < RECENT_NANOS;
+            if (world.faultFree() && !isRetry && !mayGetReply) {
                 Remark.Topic topic = repliesTo(command).isEmpty() ? Remark.Topic.NOT_REPLIED : Remark.Topic.REPLIED;
                 counts.merge(new Remark(topic, kind, ""), 1L, Long::sum);
             }

@@ -56,6 +56,11 @@ class VacuousPassTest {
     }
 
     @Test
+    void commandsThatAreInProgressAtTheDeliveryLimitDoNotCount() {
+        expect(fuzz("busy", "--executions 10 --max-deliveries 300"), ExitCode.OK, "reached the delivery limit");
+    }
+
+    @Test
     void commandsThatGetAtMostAnErrorAreOneWay() {
         expect(fuzz("mostlyOneWay", "--executions 50"), ExitCode.OK, "no violation");
     }
