@@ -60,6 +60,11 @@ public interface Cluster {
         return true;
     }
 
+    /** Returns true if a node has been in contact with another, directly or through a service. */
+    default boolean hasContacts(int node) {
+        return true;
+    }
+
     /** Returns what the adapter of a Raft has reported so far, in order. The list only grows during an execution. */
     default List<RaftReport> raftReports() {
         return List.of();

@@ -99,6 +99,11 @@ public final class WorldView implements MonitoredSystem.MonitorView {
     }
 
     @Override
+    public boolean hasContacts(int node) {
+        return world.contacts.reachOf(world.nodes().get(node)).size() > 1;
+    }
+
+    @Override
     public List<RaftReport> raftReports() {
         return world.raftReports;
     }

@@ -6,11 +6,9 @@ import dev.heddle.harness.invariant.RaftReport;
 import dev.heddle.harness.invariant.Violation;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -41,24 +39,16 @@ final class AppliedEntries extends ReportMonitor {
     private final Map<Integer, Position> positions = new HashMap<>();
     /** The jumps of each node, by the index at which they begin. */
     private final Map<Integer, NavigableMap<Long, Jump>> jumps = new TreeMap<>();
-    private final Set<Set<?>> memberships = new HashSet<>();
     private boolean reportsSnapshots;
 
     @Override
     @Nullable
     Violation check(RaftReport report, Cluster cluster) {
-        switch (report.kind()) {
-            case APPLIED -> {
-                return checkApplied(report, cluster);
-            }
-            case RESTORED -> {
-                reportsSnapshots = true;
-                moveTo(report.number() == 0 ? EMPTY : report.number(), report);
-            }
-            case HAS_MEMBERS -> memberships.add(Set.copyOf((List<?>) report.value()));
-            default -> {}
+        if (report.kind() == RaftReport.Kind.RESTORED) {
+            reportsSnapshots = true;
+            moveTo(report.number() == 0 ? EMPTY : report.number(), report);
         }
-        return null;
+        return report.kind() == RaftReport.Kind.APPLIED ? checkApplied(report, cluster) : null;
     }
 
     /** Records a member's new index, and returns its last one, or null if it has restarted since then. */
@@ -87,8 +77,8 @@ final class AppliedEntries extends ReportMonitor {
         if (to.number() == from + 1) {
             return null;
         }
-        boolean mayHaveLagged = from == EMPTY || !cluster.faultFree() || memberships.size() > 1;
-        Jump jump = new Jump(from, to, mayHaveLagged && !reportsSnapshots);
+        // A snapshot needs a peer that sends it, but no fault: a slow follower of MicroRaft gets one too.
+        Jump jump = new Jump(from, to, !reportsSnapshots && cluster.hasContacts(to.node()));
         jumps.computeIfAbsent(to.node(), node -> new TreeMap<>()).put(from, jump);
         for (Entry skipped : entries.subMap(from, false, to.number(), false).values()) {
             Violation violation = skips(jump, skipped, cluster);

@@ -44,7 +44,7 @@ class ReportedInvariantsTest {
         int isolated = -1;
         long nowNanos;
         boolean isRecovering;
-        boolean isFaultFree;
+        boolean haveContacts = true;
 
         @Override
         public int size() {
@@ -103,7 +103,12 @@ class ReportedInvariantsTest {
 
         @Override
         public boolean faultFree() {
-            return isFaultFree;
+            return true;
+        }
+
+        @Override
+        public boolean hasContacts(int node) {
+            return haveContacts;
         }
 
         @Override
@@ -182,8 +187,8 @@ class ReportedInvariantsTest {
     }
 
     @Test
-    void noEntryIsSkipped() {
-        members.isFaultFree = true;
+    void aSkipFailsIfNoSnapshotCanHaveArrived() {
+        members.haveContacts = false;
         apply(0, 1, 2, 3);
         apply(1, 1, 2, 3);
         apply(2, 1, 3);
