@@ -3,7 +3,6 @@ package dev.heddle.jvm.concurrent;
 import dev.heddle.jvm.rewriting.Memory;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +48,6 @@ final class HeldExceptions {
         return StackWalker.getInstance().walk(frames -> frames
                 .dropWhile(frame -> !frame.getClassName().equals(FutureTask.class.getName()))
                 .takeWhile(frame -> frame.getClassName().startsWith("java.util.concurrent."))
-                .anyMatch(frame -> frame.getClassName().equals(AbstractExecutorService.class.getName())
-                        && frame.getMethodName().equals("invokeAll")));
+                .anyMatch(frame -> frame.getMethodName().equals("invokeAll")));
     }
 }

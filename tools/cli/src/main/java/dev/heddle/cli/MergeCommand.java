@@ -164,6 +164,7 @@ final class MergeCommand extends Subcommand {
         SharedCauses causes = new SharedCauses();
         verdicts.forEach(verdict -> printer.test(verdict, causes));
         causes.repetitions().forEach(output()::line);
+        result.suite().orElseThrow().caveats().bounds().forEach(bound -> output().remark("bounds: " + bound));
         printer.suite(result);
         return Optional.of(new Sum(result.verdict(), SuiteJson.of(result)));
     }
