@@ -36,12 +36,18 @@ public final class WaysToRequest {
     }
 
     public static Scenario inFile() {
-        return process().requests("requests/charge.http");
+        return withRequestFile();
     }
 
     /** The generated requests make no call, so that only the listed one can earn the checks. */
     public static Scenario mixed() {
-        return process().requests("requests/charge.http").clientsSend(random -> "GET /health");
+        return withRequestFile().clientsSend(random -> "GET /health");
+    }
+
+    /** The retry has no idempotency key, so the bank may be asked twice. */
+    private static ProcessScenario withRequestFile() {
+        return process().requests("requests/charge.http")
+                .accepts("atomicity POST /orders succeeds, but differs in POST bank/charges");
     }
 
     public static Scenario asCode() {
