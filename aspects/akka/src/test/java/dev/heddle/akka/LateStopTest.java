@@ -35,10 +35,11 @@ class LateStopTest {
                 "recovery-phase 60s"));
     }
 
+    /** The journal's timeout is ten seconds, so it expires just after the first probe. */
     @Test
     void anActorWhoseWriteTimesOutLaterRestarts() {
         assertInstanceOf(Outcome.Passed.class, replay("persister", Timing.SIMULATED, "at 1s slow-service server 30s",
-                "at 1s command c1 -> server put", "at 2s recovery-phase 60s"));
+                "at 1s command c1 -> server put", "at 10.995s recovery-phase 60s"));
     }
 
     @Test
