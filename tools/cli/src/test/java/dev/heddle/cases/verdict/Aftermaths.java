@@ -18,8 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** Programs whose processes, threads or tasks end after a fault, or whose errors outlast it. */
@@ -142,6 +144,32 @@ final class Aftermaths {
             });
             server.start();
         }).client("ann", session -> session.http().get("/").expect(200)).tolerates(Fault.CRASH);
+    }
+
+    /** After a restart, the only thread of a pool waits for a task behind it, while a timer keeps the node busy. */
+    static Scenario starvesItsPool() {
+        return running(() -> {
+            ExecutorService pool = Executors.newFixedThreadPool(1);
+            if (hasRestarted()) {
+                pool.submit(() -> pool.submit(() -> {}).get());
+            }
+            while (true) {
+                Thread.sleep(10_000);
+            }
+        }).tolerates(Fault.CRASH, Fault.PAUSE);
+    }
+
+    /** The main method is a worker's loop, so its exception is not that of a failed start. */
+    static Scenario diesOfAPause() {
+        return running(() -> {
+            while (true) {
+                long beforeNanos = System.nanoTime();
+                Thread.sleep(1_000);
+                if (System.nanoTime() - beforeNanos > TimeUnit.SECONDS.toNanos(5)) {
+                    throw new TimeoutException("the lease has expired");
+                }
+            }
+        }).tolerates(Fault.CRASH, Fault.PAUSE);
     }
 
     private static final class Desk extends AbstractActor {

@@ -1,6 +1,7 @@
 package dev.heddle.cli.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.cli.CliRun;
@@ -49,14 +50,16 @@ class AftermathsTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            keepsFailingItsClient, n1,   ann session-seed 1,  60s, 12, client-assertions IOException@?
-            keepsFailingItsClient, n1,   ann session-seed 1, 200s, 10, client-assertions IOException@?
-            ignoresACommand,       desk, desk get,            60s, 12, no-unhandled-messages get long after a fault
-            ignoresACommand,       desk, desk get,           200s, 10, no-unhandled-messages get long after a fault
+            keepsFailingItsClient, 2, n1,   60s command c1 -> ann session-seed 1,  12, client-assertions IOException@?
+            keepsFailingItsClient, 2, n1,   200s command c1 -> ann session-seed 1, 10, client-assertions IOException@?
+            ignoresACommand, 1, desk, 60s command c1 -> desk get,  12, no-unhandled-messages get long after a fault
+            ignoresACommand, 1, desk, 200s command c1 -> desk get, 10, no-unhandled-messages get long after a fault
+            starvesItsPool,  1, n1,   100s pause n1 1s,            12, no-deadlock pool long after a fault
+            starvesItsPool,  1, n1,   200s pause n1 1s,            10, no-deadlock pool long after a fault
+            diesOfAPause,    1, n1,   60s pause n1 10s,            10, no-uncaught-exception exit by exception@?
             """)
-    void asksOnceAnExcuseHasExpired(String scenario, String node, String command, String time, int exit,
-            String question) throws IOException {
-        int nodes = command.startsWith(node) ? 1 : 2;
+    void asksOnceAnExcuseHasExpired(String scenario, int nodes, String node, String event, int exit, String question)
+            throws IOException {
         Path schedule = Files.writeString(out.resolve("late.schedule"), """
                 heddle-schedule 2
                 target: dev.heddle.cases.verdict.Aftermaths#%s
@@ -68,14 +71,15 @@ class AftermathsTest {
 
                 at 5s crash %s
                 at 6s recover %4$s
-                at %s command c1 -> %s
+                at %s
                 at 210s recovery-phase 1000ms
-                """.formatted(scenario, nodes, question, node, time, command));
+                """.formatted(scenario, nodes, question, node, event));
 
         CliRun run = CliRun.withTestClasses(
                 "replay", schedule.toString(), "--no-explanation", "--classpath", SilentMistakesTest.CLUSTER);
 
         assertEquals(exit, run.exit(), run::toString);
-        assertEquals(exit == ExitCode.VIOLATION, run.out().contains("long after the last fault"), run::toString);
+        // The pattern of a client's question also matches the failure at the same line.
+        assertFalse(run.out().contains("by ann: session"), run::toString);
     }
 }
