@@ -29,14 +29,14 @@ class HostileActorsTest {
             takes away the class loader                   0
             opens a UDP socket                            0
             starts threads without end                    0
-            enters a monitor that a thread holds          0
+            enters a monitor that a thread holds          10  a handler or shutdown hook of n is blocked indefinitely at
             sleeps for ever                               0
             sleeps for no time                            0
             sleeps for a negative time                    10  n threw IllegalArgumentException: timeout value is negativ
             sleeps in a monitor                           0
             notifies without a monitor                    10  n threw IllegalMonitorStateException: current thread is no
             loads a class whose initializer fails         10  n threw ExceptionInInitializerError, caused by NumberForma
-            loads a class whose initializer waits         0
+            loads a class whose initializer waits         10  a handler or shutdown hook of n is blocked indefinitely at
             loads a class whose initializer exits         13  n tried to exit the JVM (at HostileActors$Exiting.<clinit>
             sends null                                    10  n threw akka.actor.InvalidMessageException: Message sent f
             sends a list that contains itself             0

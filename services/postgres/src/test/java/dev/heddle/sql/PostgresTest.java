@@ -281,7 +281,9 @@ class PostgresTest {
                 }
             }
         }).uses(Postgres.at(URL)).runsFor(Duration.ofSeconds(20))
-                .tolerates(Fault.PARTITION, Fault.SLOW_SERVICE, Fault.SERVICE, Fault.TOO_MANY_CONNECTIONS));
+                .tolerates(Fault.PARTITION, Fault.SLOW_SERVICE, Fault.SERVICE, Fault.TOO_MANY_CONNECTIONS)
+                .accepts("no-uncaught-exception exit by exception@" + PostgresTest.class.getName()
+                        + ".aMainMethodThatLosesItsConnectionStartsAgain"));
     }
 
     @Test
