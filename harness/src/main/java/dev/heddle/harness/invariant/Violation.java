@@ -110,7 +110,7 @@ public record Violation(String invariant, List<String> nodes, String kind, Descr
         return new Violation(invariant, nodes, kind + REFINEMENT + detail, description);
     }
 
-    /** Returns true if this violation has a signature that a schedule has recorded, or {@link #refinedBy refines} it. */
+    /** Returns true if this violation has a schedule's recorded signature, or {@link #refinedBy refines} it. */
     public boolean isRecordedAs(String signature) {
         return sameSignature(signature) || signature().startsWith(signature + REFINEMENT);
     }

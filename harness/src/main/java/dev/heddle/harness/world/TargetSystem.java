@@ -55,7 +55,7 @@ public interface TargetSystem extends AutoCloseable {
         return violation;
     }
 
-    /** Returns the known defect whose lasting effect excuses a violation of a built-in property that has just occurred. */
+    /** Returns the known defect whose lasting effect excuses a violation that has just occurred. */
     default Optional<KnownDefect> excuse(Violation violation) {
         return Optional.empty();
     }

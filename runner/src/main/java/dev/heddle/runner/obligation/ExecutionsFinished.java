@@ -26,7 +26,8 @@ record ExecutionsFinished(String subject, long unfinished, long tolerated, Strin
         // A defect that the user has not accepted is a failure, and needs no evidence.
         observed.tally().statistics().endsByDefect().forEach((id, count) -> all.add(new ExecutionsFinished(id, count,
                 PropertyDecided.toleratedAmong(observed.executions()), "the accepted known defect " + id
-                        + " broke a property, so the rest was not checked; apply its remedy, or leave out its faults")));
+                        + " broke a property, so the rest was not checked; apply its remedy, or leave out its"
+                        + " faults")));
         return all;
     }
 

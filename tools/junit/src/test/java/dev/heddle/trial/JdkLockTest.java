@@ -47,9 +47,13 @@ class JdkLockTest {
     }
 
     @Test
-    void aPreemptionDoesNotMakeAScenarioUnsupported() {
+    void aPreemptionMakesAScenarioInconclusiveAndNotUnsupported() {
+        String message = assertThrows(Throwable.class, () -> Heddle.settings().seed(1).executions(10).jobs(1)
+                .fuzz(() -> Scenario.processes(1, () -> clearWhileReading(false)))).getMessage();
+        assertTrue(message.contains(".waives(\"finished:abandoned\")"), message);
+
         Heddle.settings().seed(1).executions(10).jobs(1)
-                .fuzz(() -> Scenario.processes(1, () -> clearWhileReading(false)));
+                .fuzz(() -> Scenario.processes(1, () -> clearWhileReading(false)).waives("finished:abandoned"));
     }
 
     private static void clearAfterUpload() throws InterruptedException {
