@@ -354,7 +354,7 @@ public final class HostileActors {
     }
 
     private static final class Nested extends AbstractActor {
-        private static boolean released;
+        private static volatile boolean released;
 
         Nested() {
             if (!released) {

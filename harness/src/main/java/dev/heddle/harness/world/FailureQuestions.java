@@ -28,9 +28,9 @@ public final class FailureQuestions {
     public static Violation ofExit(Node node, FailedExit exit) {
         List<String> callers = methodsIn(exit).stream().distinct().limit(CALLERS_OF_EXIT).toList();
         String place = String.join(" from ", callers);
-        String detail = node.name() + " " + exit.getMessage() + (place.isEmpty() ? "" : " in " + place)
+        String detail = node.name() + " called " + exit.call() + (place.isEmpty() ? "" : " in " + place)
                 + ", which nobody ordered; keep it running, unless a restart is how it is meant to recover";
-        return question(node, exit.call() + (place.isEmpty() ? "" : "@" + place), detail).showing(exit.getMessage());
+        return question(node, exit.call() + (place.isEmpty() ? "" : "@" + place), detail).showing(exit.call());
     }
 
     /**

@@ -8,7 +8,6 @@ import dev.heddle.system.definition.ScenarioMethods;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The class and method that define a scenario.

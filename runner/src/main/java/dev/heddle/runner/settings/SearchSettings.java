@@ -29,7 +29,6 @@ import dev.heddle.runner.pipeline.FuzzRun;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.search.Distribution;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

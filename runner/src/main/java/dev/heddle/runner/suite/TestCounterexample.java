@@ -81,7 +81,8 @@ final class TestCounterexample implements Counterexample {
     /** Returns the name of the files. A test has one failure of its own, but any number of other problems. */
     private static String stemOf(TestCheck check, TestTally tally) {
         boolean isOwnFailure = !check.isWarning() && !tally.isImprobable();
-        return isOwnFailure ? check.test() : check.test() + "-" + Integer.toHexString(tally.signature.hashCode());
+        return isOwnFailure ? check.test()
+                : check.test() + "-" + Integer.toHexString(Objects.hashCode(tally.signature));
     }
 
     @Override

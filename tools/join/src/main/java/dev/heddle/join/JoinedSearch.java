@@ -10,7 +10,6 @@ import dev.heddle.harness.support.text.Quantity;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.search.Joining.SharedSearch;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /** A search that this process shares with others. */
 final class JoinedSearch implements SharedSearch {

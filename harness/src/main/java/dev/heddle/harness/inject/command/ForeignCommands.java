@@ -2,18 +2,11 @@ package dev.heddle.harness.inject.command;
 
 import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.At;
-import dev.heddle.harness.support.random.Rng;
 import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.harness.support.text.RequestKinds;
-import dev.heddle.harness.world.error.HookError;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -21,7 +14,6 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A finder for the commands in a schedule that are unlike any that a workload sends, as after a typo or a comment at

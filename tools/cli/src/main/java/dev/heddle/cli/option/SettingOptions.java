@@ -6,11 +6,9 @@ import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.settings.ValueType;
 import java.io.File;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
