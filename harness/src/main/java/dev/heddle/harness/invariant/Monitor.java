@@ -83,11 +83,6 @@ public interface Monitor {
         return true;
     }
 
-    /** Returns noun phrases for what the monitor could not decide in this round. A pass lists them as not covered. */
-    default List<String> notCovered() {
-        return List.of();
-    }
-
     /** Returns true if the monitor has given up on the execution, for example at its search limit. */
     default boolean gaveUp() {
         return false;

@@ -19,6 +19,11 @@ public interface MonitoredSystem {
         return false;
     }
 
+    /** Returns true if the violation of a property that the user has chosen is only a question, which it then asks. */
+    default boolean asksAbout(Violation violation) {
+        return false;
+    }
+
     /** Reports an exception in an invariant's own code. Returns normally only if the invariant is not to blame. */
     void invariantThrew(String id, Throwable thrown);
 }

@@ -59,15 +59,6 @@ public final class Monitors {
         return passed;
     }
 
-    /** Stops checking an invariant for the rest of the execution. */
-    public void retire(String id) {
-        for (int i = 0; i < monitors.length; i++) {
-            if (invariants.get(i).id().equals(id)) {
-                monitors[i] = (any, acted) -> null;
-            }
-        }
-    }
-
     /** Replaces all monitors with new ones for the next execution. */
     public void begin() {
         monitors = new Monitor[invariants.size()];
@@ -125,7 +116,7 @@ public final class Monitors {
         int end = eventful ? monitors.length : endOfEveryStep;
         for (int i = 0; i < end; i++) {
             Violation violation = afterStep(i, acted, eventful);
-            if (violation != null && !isPassed(violation)) {
+            if (violation != null && !isPassed(i, violation)) {
                 return advised(i, violation);
             }
         }
@@ -142,15 +133,25 @@ public final class Monitors {
                 continue;
             }
             Violation violation = afterStep(i, acted, true);
-            if (violation != null && !isPassed(violation)) {
+            if (violation != null && !isPassed(i, violation)) {
                 return advised(i, violation);
             }
         }
         return null;
     }
 
-    private boolean isPassed(Violation violation) {
-        return system.excuses(violation) || passed.stream().anyMatch(violation::sameSignature);
+    private boolean isPassed(int monitor, Violation violation) {
+        return system.excuses(violation) || retiresAtQuestion(monitor, violation)
+                || passed.stream().anyMatch(violation::sameSignature);
+    }
+
+    /** Stops checking a property if its violation is only a question. That of a built-in property never is. */
+    private boolean retiresAtQuestion(int monitor, Violation violation) {
+        if (invariants.get(monitor).builtIn() || !system.asksAbout(violation)) {
+            return false;
+        }
+        monitors[monitor] = (any, acted) -> null;
+        return true;
     }
 
     private Violation advised(int monitor, Violation violation) {
@@ -281,7 +282,8 @@ public final class Monitors {
     }
 
     private @Nullable Violation atEnd(int monitor, RoundEnd end) {
-        return ask(monitor, () -> monitors[monitor].atEnd(views[monitor], end == RoundEnd.RECOVERED));
+        Violation violation = ask(monitor, () -> monitors[monitor].atEnd(views[monitor], end == RoundEnd.RECOVERED));
+        return violation == null || retiresAtQuestion(monitor, violation) ? null : violation;
     }
 
     /** Notifies the monitors that another round is starting. */
@@ -301,7 +303,6 @@ public final class Monitors {
             if (monitors[i] != null) {
                 judged[i] |= !views[i].blank() && ask(i, true, monitors[i]::judged);
                 undecided[i] |= monitors[i].gaveUp();
-                monitors[i].notCovered().forEach(gap -> cluster.remark(new Remark(Remark.Topic.SOUGHT, gap)));
             }
         }
     }

@@ -49,7 +49,6 @@ public final class Coordinator implements AutoCloseable {
     private final Monitors monitors;
     private final PhaseDriver driver;
     private final List<Invariant> invariants;
-    private final WholeShutdown wholeShutdown;
     private final StepCounter stepCounter;
 
     /** The coordinator that runs references, once one has been needed. */
@@ -87,7 +86,6 @@ public final class Coordinator implements AutoCloseable {
 
     private Coordinator(Target target, List<Invariant> invariants, RunOptions options, StepCounter stepCounter) {
         this.invariants = List.copyOf(invariants);
-        wholeShutdown = new WholeShutdown(target, this.invariants);
         this.stepCounter = stepCounter;
         this.target = target;
         this.options = options;
@@ -98,7 +96,7 @@ public final class Coordinator implements AutoCloseable {
         world.port().calls().classifyBy(command -> target.workload().catalog().kindOf(command));
         world.census().enable(checks(Census.INVARIANT));
         monitors = new Monitors(invariants.stream().filter(invariant -> !(invariant instanceof SelfCheck)).toList(),
-                new MonitoredWorld(world));
+                new MonitoredWorld(world, target));
         driver = new PhaseDriver(target, options, world, monitors);
         world.load().sendBy(new LoadRequests(world, target.workload()));
         if (checks(SelfCheck.RECOVERS_UNDER_LOAD.id())) {
@@ -287,10 +285,6 @@ public final class Coordinator implements AutoCloseable {
         private void conclude(Outcome.@Nullable Violated violated) {
             if (world.uncontrolled() != null) {
                 outcome = new Outcome.Unsupported(world.uncontrolled());
-            } else if (violated != null && wholeShutdown.mayExplain(violated.violation(), world)) {
-                world.port().question(WholeShutdown.question(violated.violation()));
-                monitors.retire(violated.violation().invariant());
-                conclude(null);
             } else if (violated != null) {
                 outcome = new Outcome.Violated(attribute(violated.violation()), violated.liveness());
             } else if (!lastFinding.isEmpty()) {

@@ -7,7 +7,7 @@ import dev.heddle.harness.world.WorldView;
 import dev.heddle.harness.world.error.HookError;
 
 /** The adapter through which the monitors read a world. */
-record MonitoredWorld(World world) implements MonitoredSystem {
+record MonitoredWorld(World world, Target target) implements MonitoredSystem {
     @Override
     public MonitorView newView() {
         return new WorldView(world);
@@ -21,6 +21,15 @@ record MonitoredWorld(World world) implements MonitoredSystem {
     @Override
     public boolean excuses(Violation violation) {
         return world.excuse(violation);
+    }
+
+    @Override
+    public boolean asksAbout(Violation violation) {
+        if (!WholeShutdown.isBeyondClaims(world, target)) {
+            return false;
+        }
+        world.port().question(WholeShutdown.question(violation));
+        return true;
     }
 
     @Override

@@ -55,6 +55,10 @@ public record FailingExecution(long execution, Outcome outcome, Schedule schedul
             // It must not take the place of a failure that follows the same defect.
             return FailureKind.named(violation.defect().get().excusedSignature());
         }
+        if (standing == Standing.DEFECT) {
+            // The user who accepts a defect must have seen each property that it breaks.
+            return FailureKind.named(violation.invariant() + " after the " + signature);
+        }
         if (standing != Standing.FATAL) {
             // Each question needs its own accepting line, but a failure needs only one example.
             return FailureKind.named(standing == Standing.FINDING ? violation.signature() : signature);

@@ -126,6 +126,13 @@ final class JobReporter implements Reporter {
         reportFinding(finding, PLANNED + trial);
     }
 
+    /** Reports the findings of an execution that has failed. The failure may be accepted, and must not hide them. */
+    private void reportFindingsBefore(Outcome failure, String description) {
+        if (failure instanceof Outcome.Violated) {
+            sources.checker.findingsOfSteps().forEach(finding -> reportFinding(finding, description));
+        }
+    }
+
     private void reportFinding(Finding finding, String description) {
         Outcome outcome = Outcome.Violated.ofLiveness(finding.violation());
         FailingExecution failing = asFailure(outcome, description, (any, schedule) -> "");
@@ -147,6 +154,7 @@ final class JobReporter implements Reporter {
 
     @Override
     public HeldFailure hold(Outcome outcome, String trial) {
+        reportFindingsBefore(outcome, PLANNED + trial);
         Unconfirmed failure = new Unconfirmed(outcome, PLANNED + trial);
         addCoverage(failure.results.statistics().coverage());
         unconfirmed.push(failure);
@@ -221,10 +229,7 @@ final class JobReporter implements Reporter {
         }
         FailingExecution failing = asRandomFailure(outcome, purpose);
         supervisor.found(job, failing);
-        if (outcome instanceof Outcome.Violated) {
-            // The search may go on, so the failure must not hide the findings before it.
-            sources.checker.findingsOfSteps().forEach(finding -> reportFinding(finding, purpose));
-        }
+        reportFindingsBefore(outcome, purpose);
         count(tallyOfLast(failing));
         return supervisor.keepsGoingAfter(failing) ? goPast(failing, execution, purpose) : Optional.empty();
     }

@@ -9,24 +9,27 @@ import dev.heddle.harness.support.text.Excerpt;
 import dev.heddle.harness.support.text.SourceLocation;
 import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.delivery.Node;
+import dev.heddle.harness.world.error.InjectedException;
+import java.io.IOException;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The questions about exits and exceptions that a correct program might have. A signature names the event and a method,
+ * The questions about exits and exceptions that a correct program might have. A signature names the event and methods,
  * but neither a node nor a line, so that it survives other seeds and unrelated edits.
  */
 public final class FailureQuestions {
     private static final int MAX_QUOTED = 300;
-    /** The callers that tell exits apart. One is too few, because programs often exit through a helper method. */
-    private static final int CALLERS_OF_EXIT = 2;
+    /** The methods in a signature. One is too few: programs exit through a helper, and start all threads in one. */
+    private static final int CALLERS = 2;
 
     private FailureQuestions() {}
 
     /** Returns the question about an exit with an error status that nobody ordered. */
     public static Violation ofExit(Node node, FailedExit exit) {
-        List<String> callers = methodsIn(exit).stream().distinct().limit(CALLERS_OF_EXIT).toList();
+        List<String> callers = methodsIn(exit).stream().distinct().limit(CALLERS).toList();
         String place = String.join(" from ", callers);
         String detail = node.name() + " called " + exit.call() + (place.isEmpty() ? "" : " in " + place)
                 + ", which nobody ordered; keep it running, unless a restart is how it is meant to recover";
@@ -34,12 +37,16 @@ public final class FailureQuestions {
     }
 
     /**
-     * Returns the question about a fault's exception that ends work for good.
+     * Returns the question about an exception that ends work for good.
      *
      * @param work the kind of work, such as "thread" or "periodic task"
      */
     public static Violation ofDeath(Node node, String work, Throwable thrown) {
-        return about(node, "dead " + work, thrown, "a " + work + " of " + node.name(),
+        // The many ways in which a call can fail count as one. Any other exception is another finding.
+        boolean isFailedCall = InjectedException.causes(thrown)
+                || CauseChain.anyMatch(thrown, cause -> cause instanceof IOException || cause instanceof SQLException);
+        String type = isFailedCall ? "" : " by " + thrown.getClass().getName();
+        return about(node, "dead " + work + type, thrown, "a " + work + " of " + node.name(),
                 "has ended for good; catch the exception and retry, unless nothing needs that " + work + " any more");
     }
 
@@ -77,9 +84,11 @@ public final class FailureQuestions {
                 + messageType + "; raise its stash-capacity, or limit the messages that wait");
     }
 
-    /** Names the outermost method, because the innermost is in a driver, and differs from fault to fault. */
+    /** Names the outermost methods, because the innermost is in a driver, and differs from fault to fault. */
     private static Violation about(Node node, String event, Throwable thrown, String subject, String effect) {
-        Optional<String> method = methodsIn(thrown).stream().reduce((inner, outer) -> outer);
+        List<String> methods = methodsIn(thrown).stream().distinct().toList();
+        Optional<String> method = methods.stream().skip(Math.max(0, methods.size() - CALLERS))
+                .reduce((inner, outer) -> inner + " from " + outer);
         String detail =
                 subject + " got " + describe(thrown) + method.map(" in "::concat).orElse("") + ", and " + effect;
         return question(node, event + method.map("@"::concat).orElse(""), detail).showing(StableText.of(thrown));

@@ -238,7 +238,7 @@ public final class Port {
         failures.found(new Finding(violation, Finding.Weight.FAILURE, ""));
     }
 
-    /** Returns the {@linkplain #question questions} and the excused violations of this execution, in order. */
+    /** Returns the {@linkplain #question questions} and the other findings of this execution, in order. */
     public List<Finding> findings() {
         return failures.findings();
     }

@@ -6,6 +6,7 @@ import dev.heddle.harness.inject.fault.FaultKind;
 import dev.heddle.harness.inject.fault.Faults;
 import dev.heddle.harness.inject.fault.Outage;
 import dev.heddle.harness.inject.fault.Shutdown;
+import dev.heddle.harness.invariant.Cluster;
 import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.Monitor;
 import dev.heddle.harness.invariant.Violation;
@@ -40,6 +41,24 @@ class WholeShutdownTest {
         }
     }
 
+    /** An invariant that is violated at the end of each execution. */
+    private record Broken(String id, boolean builtIn) implements Invariant {
+        @Override
+        public Monitor newMonitor() {
+            return new Monitor() {
+                @Override
+                public Violation afterStep(Cluster cluster, int acted) {
+                    return null;
+                }
+
+                @Override
+                public Violation atEnd(Cluster cluster, boolean afterRecovery) {
+                    return Violation.of(id, List.of(), "broken");
+                }
+            };
+        }
+    }
+
     private record Processes(List<Invariant> invariants, Set<FaultKind> faults) implements Target {
         @Override
         public List<String> nodes() {
@@ -55,6 +74,18 @@ class WholeShutdownTest {
     @Test
     void aChosenPropertyIsAQuestion() {
         assertEquals(List.of(QUESTION), findings(Set.of(Shutdown.KIND), new Quorum("remembers", 1, false)));
+    }
+
+    @Test
+    void aQuestionHidesNoOtherPropertyOfItsStep() {
+        assertEquals(List.of(QUESTION, QUESTION.replace("remembers", "serves")),
+                findings(Set.of(Shutdown.KIND), new Quorum("remembers", 1, false), new Quorum("serves", 1, false)));
+    }
+
+    @Test
+    void aQuestionHidesNoOtherFinalCheck() {
+        assertEquals(List.of(QUESTION, "failure built-in"),
+                findings(Set.of(Shutdown.KIND), new Broken("remembers", false), new Broken("built-in", true)));
     }
 
     @Test

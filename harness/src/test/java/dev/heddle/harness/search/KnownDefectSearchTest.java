@@ -116,6 +116,20 @@ class KnownDefectSearchTest {
     }
 
     @Test
+    void aQuestionInTheStepOfAnAcceptedFailureIsAskedAndReplays() {
+        ToyTarget target = DEFECTIVE.withOnStart((world, node) -> {
+            world.port().question(question("first"));
+            fail(world, node, "the application's bug");
+        });
+        Schedule found = prepare(target, 1).accepting(signature -> signature.contains("IllegalStateException"))
+                .run(NO_TICK).failures().get(0).schedule();
+        try (Replayer replayer = new Replayer(target, target.invariants(), found.header())) {
+            Outcome outcome = replayer.strict(found, StepListener.NONE).outcome();
+            assertEquals(question("first"), ((Outcome.Violated) outcome).violation());
+        }
+    }
+
+    @Test
     void anAcceptedDefectIsOnlyCounted() {
         SearchResult result = prepare(DEFECTIVE, 1).accepting(ToyTarget.DEFECT.signature()::equals).run(NO_TICK);
         SearchStatistics statistics = result.tally().statistics();

@@ -6,6 +6,7 @@ import dev.heddle.harness.invariant.Invariant;
 import dev.heddle.harness.invariant.LostMessage;
 import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.RequestKinds;
 import java.util.List;
 
 /**
@@ -62,9 +63,8 @@ record NoLostMessage(String id, LostMessage.Reason reason) implements Invariant 
     }
 
     private Violation question(LostMessage message) {
-        String type = message.text().replaceFirst("(?s)\\P{L}.*", "");
         Violation loss = violation(message);
-        return new Violation(id, loss.nodes(), (type + " long after a fault").strip(),
+        return new Violation(id, loss.nodes(), RequestKinds.of(message.text()) + " long after a fault",
                 "long after the last fault, " + loss.detail()).with(loss.evidence());
     }
 

@@ -102,10 +102,7 @@ public final class FutureCalls {
     private static void askAboutPeriodicTask(Throwable thrown, SimulatedProcess process) {
         Node node = process.node();
         Port port = process.jvm().port();
-        if (node == null || node.isServer()) {
-            return;
-        }
-        if (Excuses.isEnding(node) || !port.excuses().isAffected(node)) {
+        if (node == null || node.isServer() || Excuses.isEnding(node)) {
             return;
         }
         Carrier.withoutEffect(() -> {

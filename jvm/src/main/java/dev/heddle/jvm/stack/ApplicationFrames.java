@@ -141,8 +141,13 @@ public final class ApplicationFrames {
     /** Captures the calling thread's stack, and returns the much slower code that finds the application's frames. */
     public Supplier<CallStack> capture() {
         Throwable captured = outside.run(Throwable::new);
-        return () -> outside.run(() -> {
-            StackTraceElement[] stack = captured.getStackTrace();
+        return () -> callStackOf(captured::getStackTrace);
+    }
+
+    /** Returns the application's frames in a stack trace. */
+    public CallStack callStackOf(Supplier<StackTraceElement[]> trace) {
+        return outside.run(() -> {
+            StackTraceElement[] stack = trace.get();
             List<StackTraceElement> frames = linesOfApplication(stack);
             List<StackTraceElement> all = List.of(stack);
             int libraryFrames = frames.isEmpty() ? all.size() : all.indexOf(frames.get(0));

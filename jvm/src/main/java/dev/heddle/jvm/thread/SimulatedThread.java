@@ -7,6 +7,7 @@ import dev.heddle.harness.world.BlockedJob;
 import dev.heddle.harness.world.Port;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.call.CallLog;
+import dev.heddle.harness.world.call.CallStack;
 import dev.heddle.harness.world.delivery.ClientRequest;
 import dev.heddle.harness.world.delivery.Endpoint;
 import dev.heddle.harness.world.delivery.NamedTask;
@@ -171,9 +172,11 @@ public final class SimulatedThread {
 
     /** Describes the wait of this suspended thread. */
     BlockedJob asBlockedJob() {
-        boolean awaitsWork = pool != null && !Frames.isInHandler(carrier.thread)
-                && process.frames().siteIn(stack()).filter(site -> Frames.isIdleIn(site.callee())).isPresent();
-        return new BlockedJob(owner.requireNode(), lineOfWait(), suspendedNanos, awaitsWork);
+        StackTraceElement[] stack = stack();
+        CallStack calls = process.frames().callStackOf(() -> stack);
+        boolean awaitsWork = pool != null && !Frames.isInHandler(carrier.thread) && Frames.isIdleIn(calls.callee());
+        String method = calls.methods().isEmpty() ? name : calls.methods().get(0);
+        return new BlockedJob(owner.requireNode(), lineOfWait(), method, suspendedNanos, awaitsWork);
     }
 
     // ---- workers ----

@@ -25,6 +25,7 @@ import dev.heddle.runner.verdict.Verdict;
 import dev.heddle.runner.verify.SecondHashes;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -175,13 +176,16 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, Set<String> accep
     }
 
     private CaseResult byEvidence(Replay.Result replay) {
-        Optional<Remark> question = replay.caveats().remarks().stream()
+        List<Remark> questions = replay.caveats().remarks().stream()
                 .filter(remark -> remark.topic() == Remark.Topic.QUESTION && !accepted.contains(remark.subject()))
-                .sorted().findFirst();
-        if (question.isPresent()) {
-            AcceptingLine line = new AcceptingLine(saved.schedule().header().target(), question.get().subject());
-            return CaseResult.of(Status.INCONCLUSIVE, "a question is open: " + question.get().text(),
-                    List.of(AcceptingLine.advice("it"), "  " + line));
+                .sorted().toList();
+        if (!questions.isEmpty()) {
+            List<String> lines = new ArrayList<>();
+            questions.stream().skip(1).forEach(question -> lines.add("and so is another: " + question.text()));
+            lines.add(AcceptingLine.advice("a question"));
+            String scenario = saved.schedule().header().target();
+            questions.forEach(question -> lines.add("  " + new AcceptingLine(scenario, question.subject())));
+            return CaseResult.of(Status.INCONCLUSIVE, "a question is open: " + questions.get(0).text(), lines);
         }
         Verdict verdict = Verdict.ofReplay(replay.caveats().remarks(), waivers);
         if (!verdict.passed()) {

@@ -1,5 +1,6 @@
 package dev.heddle.system.defect;
 
+import dev.heddle.harness.invariant.DataRace;
 import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Violation;
 import java.time.Duration;
@@ -34,6 +35,9 @@ public final class KnownDefects {
 
     /** The built-in properties that Akka does not promise. */
     private static final Set<String> EXCUSABLE = Set.of("one-singleton", "one-entity");
+
+    /** The built-in properties about shared memory, whose violations are bugs whatever has happened before. */
+    private static final Set<String> INDEPENDENT = Set.of(DataRace.INVARIANT, "no-changed-message");
 
     private KnownDefects() {}
 
@@ -70,6 +74,9 @@ public final class KnownDefects {
      * avoided that defect, the violation only gains advice, and remains the user's.
      */
     public static Violation attribute(Violation unexcused, ClusterHistory history) {
+        if (INDEPENDENT.contains(unexcused.invariant())) {
+            return unexcused;
+        }
         Violation violation = unlikeExcused(unexcused, history);
         Optional<KnownDefect> avoidable = firstOccurred(AVOIDABLE, history);
         if (avoidable.isPresent()) {

@@ -13,6 +13,7 @@ import dev.heddle.harness.invariant.Violation;
 import dev.heddle.harness.run.load.ReplyKind;
 import dev.heddle.harness.schedule.Form;
 import dev.heddle.harness.support.text.Clause;
+import dev.heddle.harness.support.text.RequestKinds;
 import dev.heddle.harness.world.load.LoadGenerator;
 import dev.heddle.invariants.RecoveryPhaseMonitor;
 import dev.heddle.system.command.SessionCalls;
@@ -177,8 +178,8 @@ record Availability(Definition scenario, Duration limit, Predicate<ClientEvent.R
                 return;
             }
             ClientEvent command = sentWithoutFaults.remove(reply.operation());
-            if (command != null && retries.containsKey(command.text()) && !reply.error() && serves.test(reply)) {
-                retries.get(command.text()).servedWithoutFaultsBy(command.node());
+            if (command != null && retries.containsKey(command.text())) {
+                retries.get(command.text()).repliedWithoutFaults(command.node(), !reply.error() && serves.test(reply));
             }
         }
 
@@ -376,8 +377,8 @@ record Availability(Definition scenario, Duration limit, Predicate<ClientEvent.R
                     if (isFollowerRefusal.isPresent() || !ofCommand.mayBeFollower(node)) {
                         return stuck;
                     }
-                    cluster.question(stuck.refinedBy(
-                            "refuses with " + ReplyKind.of(ofCommand.refusalOf(node).orElseThrow())));
+                    cluster.question(stuck.refinedBy("refuses " + RequestKinds.of(command.getKey()) + " with "
+                            + ReplyKind.of(ofCommand.refusalOf(node).orElseThrow())));
                 }
             }
             return null;

@@ -18,9 +18,10 @@ final class Retries {
     /** The last reply of each node that did not count as serving. */
     private final Map<Integer, Reply> refusals = new HashMap<>();
     private Optional<Reply> lastRefusal = Optional.empty();
-    /** The nodes that have served the command before the first fault. */
+    /** The nodes that have served the command before the first fault, and since the last refusal. */
     private final BitSet servingWithoutFaults = new BitSet();
-    /** True if several nodes have served the command without a fault in between. */
+    private int lastServerWithoutFaults = -1;
+    /** True if several nodes have served the command side by side, which a change of leader does not explain. */
     private boolean hasSeveralServers;
 
     Retries(List<Integer> receivers) {
@@ -40,13 +41,20 @@ final class Retries {
 
     void servedBy(int node) {
         serving.set(node);
-        hasSeveralServers |= serving.cardinality() > 1;
+        // A node that refused first may have become the leader since.
+        hasSeveralServers |= serving.stream().filter(server -> !refusals.containsKey(server)).count() > 1;
     }
 
-    /** Records that a node has served the command itself, and not a retry, before the first fault. */
-    void servedWithoutFaultsBy(int node) {
+    /** Records a reply to the command itself, and not to a retry, before the first fault. */
+    void repliedWithoutFaults(int node, boolean hasServed) {
+        if (!hasServed) {
+            servingWithoutFaults.clear();
+            return;
+        }
+        // A second server may be a new leader, but not if the first then serves again.
+        hasSeveralServers |= servingWithoutFaults.get(node) && node != lastServerWithoutFaults;
         servingWithoutFaults.set(node);
-        hasSeveralServers |= servingWithoutFaults.cardinality() > 1;
+        lastServerWithoutFaults = node;
     }
 
     /** @param asFollower true if the scenario has declared the reply to be a follower's refusal */

@@ -342,6 +342,15 @@ class KnownDefectsTest {
     }
 
     @Test
+    void aDataRaceFollowsNoDefect() {
+        start(3, 20);
+        downOnStaleReports();
+        pass(60);
+        Violation race = Violation.of("no-data-race", List.of("n1"), "two threads write");
+        assertEquals(race, KnownDefects.attribute(race, history));
+    }
+
+    @Test
     void aShortStableAfterExcusesNothing() {
         start(3, 5);
         downOnStaleReports();

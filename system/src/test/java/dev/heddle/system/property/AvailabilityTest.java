@@ -189,24 +189,39 @@ class AvailabilityTest {
         retryAll("ok", "503", "NotLeaderException");
         assertEquals("question", verdict());
         assertEquals(
-                List.of("available node: refuses with status 503", "available node: refuses with NotLeaderException"),
+                List.of("available node: refuses buy with status 503",
+                        "available node: refuses buy with NotLeaderException"),
                 cluster.questions.stream().map(Violation::signature).toList());
         assertTrue(cluster.questions.get(1).isRecordedAs("available node"));
         assertFalse(cluster.questions.get(1).sameSignature("available node"));
     }
 
     @ParameterizedTest
-    @CsvSource({"false, failure", "true, question"})
-    void twoNodesThatHaveServedBeforeAnyFaultHaveNoLeader(boolean hasFaultBetween, String verdict) {
-        cluster.reply(cluster.send(0, "buy"), "ok");
-        monitor.afterStep(cluster, 0);
-        if (hasFaultBetween) {
-            cluster.crash(0);
+    @CsvSource(delimiter = '|', textBlock = """
+            0:ok 1:ok 0:ok          | failure
+            0:ok 1:ok 1:ok          | question
+            0:ok 1:ok 0:busy 0:ok   | question
+            0:ok 1:ok crash 0:ok    | question
+            """)
+    void nodesThatHaveServedInTurnsBeforeAnyFaultHaveNoLeader(String history, String verdict) {
+        for (String event : history.split(" ")) {
+            if (event.equals("crash")) {
+                cluster.crash(2);
+            } else {
+                cluster.reply(cluster.send(event.charAt(0) - '0', "buy"), event.substring(2));
+            }
+            monitor.afterStep(cluster, 0);
         }
-        cluster.reply(cluster.send(1, "buy"), "ok");
-        monitor.afterStep(cluster, 1);
         retryAll("ok", "500", "500");
         assertEquals(verdict, verdict());
+    }
+
+    @Test
+    void aNewLeaderIsNoSecondServer() {
+        cluster.send(0, "buy");
+        retryAll("ok", "busy", "busy");
+        retryAll("-", "ok", "busy");
+        assertEquals("question", verdict());
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.heddle.harness.world.host.NodeProcess;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** A graceful shutdown of a node, as in a rolling update. Requires a {@link NodeProcess}. */
 public record Shutdown(String node) implements NodeAction {
@@ -28,8 +29,9 @@ public record Shutdown(String node) implements NodeAction {
         }
 
         @Override
-        public Action at(World world, int i, Rng rng) {
-            return new Shutdown(world.nodeSet().thatIs(true, i).name());
+        public @Nullable Action at(World world, int i, Rng rng) {
+            Shutdown fault = new Shutdown(world.nodeSet().thatIs(true, i).name());
+            return fault.possible(world) ? fault : null;
         }
     };
     public static final FaultKind KIND =

@@ -48,6 +48,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -156,6 +157,11 @@ public final class Checker {
         // Findings may take further executions, which a schedule for another property is not worth.
         String recorded = header.violation().split(" ", 2)[0];
         boolean isWanted = recorded.isEmpty() || SelfCheck.isId(recorded);
+        if (outcome instanceof Outcome.Violated violated && !violated.violation().sameSignature(header.violation())) {
+            // The recorded finding may have arisen in the same check as this violation, or after it.
+            return first(findingsOfSteps(), finding -> finding.violation().sameSignature(header.violation()))
+                    .orElse(outcome);
+        }
         if (!(outcome instanceof Outcome.Passed)) {
             return outcome;
         }
@@ -165,9 +171,14 @@ public final class Checker {
         if (hasNoReplies && recorded.equals(SelfCheck.RECOVERS_UNDER_LOAD.id())) {
             LoadVerdict.undecided("no request gets a reply").remarks().forEach(coordinator.world().port()::remark);
         }
-        return all.stream().filter(finding -> finding.violation().isRecordedAs(header.violation())).findFirst()
-                .or(() -> all.stream().filter(finding -> !finding.isWarning()).findFirst())
-                .<Outcome>map(finding -> Outcome.Violated.ofLiveness(finding.violation())).orElse(outcome);
+        return first(all, finding -> finding.violation().sameSignature(header.violation()))
+                .or(() -> first(all, finding -> !finding.isWarning()))
+                .or(() -> first(all, finding -> finding.violation().isRecordedAs(header.violation()))).orElse(outcome);
+    }
+
+    private static Optional<Outcome> first(List<Finding> findings, Predicate<Finding> wanted) {
+        return findings.stream().filter(wanted).findFirst()
+                .map(finding -> Outcome.Violated.ofLiveness(finding.violation()));
     }
 
     /** Returns the findings of the last execution, which must have passed. This may run references. */
@@ -189,7 +200,7 @@ public final class Checker {
                 .findings(new ReferenceRuns(coordinator, referencesOfLastSeed())::afterFreshStart);
     }
 
-    /** Returns the questions and the excused violations that the last execution has gone past. */
+    /** Returns the findings that the last execution has gone past. */
     public List<Finding> findingsOfSteps() {
         return coordinator.world().port().findings().stream().filter(this::isEnabled).toList();
     }

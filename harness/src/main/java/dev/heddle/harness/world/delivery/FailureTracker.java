@@ -231,7 +231,7 @@ public final class FailureTracker {
         refusals.add(refusal);
     }
 
-    /** Returns the questions and the excused violations of this execution, in order. */
+    /** Returns the questions and the other findings of this execution, in order. */
     public List<Finding> findings() {
         return findings;
     }

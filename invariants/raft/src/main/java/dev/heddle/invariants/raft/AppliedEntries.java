@@ -74,7 +74,8 @@ final class AppliedEntries extends ReportMonitor {
         if (to.number() <= from) {
             return goesBack(from, to, cluster);
         }
-        if (to.number() == from + 1) {
+        // A report of restored(0) may also stand for a snapshot that ends at index 0.
+        if (to.number() == from + 1 || (reportsSnapshots && from == EMPTY && to.number() == 1)) {
             return null;
         }
         // A snapshot needs a peer that sends it, but no fault: a slow follower of MicroRaft gets one too.

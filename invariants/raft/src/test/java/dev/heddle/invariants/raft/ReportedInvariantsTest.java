@@ -232,6 +232,15 @@ class ReportedInvariantsTest {
     }
 
     @Test
+    void aSnapshotMayEndAtIndexZero() {
+        apply(0, 0, 1);
+        apply(1, 0, 1);
+        report(2, RESTORED, 0, "");
+        apply(2, 1);
+        assertEquals(List.of(), violations);
+    }
+
+    @Test
     void anAdapterThatReportsNoSnapshotsIsAskedAbout() {
         apply(0, 1, 2, 3);
         apply(1, 1, 2, 3);

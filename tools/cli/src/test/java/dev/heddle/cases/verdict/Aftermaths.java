@@ -14,12 +14,15 @@ import dev.heddle.cases.verdict.AfterFaults.Counter;
 import dev.heddle.cases.verdict.AfterFaults.MemoryCounter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -116,6 +119,26 @@ final class Aftermaths {
 
     static Scenario losesAPeriodicTask() {
         return calling(call -> Executors.newScheduledThreadPool(1).scheduleAtFixedRate(call, 0, 20, TimeUnit.SECONDS));
+    }
+
+    static Scenario throwsInPeriodicTasks() {
+        return Scenario.processes(1, () -> {
+            ScheduledExecutorService pool = Executors.newScheduledThreadPool(1);
+            pool.scheduleAtFixedRate(() -> {
+                throw new IllegalStateException("metrics");
+            }, 5, 1, TimeUnit.SECONDS);
+            pool.scheduleAtFixedRate(() -> {
+                throw new ArithmeticException("outbox");
+            }, 6, 1, TimeUnit.SECONDS);
+        }).always("runs", s -> true);
+    }
+
+    static Scenario waitsForWorkInAPool() {
+        return Scenario.processes(1, () -> {
+            ExecutorService pool = Executors.newFixedThreadPool(2);
+            pool.submit(() -> new LinkedBlockingQueue<String>().take());
+            pool.submit(() -> new ServerSocket(7000).accept());
+        }).always("runs", s -> true);
     }
 
     static Scenario losesATaskOfAPool() {

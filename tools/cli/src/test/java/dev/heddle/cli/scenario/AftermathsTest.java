@@ -31,8 +31,10 @@ class AftermathsTest {
             haltsOnce,             no-uncaught-exception Runtime.halt(9)@
             losesAThread,          no-uncaught-exception dead thread
             losesAPeriodicTask,    no-uncaught-exception dead periodic task
+            throwsInPeriodicTasks, no-uncaught-exception dead periodic task by java.lang.IllegalStateException@
+            throwsInPeriodicTasks, no-uncaught-exception dead periodic task by java.lang.ArithmeticException@
             outlivesItsMainThread, no-uncaught-exception dead main thread
-            blocksInAHandler,      no-deadlock blocked@Aftermaths.java:
+            blocksInAHandler,      no-deadlock blocked@Aftermaths
             """)
     void asksAboutWorkThatEnds(String scenario, String signature) {
         CliRun run = fuzz(scenario);
@@ -42,7 +44,7 @@ class AftermathsTest {
 
     @ParameterizedTest
     @CsvSource({"acceptsItsExit", "haltsWhenAskedToStop", "haltsAtADiskError", "exitsWhenDowned", "losesATaskOfAPool",
-        "restartsAfterAFailedStart"})
+        "restartsAfterAFailedStart", "waitsForWorkInAPool"})
     void doesNotAskAboutAnExpectedEnd(String scenario) {
         CliRun run = fuzz(scenario);
         assertEquals(ExitCode.OK, run.exit(), run::toString);
