@@ -36,9 +36,10 @@ public aspect ScalaCalls {
         ScalaFutures.beforeCallback(callback, result);
     }
 
-    @Advises(value = PROMISE, method = "tryComplete", ifPresent = CALLBACK, optional = true)
-    before(Object result) : execution(* scala.concurrent.impl..*.tryComplete(*)) && args(result) {
-        ScalaFutures.beforeOldPromiseCompletes(result);
+    @Advises(value = PROMISE, method = "tryComplete", optional = true)
+    before(Object promise, Object result) : execution(* scala.concurrent.impl..*.tryComplete(*))
+            && this(promise) && args(result) {
+        ScalaFutures.beforePromiseCompletes(promise, result);
     }
 
     @Advises(value = CALLBACK, method = "executeWithValue", ifPresent = CALLBACK, optional = true)

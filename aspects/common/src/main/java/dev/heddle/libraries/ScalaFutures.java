@@ -12,8 +12,9 @@ import scala.util.Success;
 
 /** The hooks that detect when an application reads a Scala future's exception; see {@link FutureCalls}. */
 public final class ScalaFutures {
-    /** Scala's codes for the callbacks that receive a failure: transform(With), onComplete and recover(With). */
-    private static final Set<Integer> HANDLERS = Set.of(3, 4, 6, 7, 8);
+    /** Scala's codes for the callbacks that handle a failure: transform(With) and recover(With). */
+    private static final Set<Integer> HANDLERS = Set.of(3, 4, 7, 8);
+    private static final int ON_COMPLETE = 6;
 
     private ScalaFutures() {}
 
@@ -22,8 +23,13 @@ public final class ScalaFutures {
      * propagate it.
      */
     public static void beforeCallback(Object callback, Object result) {
-        if (result instanceof Failure<?> failure && HANDLERS.contains((Integer) Internals.read(callback, "_xform"))) {
-            FutureCalls.beforeFailureIsRead(failure.exception());
+        if (result instanceof Failure<?> failure) {
+            int kind = (Integer) Internals.read(callback, "_xform");
+            if (kind == ON_COMPLETE) {
+                FutureCalls.beforeCallbackRuns(callback, failure.exception());
+            } else if (HANDLERS.contains(kind)) {
+                FutureCalls.beforeFailureIsRead(failure.exception());
+            }
         }
     }
 
@@ -37,18 +43,28 @@ public final class ScalaFutures {
         }
     }
 
-    /** Records an exception that was thrown within a Scala 2.12 future. */
-    public static void beforeOldPromiseCompletes(Object result) {
-        if (result instanceof Failure<?> failure && Stream.of(failure.exception().getStackTrace())
+    /** Records an exception that completes a promise. In Scala 2.12, a future's own code fails in this way too. */
+    public static void beforePromiseCompletes(Object promise, Object result) {
+        if (!(result instanceof Failure<?> failure)) {
+            return;
+        }
+        if (Stream.of(failure.exception().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().equals("scala.concurrent.impl.CallbackRunnable"))) {
             FutureCalls.beforeFutureFails(failure.exception());
+        } else {
+            FutureCalls.beforeHandOver(promise, failure.exception());
         }
     }
 
     /** Like {@link #beforeCallback}, for Scala 2.12. */
     public static void beforeOldCallback(Object callback, Object result) {
-        if (result instanceof Failure<?> failure && handlesFailures(Internals.read(callback, "onComplete"))) {
-            FutureCalls.beforeFailureIsRead(failure.exception());
+        if (result instanceof Failure<?> failure) {
+            Object function = Internals.read(callback, "onComplete");
+            if (!function.getClass().getName().startsWith("scala.concurrent.")) {
+                FutureCalls.beforeCallbackRuns(callback, failure.exception());
+            } else if (handlesFailures(function)) {
+                FutureCalls.beforeFailureIsRead(failure.exception());
+            }
         }
     }
 

@@ -13,6 +13,7 @@ import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.log.Note;
 import dev.heddle.harness.world.log.StepNotes;
 import dev.heddle.jvm.process.FailedFutures;
+import dev.heddle.jvm.process.FailedFutures.State;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.race.ConcurrentObjects;
 import dev.heddle.jvm.rewriting.Intercept;
@@ -22,11 +23,14 @@ import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.jvm.thread.Unsimulated;
 import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountedCompleter;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.RunnableScheduledFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The calls with which futures catch exceptions, and pass them on; see {@link FailedFutures}. */
@@ -43,6 +47,10 @@ public final class FutureCalls {
     public static void beforeTaskFails(Object task, Throwable thrown) {
         if (SimulatedThread.current() != null && !((Future<?>) task).isCancelled()) {
             recordFailure(task, thrown);
+            if (task instanceof CountedCompleter<?>) {
+                FailedFutures futures = SimulatedProcess.current().futures();
+                withException(task, earlier -> futures.supersede(thrown, earlier));
+            }
         }
     }
 
@@ -53,6 +61,35 @@ public final class FutureCalls {
     @Intercept.BeforeBody(COMPLETABLE + ".encodeThrowable")
     public static void beforeFutureFails(Throwable thrown) {
         recordFailure(null, thrown);
+    }
+
+    /** Excuses the exception of a task whose future has been cancelled, or has timed out. */
+    @Intercept.BeforeBody(COMPLETABLE + ".completeThrowable")
+    public static void beforeStageFails(CompletableFuture<?> future, Throwable thrown) {
+        SimulatedProcess process = SimulatedProcess.current();
+        if (process != null && Unsimulated.call(() -> HeldExceptions.seenIn(future)).isPresent()) {
+            track(thrown, State.DOUBTFUL, process);
+        }
+    }
+
+    @Intercept.BeforeBody(COMPLETABLE + ".completeThrowable")
+    public static void beforeStagePassesOn(CompletableFuture<?> future, Throwable thrown, Object source) {}
+
+    /** Records an assertion that is put into a future explicitly. Other such exceptions are ordinary results. */
+    @Intercept.BeforeBody(COMPLETABLE + ".completeExceptionally")
+    public static void beforeHandOver(Object future, @Nullable Throwable thrown) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread == null || thrown == null) {
+            return;
+        }
+        SimulatedProcess process = SimulatedProcess.of(thread);
+        Carrier.withoutEffect(() -> {
+            if (isReportable(thrown, process) && FailedFutures.assertionIn(thrown).isPresent()
+                    && !process.futures().contains(thrown)) {
+                process.futures().add(thread, thrown, applicationFrames(thrown, process), State.DOUBTFUL);
+            }
+            return null;
+        });
     }
 
     /** Records for explanations that the application completes a future. */
@@ -82,12 +119,7 @@ public final class FutureCalls {
         if (StepNotes.current() != null) {
             note(task, thrown, process);
         }
-        if (thrown != null && process.futures().listener().isPresent()) {
-            process.futures().listener().get().caught(thrown);
-        }
-        if (process.futures().isEmpty() && isReportable(thrown, process)) {
-            process.futures().recordFirst(thrown);
-        }
+        track(thrown, State.LOST, process);
         if (isPeriodic(task)) {
             askAboutPeriodicTask(thrown, process);
         }
@@ -114,11 +146,47 @@ public final class FutureCalls {
         });
     }
 
+    /** Records an exception that a task has thrown, if the application's code has a part in that task. */
+    private static void track(@Nullable Throwable thrown, State state, SimulatedProcess process) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread == null || thrown == null) {
+            return;
+        }
+        List<String> frames = Carrier
+                .withoutEffect(() -> isReportable(thrown, process) ? applicationFrames(thrown, process) : List.of());
+        if (frames.isEmpty()) {
+            return;
+        }
+        // A thread that waits for a task may run it, and its own frames are not those of the task.
+        Throwable here = new Throwable();
+        Carrier.withoutEffect(() -> {
+            List<String> callers = applicationFrames(here, process);
+            List<String> own = frames.stream().filter(frame -> !callers.contains(frame)).toList();
+            // JUnit may trim the task's frames from the stack of an assertion.
+            boolean isTrimmed = own.isEmpty() && FailedFutures.assertionIn(thrown).isPresent();
+            boolean isStopped = thread.wasInterrupted()
+                    || CauseChain.distinct(thrown).stream().anyMatch(FutureCalls::stopsTask);
+            process.futures().add(thread, thrown, isTrimmed ? frames : own, isStopped ? State.DOUBTFUL : state);
+            return null;
+        });
+    }
+
+    /** On a client's machine, only assertions count. On a node of a scenario, a fault excuses any exception. */
     private static boolean isReportable(Throwable thrown, SimulatedProcess process) {
-        boolean isUnexpected = process.node().isClient()
-                ? thrown instanceof AssertionError
+        if (process.futures().hasListener()) {
+            return true;
+        }
+        return process.node().isClient()
+                ? FailedFutures.assertionIn(thrown).isPresent()
                 : !process.jvm().port().excuses().isAffected(process.node());
-        return isUnexpected && Carrier.withoutEffect(() -> isOfApplication(thrown, process));
+    }
+
+    private static List<String> applicationFrames(Throwable thrown, SimulatedProcess process) {
+        List<Throwable> chain = CauseChain.distinct(thrown);
+        return Unsimulated.call(() -> chain.stream().flatMap(cause -> Frames.own(cause.getStackTrace()))
+                .filter(frame -> process.isApplication(frame.getClassName()))
+                .map(frame -> frame.getClassName() + "." + frame.getMethodName() + ":" + frame.getLineNumber())
+                .distinct().toList());
     }
 
     private static void note(Object task, Throwable thrown, SimulatedProcess process) {
@@ -165,10 +233,24 @@ public final class FutureCalls {
         }
     }
 
-    @Intercept.BeforeBody({COMPLETABLE + ".uniHandle", COMPLETABLE + ".uniWhenComplete",
-        COMPLETABLE + ".uniExceptionally"})
+    @Intercept.BeforeBody({COMPLETABLE + ".uniHandle", COMPLETABLE + ".uniExceptionally"})
     public static void beforeHandlerRuns(Object dependent, Object result) {
         beforeFailureIsRead(result);
+    }
+
+    /** Records a callback that runs after any outcome, and so may not look at an exception. */
+    @Intercept.BeforeBody(COMPLETABLE + ".uniWhenComplete")
+    public static void beforeCallbackRuns(Object dependent, Object result) {
+        advance(result, State.DOUBTFUL);
+    }
+
+    /** Records that an outcome is no longer wanted, as for the losers of {@code invokeAny}. */
+    @Intercept.BeforeBody({TASK + ".cancel", FORK_JOIN + ".cancel", COMPLETABLE + ".cancel"})
+    public static void beforeCancel(Object future) {
+        // A periodic task is cancelled in the belief that it still runs.
+        if (SimulatedProcess.current() != null && !isPeriodic(future)) {
+            advance(future, State.DOUBTFUL);
+        }
     }
 
     /** @param holder an exception, or a JDK object that may {@linkplain HeldExceptions hold} one */
@@ -177,13 +259,20 @@ public final class FutureCalls {
         COMPLETABLE + ".state?", COMPLETABLE + ".exceptionNow?", TASK + ".state?", FORK_JOIN + ".getException",
         FORK_JOIN + ".getThrowableException?", FORK_JOIN + ".isCompletedAbnormally"})
     public static void beforeFailureIsRead(@Nullable Object holder) {
+        advance(holder, State.HANDLED);
+    }
+
+    private static void advance(@Nullable Object holder, State state) {
         SimulatedProcess process = SimulatedProcess.current();
-        if (process == null) {
-            return;
+        if (process != null && !process.futures().isEmpty()) {
+            withException(holder, thrown -> process.futures().advance(thrown, state));
         }
-        process.futures().recordRead();
-        if (process.futures().listener().isPresent()) {
-            Unsimulated.call(() -> HeldExceptions.seenIn(holder)).ifPresent(process.futures().listener().get()::read);
-        }
+    }
+
+    private static void withException(@Nullable Object holder, Consumer<Throwable> observer) {
+        Unsimulated.call(() -> HeldExceptions.seenIn(holder)).ifPresent(thrown -> Carrier.withoutEffect(() -> {
+            observer.accept(thrown);
+            return null;
+        }));
     }
 }

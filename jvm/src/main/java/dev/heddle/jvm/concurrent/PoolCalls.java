@@ -222,6 +222,7 @@ public final class PoolCalls {
     public static void beforeTask(Object executor, Thread worker, Object task) {
         SimulatedThread thread = SimulatedThread.current();
         if (thread != null) {
+            thread.beginTask();
             thread.process().threads().listener().ifPresent(listener -> listener.takes(thread, task));
         }
         StepNotes notes = notes();

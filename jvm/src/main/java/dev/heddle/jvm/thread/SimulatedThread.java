@@ -87,6 +87,8 @@ public final class SimulatedThread {
     boolean permit;
     /** The interrupt status while the thread is suspended. */
     boolean interrupted;
+    /** True if another thread has interrupted this one since its current task began. */
+    boolean wasInterrupted;
     final RealThread real = new RealThread(this);
     private final LoopAccessLimit loopAccesses = new LoopAccessLimit();
     final IdleTurns idleTurns = new IdleTurns();
@@ -187,6 +189,7 @@ public final class SimulatedThread {
         owner = actor;
         state = State.RUNNING;
         membership.reassign();
+        wasInterrupted = false;
         real.borrow(on);
         beginRunning();
     }
@@ -227,6 +230,16 @@ public final class SimulatedThread {
     /** Returns this thread's place in a JDK pool. */
     public ExecutorMembership executor() {
         return executor;
+    }
+
+    /** Forgets the interrupts before a pool's next task, unless one is still pending. The caller is this thread. */
+    public void beginTask() {
+        wasInterrupted = Thread.currentThread().isInterrupted();
+    }
+
+    /** Returns true if the current task, or else the thread, has been interrupted. */
+    public boolean wasInterrupted() {
+        return wasInterrupted;
     }
 
     // ---- failures ----

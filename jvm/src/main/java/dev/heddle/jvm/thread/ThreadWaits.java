@@ -52,6 +52,7 @@ public final class ThreadWaits {
         SimulatedThread thread = SimulatedThread.on(target);
         if (thread != null && thread.process.runtime == SimulatedThread.current().process.runtime) {
             thread.interrupted = true;
+            thread.wasInterrupted = true;
             WaitNotes.noteInterrupt(thread);
             switch (thread.state) {
                 case PARKED, SLEEPING, WAITING -> thread.wake();

@@ -107,7 +107,9 @@ public final class EmbeddedSuite {
             }
             List<TestVerdict> failed =
                     ended.suite().orElseThrow().verdicts().stream().filter(TestVerdict::failsBuild).toList();
-            if (ended.verdict().passed() || failed.stream().anyMatch(test -> classes.containsKey(test.className()))) {
+            boolean isReported =
+                    failed.stream().anyMatch(test -> classes.containsKey(test.className()) && !test.isMissing());
+            if (ended.verdict().passed() || isReported) {
                 return Optional.empty();
             }
             List<String> lines = new ArrayList<>(List.of(ended.verdict().reason()));

@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question, or a violation that a known defect excuses. The search has confirmed a finding from a fresh start, and has
- * left out the requests that it does not seem to need. It gets an explanation and a page, but is not worth the time to
- * minimize it.
+ * A question, or a violation that a known defect excuses. The search has confirmed a finding from a fresh start, and
+ * has left out the requests that it does not seem to need. It gets an explanation and a page, but is not worth the time
+ * to minimize it.
  */
 final class ScenarioWarning implements Counterexample {
 

@@ -15,6 +15,7 @@ import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.save.AcceptingLine;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.verdict.TestVerdict;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -37,10 +38,16 @@ public record SearchPage(SearchSummary result, ReachedCode code, Stage stage) {
         if (!code.sources().isEmpty()) {
             files.save("jacoco.exec", code.executionData());
         }
+        List<FailureSummary> excused = new ArrayList<>(result.warnings());
+        excused.removeAll(result.questions());
         return result.withPage(Optional.ofNullable(files.saveRelative(RunSummary.SUMMARY, directory -> {
             RunSummary summary = new RunSummary(result.verdicts(), directory);
-            return summary.page(heading(), result.warningVerdicts(), sections(summary));
+            return summary.page(heading(), verdicts(result.questions()), verdicts(excused), sections(summary));
         })));
+    }
+
+    private List<TestVerdict> verdicts(List<FailureSummary> findings) {
+        return findings.stream().map(finding -> finding.verdict(result.setup().subject().target())).toList();
     }
 
     private SummaryPage.Heading heading() {

@@ -127,11 +127,6 @@ public record SearchSummary(SearchSetup setup, SearchEvidence evidence, List<Fai
         return verdicts;
     }
 
-    /** Returns the warnings in the form of failures. */
-    List<TestVerdict> warningVerdicts() {
-        return warnings.stream().map(warning -> warning.verdict(setup.subject().target())).toList();
-    }
-
     /** Returns the findings that a correct program might have, and that the user has not accepted. */
     public List<FailureSummary> questions() {
         return warnings.stream().filter(warning -> !warning.violation().orElseThrow().isExcusable()).toList();

@@ -38,7 +38,8 @@ public record SuiteSummary(int module, List<TestVerdict> verdicts, Caveats cavea
     public SuiteSummary savePages(Path out, Verdict verdict, Consumer<String> notes) {
         RunSummary summary = new RunSummary(verdicts, out);
         try {
-            Pages saved = new Pages(summary.writePage(verdict), summary.writeMarkdown(verdict));
+            Pages saved = new Pages(
+                    summary.writePage(verdict, caveats.bounds()), summary.writeMarkdown(verdict, caveats.bounds()));
             return new SuiteSummary(module, verdicts, caveats, Optional.of(saved));
         } catch (IOException e) {
             notes.accept("cannot write the summary: " + FileErrors.words(e));

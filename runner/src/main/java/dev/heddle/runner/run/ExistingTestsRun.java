@@ -94,7 +94,7 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
         verdicts.addAll(report(task.unrunnable(), policy));
         updateAccepted(options, verdicts, Objects.requireNonNull(request.out().toAbsolutePath().getParent()));
 
-        directory.ifPresent(shared -> shared.end(names, verdicts));
+        directory.ifPresent(shared -> shared.end(names, verdicts, run.caveats()));
         SuiteSummary suite = new SuiteSummary(task.module().orElse(0), verdicts, run.caveats(), Optional.empty());
         return RunResult.ofSuite(policy.judge(verdicts), policy.shard(), suite);
     }
@@ -145,7 +145,8 @@ record ExistingTestsRun(RunRequest request, RunHost host, RunObserver observer) 
 
     private List<TestSelection> select(RunTask.Selection selection, SuiteOptions options) {
         if (isReplay()) {
-            return List.of(SuiteOptions.subject(options.kept().get(0)));
+            // The schedule may run other tests of the class, and they may fail too.
+            return List.of(SuiteOptions.subject(options.kept().get(0).schedule()).with(List.of()));
         }
         if (selection instanceof RunTask.ByBuild listed) {
             return new TestDiscovery(request.classPath(), request.classPath()).resolve(listed.tests());

@@ -39,6 +39,9 @@ public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> ent
     /** The default file name, in the regression schedule directory. */
     public static final String FILE_NAME = "accepted-failures.txt";
 
+    /** The name of the entry that applies to each existing test. */
+    public static final String ALL_TESTS = "all tests";
+
     private static final String INDENT = "    ";
     private static final String FAILURE = "  fails with ";
     private static final String HEADING = """
@@ -119,6 +122,18 @@ public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> ent
         return entries.getOrDefault(key(name), Entry.EMPTY).failures;
     }
 
+    /** Returns the signatures that are listed for an existing test, or for all of them. */
+    public Set<String> signaturesOfTest(String name) {
+        return entries.getOrDefault(ALL_TESTS, Entry.EMPTY).with(signatures(name)).failures;
+    }
+
+    /** Returns this list for the replay of another schedule: without its own schedules, and not growing. */
+    public AcceptedFailures forReplay() {
+        SortedMap<String, Entry> bare = new TreeMap<>(entries);
+        bare.replaceAll((name, entry) -> new Entry(entry.failures, ""));
+        return new AcceptedFailures(file, bare, false);
+    }
+
     /** Returns the signatures that are listed for a scenario, and those that the scenario itself accepts. */
     public Set<String> signatures(ResolvedTarget scenario) {
         return entries.getOrDefault(key(scenario.header().target()), Entry.EMPTY)
@@ -150,13 +165,18 @@ public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> ent
 
     /** Returns an entry with what a run has accepted. The questions about a test outlast the fix of its failures. */
     private static Entry updated(Entry entry, TestVerdict verdict) throws IOException {
-        Set<String> seen = verdict.executions().signatures();
+        Set<String> seen = new TreeSet<>(verdict.executions().signatures());
+        seen.removeAll(races(verdict));
         if (verdict.status() == Status.KNOWN) {
             Path schedule = verdict.files() == null ? null : verdict.files().schedule();
             return new Entry(entry.failures, schedule == null ? entry.schedule : Files.readString(schedule)).with(seen);
         }
         Entry kept = verdict.status() == Status.FIXED ? Entry.EMPTY.with(questions(entry.failures)) : entry;
         return kept.with(questions(seen));
+    }
+
+    private static List<String> races(TestVerdict verdict) {
+        return verdict.executions().signatures().stream().filter(TestVerdict.Warning::isRace).toList();
     }
 
     private static List<String> questions(Set<String> signatures) {
@@ -171,8 +191,9 @@ public record AcceptedFailures(@Nullable Path file, SortedMap<String, Entry> ent
             for (TestVerdict verdict : verdicts) {
                 Entry entry = updated(updated.getOrDefault(key(verdict.name()), Entry.EMPTY), verdict);
                 updated.put(key(verdict.name()), entry);
-                updated.remove(key(verdict.name()), Entry.EMPTY);
+                updated.put(ALL_TESTS, updated.getOrDefault(ALL_TESTS, Entry.EMPTY).with(races(verdict)));
             }
+            updated.values().removeIf(Entry.EMPTY::equals);
             if (updated.isEmpty() && !Files.exists(file)) {
                 return "there are no failures to accept, so " + file + " was not written";
             }

@@ -61,7 +61,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     public String summary() {
         String counts = Stream.of(Status.values()).filter(status -> count(status) > 0)
                 .map(status -> Quantity.of(count(status)) + " " + status.id()).collect(Collectors.joining(", "));
-        int warnings = verdicts.stream().mapToInt(verdict -> verdict.warnings().size()).sum();
+        long warnings = TestVerdict.countQuestions(verdicts);
         return Quantity.of(verdicts.size(), "test") + orders() + (counts.isEmpty() ? "" : ": " + counts)
                 + (warnings == 0 ? "" : "; " + Quantity.of(warnings, Warning.LABEL));
     }
@@ -104,7 +104,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     }
 
     /** Writes the summary for a pull request, and returns its file. */
-    public Path writeMarkdown(Verdict ofRun) throws IOException {
+    public Path writeMarkdown(Verdict ofRun, List<String> bounds) throws IOException {
         StringBuilder text = new StringBuilder(OutputFiles.COMMENT + "\n### Heddle: " + summary() + "\n");
         List<Row> told = rows().filter(row -> !row.verdict.news().isEmpty()).sorted(WORST_FIRST).toList();
         for (Row row : told.subList(0, Math.min(told.size(), MAX_EXPLAINED))) {
@@ -117,6 +117,7 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
         if (told.size() > MAX_EXPLAINED) {
             text.append("\n").append(SUMMARY).append(" has ").append(told.size() - MAX_EXPLAINED).append(" more.\n");
         }
+        bounds.forEach(bound -> text.append("\n**bounds**: ").append(Markdown.inline(bound)).append("\n"));
         if (!ofRun.reason().isEmpty()) {
             text.append("\n**not passed**: ").append(ofRun.reason()).append("\n");
         }
@@ -128,20 +129,24 @@ public record RunSummary(List<TestVerdict> verdicts, Path out) {
     }
 
     /** Writes the summary page for existing tests, and returns its file. */
-    public Path writePage(Verdict ofRun) throws IOException {
-        String page =
-                page(new SummaryPage.Heading("existing tests", summary(), SummaryPage.Progress.of(ofRun.passed())));
-        return OutputFiles.write(Files.createDirectories(out).resolve(SUMMARY), page);
+    public Path writePage(Verdict ofRun, List<String> bounds) throws IOException {
+        SummaryPage.Heading heading =
+                new SummaryPage.Heading("existing tests", summary(), SummaryPage.Progress.of(ofRun.passed()));
+        List<Section> sections = bounds.isEmpty() ? List.of() : List.of(new Section.Notes("Bounds", bounds));
+        return OutputFiles.write(Files.createDirectories(out).resolve(SUMMARY),
+                page(heading, List.of(), List.of(), sections));
     }
 
-    /** Returns the page that ranks the failures by frequency. */
-    private String page(SummaryPage.Heading heading) {
-        return page(heading, List.of(), List.of());
-    }
-
-    /** Returns the page, with further warnings in the form of failures, and further sections. */
-    public String page(SummaryPage.Heading heading, List<TestVerdict> warnings, List<Section> sections) {
-        Stream<Row> further = warnings.stream().map(one -> new Row(one, true, "warning"));
+    /**
+     * Returns the page that ranks the failures by frequency.
+     *
+     * @param questions further questions, in the form of failures
+     * @param excused the violations that a known defect excuses
+     */
+    public String page(SummaryPage.Heading heading, List<TestVerdict> questions, List<TestVerdict> excused,
+            List<Section> sections) {
+        Stream<Row> further = Stream.concat(questions.stream().map(one -> new Row(one, true, Warning.LABEL)),
+                excused.stream().map(one -> new Row(one, true, "excused")));
         List<SummaryPage.Result> results = Stream.concat(rows(), further)
                 .sorted(WORST_FIRST.thenComparingDouble(row -> -row.failureRate())).map(this::result).toList();
         return new SummaryPage(heading, results, sections).html();

@@ -2,6 +2,7 @@ package dev.heddle.runner.schedule;
 
 import dev.heddle.harness.support.file.FileErrors;
 import dev.heddle.runner.UsageException;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
  */
 public record ScenarioSources(Path directory) {
     private static final Path SRC = Path.of("src");
+    private static final List<String> BUILD_FILES =
+            List.of("pom.xml", "build.sbt", "settings.gradle", "settings.gradle.kts");
+    private static final Pattern NO_MODULE = Pattern.compile("\\..*|target|build|node_modules");
     private static final Pattern SOURCE_FILE = Pattern.compile(".*\\.(java|scala|kt|groovy)");
     private static final Pattern PACKAGE = Pattern.compile("(?m)^package +(?!object )([\\w.]+)");
     private static final String BEFORE_TYPE = "\\b(class|object|record|enum|interface) +";
@@ -30,6 +34,24 @@ public record ScenarioSources(Path directory) {
         return new ScenarioSources(Stream.iterate(path.toAbsolutePath(), Objects::nonNull, Path::getParent)
                 .filter(directory -> directory.endsWith(SRC.resolve("test"))).findFirst().map(Path::getParent)
                 .orElse(SRC));
+    }
+
+    /** Returns the sources of all modules that may share a path with the module in the working directory. */
+    public static List<ScenarioSources> ofBuild(Path shared) {
+        Path working = Path.of("").toAbsolutePath();
+        return Stream.iterate(shared.toAbsolutePath().normalize(), Objects::nonNull, Path::getParent)
+                .filter(working::startsWith).findFirst()
+                .filter(common -> BUILD_FILES.stream().map(common::resolve).anyMatch(Files::exists))
+                .map(common -> within(common.toFile()).toList()).orElseGet(() -> List.of(around(shared)));
+    }
+
+    private static Stream<ScenarioSources> within(File directory) {
+        if (directory.toPath().endsWith(SRC)) {
+            return Stream.of(new ScenarioSources(directory.toPath()));
+        }
+        File[] children = directory.listFiles(child -> child.isDirectory() && !Files.isSymbolicLink(child.toPath())
+                && !NO_MODULE.matcher(child.getName()).matches());
+        return Stream.ofNullable(children).flatMap(Stream::of).flatMap(ScenarioSources::within);
     }
 
     /** Returns true if a file declares the scenario's class, and names its method. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The results of one class so far: a tally for each test, the thread problems, and the remarks. */
@@ -73,8 +74,9 @@ final class ClassResults {
     /** Counts a failure that needs a longer delay than a busy machine gives. The test's own tally has a pass for it. */
     void addImprobable(String test, SuiteExecution failing, int number) {
         String signature = Warning.LONG_DELAY + " with " + signatures.of(failing, test);
+        Predicate<String> accepted = options.accepted(className, TestCheck.named(test));
         improbable.computeIfAbsent(test, any -> new LinkedHashMap<>())
-                .computeIfAbsent(signature, any -> new TestTally(execution -> signature, accepted(test)::contains))
+                .computeIfAbsent(signature, any -> TestTally.ofImprobable(signature, accepted))
                 .add(test, failing, number);
     }
 
@@ -87,12 +89,8 @@ final class ClassResults {
 
     /** @param check the name of a test, or of another {@link TestCheck} */
     private TestTally newTally(String check) {
-        Set<String> accepted = accepted(TestCheck.named(check).test());
-        return new TestTally(execution -> signatures.of(execution, check).toString(), accepted::contains);
-    }
-
-    private Set<String> accepted(String test) {
-        return options.known().signatures(className + "#" + test);
+        return new TestTally(execution -> signatures.of(execution, check).toString(),
+                options.accepted(className, TestCheck.named(check)));
     }
 
     /** Returns the tallies of a test's invocations. */

@@ -87,8 +87,7 @@ final class ClassSearch {
 
     private synchronized void runFirst(TestExecutor executor, long startNanos) {
         assert countedSchedules == 0 : "schedule 0 has already run";
-        RegressionReplays regressions = new RegressionReplays(options, executor, results::tally, results.warnings());
-        results.remarks().addAll(regressions.run(roster.selection()));
+        new RegressionReplays(options, executor, results::tally, results.warnings()).run(roster.selection());
         if (options.plan().executions() > 0) {
             searchDefaultSchedule(executor);
         }

@@ -21,7 +21,6 @@ import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestFailure;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
-import dev.heddle.system.suite.ThreadProblem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,6 +46,8 @@ final class ClassVerdicts {
     private final Map<String, String> overLimit = new HashMap<>();
     /** The explanations, keyed by test name and failure signature. */
     private final Map<List<String>, TestCounterexample> explained = new HashMap<>();
+    /** For the signature of each race, the first test's problem, whose explanation serves all tests. */
+    private final Map<String, Unseen> races = new HashMap<>();
     private TestExecutor executor;
     private boolean repeatable = true;
     private double secondsPerTest;
@@ -168,7 +169,7 @@ final class ClassVerdicts {
         List<Unseen> problems = new ArrayList<>();
         search.warnings().of(verdict.test()).forEach((check, tally) -> problems.add(new Unseen(check, tally)));
         search.improbable(verdict.test()).forEach(tally -> problems.add(new Unseen(verdict.test(), tally)));
-        List<Unseen> open = problems.stream().filter(problem -> !files.options().accepts(problem.tally)).toList();
+        List<Unseen> open = problems.stream().filter(problem -> !isAccepted(problem)).toList();
         List<Unseen> assertions = open.stream().filter(Unseen::isFailure).toList();
         if (!assertions.isEmpty()) {
             TestVerdict failure = verdict.asFailure(warning(assertions.get(0)));
@@ -183,6 +184,20 @@ final class ClassVerdicts {
             }
         }
         return counted.withWarnings(open.stream().map(this::warning).toList());
+    }
+
+    private boolean isAccepted(Unseen problem) {
+        return files.options().accepts(problem.tally) && canBeAccepted(problem);
+    }
+
+    /** Returns false for an assertion that fails in every schedule. Like a test's own failure, it must be flaky. */
+    private boolean canBeAccepted(Unseen problem) {
+        return !problem.isFailure() || passes(problem.tally, explain(problem));
+    }
+
+    /** Returns true if a check passes in some schedule, even one that was tried only to explain its failure. */
+    private static boolean passes(TestTally tally, TestCounterexample example) {
+        return tally.failures < tally.executions || example.passesSomehow();
     }
 
     /** Counts an accepted problem. Only a failed assertion makes its test a known failure. */
@@ -202,12 +217,18 @@ final class ClassVerdicts {
         return Objects.requireNonNull(explained.get(List.of(test, tally.signature)), "the failure is not explained");
     }
 
-    /** Explains a problem, unless that has been done, and describes it. */
+    /** Explains a problem, unless that has been done. */
+    private TestCounterexample explain(Unseen problem) {
+        explainNewFailures(Map.of(problem.check, problem.tally));
+        return exampleOf(problem.check, problem.tally);
+    }
+
     private Warning warning(Unseen problem) {
         TestTally tally = problem.tally;
-        explainNewFailures(Map.of(problem.check, tally));
-        TestCounterexample example = exampleOf(problem.check, tally);
-        TestFailure failure = example.shortest().orElse(tally.requireFailing()).failure(problem.check);
+        boolean isRace = Warning.isRace(problem.signature());
+        Unseen shown = isRace ? races.computeIfAbsent(problem.signature(), any -> problem) : problem;
+        TestCounterexample example = explain(shown);
+        TestFailure failure = example.shortest().orElse(shown.tally.requireFailing()).failure(shown.check);
         List<String> details = new ArrayList<>(tally.isImprobable() ? failure.lines() : failure.linesWithStack());
         if (!tally.isImprobable()) {
             details.set(0, failure.message());
@@ -217,8 +238,9 @@ final class ClassVerdicts {
             repeatable = false;
             details.add("This did not happen again when the same schedule was replayed.");
         }
-        String accept = new AcceptingLine(name(TestCheck.named(problem.check).test()), problem.signature()).toString();
-        if (!files.options().accepts(tally)) {
+        String subject = isRace ? AcceptedFailures.ALL_TESTS : name(TestCheck.named(problem.check).test());
+        String accept = new AcceptingLine(subject, problem.signature()).toString();
+        if (!files.options().accepts(tally) && canBeAccepted(problem)) {
             Path list = files.options().known().file();
             details.add("if this is intended, add this line to "
                     + (list == null ? AcceptedFailures.FILE_NAME : list) + ":");
@@ -231,9 +253,7 @@ final class ClassVerdicts {
     private static String finding(String name, TestTally tally) {
         Optional<Symptom> symptom = tally.requireFailing().symptom(name);
         if (symptom.isPresent()) {
-            boolean endsThread = symptom.get().isFailure() && symptom.get().type() == ThreadProblem.Type.DIED;
-            String what = endsThread ? "an assertion that fails on another thread" : symptom.get().type().words();
-            return "has " + what + " in " + schedules(tally);
+            return "has " + symptom.get().words() + " in " + schedules(tally);
         }
         return "fails in " + schedules(tally)
                 + (tally.isImprobable() ? ", but only with a longer delay than is expected on a busy machine" : "");
@@ -308,7 +328,7 @@ final class ClassVerdicts {
         if (tally.requireFailing().isOverLimit(test)) {
             overLimit.put(test, failure.neutralLine());
         }
-        boolean passes = tally.failures < tally.executions || example.passesSomehow();
+        boolean passes = passes(tally, example);
         List<String> details = details(test, tally, example, passes);
         boolean alwaysFails = !passes && tally.executions > 0;
         if (alwaysFails && canRunWithoutHeddle(test, tally, failing)) {
@@ -340,8 +360,9 @@ final class ClassVerdicts {
         if (excess != null) {
             details.add("fix: " + excess.remedy());
         }
-        if (!files.options().accepts(tally) && files.options().known().lists(name(test))) {
-            details.add(files.options().known().file() + " lists this test, but not its failure with " + tally.signature
+        AcceptedFailures known = files.options().known();
+        if (!known.growing() && known.lists(name(test)) && !known.signatures(name(test)).contains(tally.signature)) {
+            details.add(known.file() + " lists this test, but not its failure with " + tally.signature
                     + "; fix that failure, or regenerate the list");
         }
         details.addAll(new Caveats(Set.copyOf(failing.progress().remarks())).ofFailure());

@@ -1,6 +1,5 @@
 package dev.heddle.runner.suite;
 
-import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
 import dev.heddle.harness.schedule.Schedule;
 import dev.heddle.harness.search.strategy.NumberedExecution;
@@ -11,10 +10,11 @@ import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
 import dev.heddle.system.suite.ThreadProblem;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The replays of a class's saved schedules, which precede its search. */
 final class RegressionReplays {
@@ -22,7 +22,6 @@ final class RegressionReplays {
     private final TestExecutor executor;
     private final Function<String, TestTally> tallies;
     private final ThreadWarnings warnings;
-    private final List<Remark> orphans = new ArrayList<>();
 
     RegressionReplays(
             SuiteOptions options, TestExecutor executor, Function<String, TestTally> tallies, ThreadWarnings warnings) {
@@ -32,22 +31,27 @@ final class RegressionReplays {
         this.warnings = warnings;
     }
 
-    /** Replays the schedules of the selected tests. Returns a remark for each schedule whose test does not exist. */
-    List<Remark> run(TestSelection selection) {
-        for (Schedule kept : options.kept()) {
+    /** Replays the schedules of the selected tests. {@link Orphans} finds those whose test does not exist. */
+    void run(TestSelection selection) {
+        for (Schedule kept : options.schedules()) {
             TestSelection subject = Interleaving.subject(kept.header());
             if (subject.className().equals(selection.className())) {
-                subject.tests().stream().filter(selection::includes)
-                        .forEach(test -> replay(kept, subject.className(), test));
+                subject.tests().stream().filter(selection::includes).forEach(test -> replay(kept, selection, test));
             }
         }
-        return orphans;
     }
 
-    private void replay(Schedule kept, String className, String test) {
+    private void replay(Schedule kept, TestSelection selection, String test) {
+        String className = selection.className();
         TestCheck check = Interleaving.check(test, kept.header().targetOptions());
         SuiteExecution execution = executor.replay(Interleaving.of(kept), check.name());
-        warnings.addKept(check, execution);
+        Set<String> troubled = addProblems(check, execution);
+        for (String other : execution.tests()) {
+            boolean hasFailed = execution.failed(other) && execution.uncontrolled(other) == null;
+            if (!other.equals(test) && selection.includes(other) && (hasFailed || troubled.contains(other))) {
+                tally(other).addKept(other, execution);
+            }
+        }
         if (execution.tests().contains(test) || execution.passed(test)) {
             tally(test).addKept(test, execution);
             Caveats caveats = new Caveats(Set.copyOf(execution.progress().remarks()));
@@ -63,9 +67,41 @@ final class RegressionReplays {
         } else if (options.plan().executions() == 0) {
             throw new UsageException("the schedule is for the test '" + test + "', which does not exist in "
                     + className + "; correct its target");
-        } else {
-            orphans.add(Orphans.remark(className + "#" + test));
         }
+    }
+
+    /** Records all thread problems of a replay, whichever its schedule names. Returns their tests. */
+    private Set<String> addProblems(TestCheck recorded, SuiteExecution execution) {
+        Set<String> tests = new HashSet<>();
+        for (ThreadProblem problem : execution.progress().threadProblems()) {
+            boolean isRecorded = problem.fails(recorded);
+            boolean mayBeIdle = problem.symptom().type() == ThreadProblem.Type.BLOCKED;
+            // Only a replay that is about waiting gives the threads enough time to end.
+            if (isRecorded || !mayBeIdle || (recorded.isAboutWaiting() && endsInAnotherSchedule(problem, execution))) {
+                warnings.addKept(isRecorded ? recorded : problem.check(), execution);
+                tests.add(problem.test());
+            }
+        }
+        return tests;
+    }
+
+    private boolean endsInAnotherSchedule(ThreadProblem wait, SuiteExecution execution) {
+        Interleaving fixed = execution.interleaving().fixedFor(execution.interleaving().selection());
+        return anySchedule(fixed, TestExecutor.NO_FOCUS, other -> ThreadWarnings.endsIn(other, wait, execution));
+    }
+
+    /** Runs schedules until one of them meets a condition. Returns false if none does. */
+    private boolean anySchedule(Interleaving fixed, String focus, Predicate<SuiteExecution> condition) {
+        ClassChoicePoints own = ClassChoicePoints.NONE;
+        for (int i = 0; i < InterleavingPlan.EXECUTIONS && !executor.isStopped(); i++) {
+            SuiteExecution execution =
+                    executor.search(fixed, focus, new NumberedExecution(options.plan().seed(), i), own);
+            if (condition.test(execution)) {
+                return true;
+            }
+            own = execution.points();
+        }
+        return false;
     }
 
     /** Returns true if an execution ended early, and the test may exist. Not every framework announces its tests. */
@@ -88,22 +124,18 @@ final class RegressionReplays {
     private void confirmFix(TestCheck check, TestSelection tests) {
         String test = check.test();
         String focus = check.isWarning() ? TestExecutor.NO_FOCUS : test;
-        Interleaving fixed = options.defaultSchedule(tests);
-        ClassChoicePoints own = ClassChoicePoints.NONE;
-        for (int i = 0; i < InterleavingPlan.EXECUTIONS && tally(test).failing == null && !executor.isStopped(); i++) {
-            SuiteExecution execution =
-                    executor.search(fixed, focus, new NumberedExecution(options.plan().seed(), i), own);
-            own = execution.points();
+        anySchedule(options.defaultSchedule(tests), focus, execution -> {
             if (execution.failed(test)) {
                 tally(test).addKept(test, execution);
             }
             for (ThreadProblem problem : execution.progress().threadProblems()) {
                 if (problem.test().equals(test) && problem.symptom().isFailure()) {
                     warnings.addKept(problem.check(), execution);
-                    return;
+                    return true;
                 }
             }
-        }
+            return tally(test).hasFailed();
+        });
     }
 
     private TestTally tally(String test) {

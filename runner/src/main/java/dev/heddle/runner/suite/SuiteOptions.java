@@ -10,30 +10,33 @@ import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.settings.SettingValues;
 import dev.heddle.runner.settings.Settings;
 import dev.heddle.runner.settings.SuiteBudget;
+import dev.heddle.runner.verdict.TestVerdict.Warning;
+import dev.heddle.system.suite.TestCheck;
 import dev.heddle.system.suite.TestSelection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The settings for a run of existing tests.
  *
- * @param kept the schedules that are replayed first
+ * @param kept the regression schedules, or the one schedule that replaces the search
  * @param out the directory for schedules and pages
  * @param replayCommand returns the command that replays a saved schedule
  * @param changes if present, only the tests that run these lines are searched
  */
 public record SuiteOptions(
-        TestClasses classes, InterleavingPlan plan, List<Schedule> kept, AcceptedFailures known, Path out,
+        TestClasses classes, InterleavingPlan plan, List<ScheduleFile> kept, AcceptedFailures known, Path out,
         Function<Path, String> replayCommand, Optional<ChangedLines> changes) {
 
-    /** Creates the options for a search of all tests. The schedules of accepted failures are added to those kept. */
-    public SuiteOptions(TestClasses classes, InterleavingPlan plan, List<Schedule> kept, AcceptedFailures known,
+    /** Creates the options for a search of all tests. */
+    public SuiteOptions(TestClasses classes, InterleavingPlan plan, List<ScheduleFile> kept, AcceptedFailures known,
             Path out, Function<Path, String> replayCommand) {
-        this(classes, plan, Stream.concat(kept.stream(), known.schedules().stream()).toList(), known, out,
-                replayCommand, Optional.empty());
+        this(classes, plan, kept, known, out, replayCommand, Optional.empty());
     }
 
     public SuiteOptions with(SuiteBudget budget) {
@@ -47,18 +50,17 @@ public record SuiteOptions(
     /** Returns the options derived from the user's settings. */
     public static SuiteOptions of(
             TestClasses classes, SettingValues values, Path out, Function<Path, String> replayCommand) {
-        Optional<Schedule> only = values.find(Settings.SCHEDULE).map(file -> read(file.toString()));
-        InterleavingPlan plan = InterleavingPlan.of(values);
-        List<Schedule> kept = only.map(List::of).orElseGet(() -> regressions(values.get(Settings.REGRESSIONS)));
-        return new SuiteOptions(
-                classes, plan, kept, only.isPresent() ? AcceptedFailures.NONE : values.accepted(), out, replayCommand);
+        Optional<ScheduleFile> only = values.find(Settings.SCHEDULE).map(file -> read(file.toString()));
+        List<ScheduleFile> kept = only.map(List::of).orElseGet(() -> regressions(values.get(Settings.REGRESSIONS)));
+        AcceptedFailures known = only.isPresent() ? values.accepted().forReplay() : values.accepted();
+        return new SuiteOptions(classes, InterleavingPlan.of(values), kept, known, out, replayCommand);
     }
 
     /** Returns the test schedules in a directory, which need not exist. */
-    private static List<Schedule> regressions(Path directory) {
+    private static List<ScheduleFile> regressions(Path directory) {
         return new RegressionSchedules(directory, TestSource::names).schedules().stream()
-                .map(file -> ScheduleFile.read(file.toString()).schedule())
-                .filter(schedule -> TestSource.names(schedule.header().target())).toList();
+                .map(file -> ScheduleFile.read(file.toString()))
+                .filter(saved -> TestSource.names(saved.schedule().header().target())).toList();
     }
 
     /**
@@ -66,18 +68,41 @@ public record SuiteOptions(
      *
      * @throws UsageException if the file is unreadable or belongs to a scenario
      */
-    public static Schedule read(String file) {
-        Schedule schedule = ScheduleFile.read(file).schedule();
+    public static ScheduleFile read(String file) {
+        ScheduleFile saved = ScheduleFile.read(file);
+        Schedule schedule = saved.schedule();
         if (!TestSource.names(schedule.header().target())) {
             throw new UsageException(file + " is a schedule for the scenario " + schedule.header().target()
                     + ", not for a test; run it with the replay command");
         }
-        return schedule;
+        return saved;
     }
 
     /** Returns the test that a schedule belongs to. */
     public static TestSelection subject(Schedule schedule) {
         return Interleaving.subject(schedule.header());
+    }
+
+    /** Returns the schedules that are replayed before a class is searched. */
+    List<Schedule> schedules() {
+        return Stream.concat(kept.stream().map(ScheduleFile::schedule), known.schedules().stream()).toList();
+    }
+
+    /**
+     * Returns the accepted signatures for a check. The replay of one schedule shows its own problem, and any failure of
+     * its test, even if they are accepted.
+     */
+    Predicate<String> accepted(String className, TestCheck check) {
+        Set<String> listed = known.signaturesOfTest(className + "#" + check.test());
+        Optional<TestCheck> replayed = kept.stream().map(ScheduleFile::schedule)
+                .filter(schedule -> plan.executions() == 0
+                        && subject(schedule).equals(new TestSelection(className, List.of(check.test()))))
+                .map(schedule -> Interleaving.check(check.test(), schedule.header().targetOptions())).findAny();
+        if (replayed.isEmpty()) {
+            return listed::contains;
+        }
+        return signature -> !replayed.get().equals(check) && Warning.isQuestion(signature)
+                && listed.contains(signature);
     }
 
     Interleaving defaultSchedule(TestSelection tests) {

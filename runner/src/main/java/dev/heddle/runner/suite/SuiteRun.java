@@ -11,8 +11,10 @@ import dev.heddle.runner.RunControl;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.verdict.TestVerdict;
+import dev.heddle.runner.verdict.TestVerdict.Warning;
 import dev.heddle.system.suite.TestSelection;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +27,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Runs test classes on several workers. A class's schedules do not depend on the workers that run them. */
 public final class SuiteRun {
@@ -120,18 +121,34 @@ public final class SuiteRun {
         } catch (IllegalStateException e) {
             throw e.getCause() instanceof RuntimeException ofWorker ? ofWorker : e;
         }
-        List<TestVerdict> verdicts = collector.finish();
+        List<TestVerdict> verdicts = new ArrayList<>(collector.finish());
         // The default schedule has no preemptions at all, so it would be misleading to list specific libraries as not
         // preempted.
-        caveats = new Caveats(Stream
-                .concat(runs.stream().flatMap(run -> run.remarks().stream()), Orphans.withoutClass(options).stream())
+        caveats = new Caveats(runs.stream().flatMap(run -> run.remarks().stream())
                 .filter(remark -> options.plan().executions() > 1 || remark.topic() != Remark.Topic.NOT_PREEMPTED)
                 .collect(Collectors.toSet()));
         caveats.lines().forEach(listener::note);
         options.changes().ifPresent(changes -> listener.note("the lines that have changed since " + changes.since()
                 + " are run by " + Quantity.of(runs.stream().mapToLong(ClassRun::changedTests).sum()) + " of "
                 + Quantity.of(verdicts.size(), "test") + "; the other tests were not searched"));
+        if (options.plan().executions() > 0 && !stopped.getAsBoolean()) {
+            Orphans orphans = new Orphans(options, classes, List.copyOf(verdicts), this::listTests);
+            orphans.ofAcceptedFailures().forEach(listener::note);
+            for (TestVerdict orphan : orphans.ofRegressions()) {
+                receiver.known(orphan);
+                verdicts.add(orphan);
+            }
+        }
         return verdicts;
+    }
+
+    private List<String> listTests(TestSelection ofClass) {
+        TestExecutor executor = takeExecutor();
+        try {
+            return TestFilter.list(ofClass, executor).planned();
+        } finally {
+            release(executor);
+        }
     }
 
     private void work(ClassScheduler scheduler) {
@@ -148,11 +165,15 @@ public final class SuiteRun {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            if (spare.isPresent()) {
-                spare.get().add(executor);
-            } else {
-                executor.close();
-            }
+            release(executor);
+        }
+    }
+
+    private void release(TestExecutor executor) {
+        if (spare.isPresent()) {
+            spare.get().add(executor);
+        } else {
+            executor.close();
         }
     }
 
@@ -176,6 +197,8 @@ public final class SuiteRun {
         private final Map<ClassRun, Judged> latest = new LinkedHashMap<>();
         private final List<ClassRun> unreported;
         private final Set<String> reported = new HashSet<>();
+        /** For each accepting line, the first test that was reported with it. */
+        private final Map<String, String> askedAt = new HashMap<>();
         private final Verdicts receiver;
 
         Collector(List<ClassRun> runs, Verdicts receiver) {
@@ -218,10 +241,23 @@ public final class SuiteRun {
         }
 
         private void reportClass(ClassRun run) {
-            List<TestVerdict> verdicts = latestOf(run).verdicts();
+            List<TestVerdict> verdicts = latestOf(run).verdicts().stream().map(this::withRacesExplainedOnce).toList();
+            latest.put(run, new Judged(run, verdicts, true));
             verdicts.forEach(this::reportOnce);
             receiver.ofClass(run.className(), verdicts);
             unreported.remove(run);
+        }
+
+        private TestVerdict withRacesExplainedOnce(TestVerdict verdict) {
+            TestVerdict shortened = verdict;
+            for (Warning question : verdict.warnings()) {
+                // Only the line for a race is the same in several tests.
+                String first = askedAt.putIfAbsent(question.accept().orElseThrow(), verdict.name());
+                if (first != null) {
+                    shortened = shortened.referringTo(first, question);
+                }
+            }
+            return shortened;
         }
 
         private void reportOnce(TestVerdict verdict) {

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -102,6 +103,17 @@ public final class TestDiscovery {
         return TestLoader.frameworks(type.getClassLoader()).hasTests(type);
     }
 
+    /** Returns true if a class or a multi-JVM spec may have tests. Returns empty if it is not on the classpath. */
+    Optional<Boolean> hasTests(String className) {
+        try (PlainClassLoader loader = new PlainClassLoader(classPath)) {
+            return exists(className, loader)
+                    ? Optional.of(hasTests(className, loader, TestLoader.frameworks(loader), true))
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Returns the test classes of a JUnit 4 suite. Returns any other name as it is. */
     private static Stream<String> members(String name, ClassLoader loader) {
         try {
@@ -167,7 +179,7 @@ public final class TestDiscovery {
     }
 
     /** Returns true if a loader has a class, or a multi-JVM spec, with the given name. */
-    static boolean exists(String className, ClassLoader loader) {
+    private static boolean exists(String className, ClassLoader loader) {
         return loader.getResource(className.replace('.', '/') + ".class") != null
                 || MultiJvmSpec.find(className, loader).isPresent();
     }

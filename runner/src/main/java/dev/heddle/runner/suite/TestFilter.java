@@ -101,7 +101,7 @@ public record TestFilter(List<String> tags, List<String> excludedTags, List<Stri
         return test.matches(Pattern.quote(pattern).replace("*", "\\E.*\\Q"));
     }
 
-    private static TestProgress list(TestSelection selection, TestExecutor executor) {
+    static TestProgress list(TestSelection selection, TestExecutor executor) {
         try {
             Interleaving listing = Interleaving.fixed(selection.with(List.of(TestSelection.LIST)));
             return executor.replay(listing, TestExecutor.NO_FOCUS).progress();

@@ -1,7 +1,6 @@
 package dev.heddle.runner.suite;
 
 import dev.heddle.harness.world.error.UncontrolledBehavior;
-import dev.heddle.runner.verdict.TestVerdict.Warning;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -52,6 +51,7 @@ final class TestTally {
 
     private final Function<SuiteExecution, String> signatureOf;
     private final Predicate<String> listed;
+    private boolean improbable;
 
     /**
      * Missing evidence.
@@ -78,6 +78,13 @@ final class TestTally {
     TestTally(Function<SuiteExecution, String> signatureOf, Predicate<String> listed) {
         this.signatureOf = signatureOf;
         this.listed = listed;
+    }
+
+    /** Creates the tally for failures that need a longer delay than a busy machine gives. */
+    static TestTally ofImprobable(String signature, Predicate<String> listed) {
+        TestTally tally = new TestTally(execution -> signature, listed);
+        tally.improbable = true;
+        return tally;
     }
 
     /** Counts the result of a search execution. */
@@ -160,7 +167,7 @@ final class TestTally {
 
     /** Returns true if the failures need a longer delay than a busy machine gives. */
     boolean isImprobable() {
-        return signature != null && signature.startsWith(Warning.LONG_DELAY);
+        return improbable;
     }
 
     /** Returns true if the test has failed, but only in known ways. */

@@ -123,12 +123,16 @@ final class ThreadWarnings {
         if (seen.problem.symptom().type() != Type.BLOCKED) {
             return false;
         }
-        TestCheck check = seen.problem.check();
-        if (witness == null || witness.failed(check.name())) {
-            return true;
-        }
+        return witness == null || !endsIn(witness, seen.problem, seen.executed);
+    }
+
+    /** Returns true if a thread that waits in one execution has terminated in another. */
+    static boolean endsIn(SuiteExecution witness, ThreadProblem wait, SuiteExecution waiting) {
+        Set<String> ended =
+                witness.progress().threads().orElse(ThreadReport.NONE).ended().getOrDefault(wait.test(), Set.of());
         // In a pool that shrinks, the schedule only decides which of the workers remains.
-        return occurrences(witness, seen.problem) >= occurrences(seen.executed, seen.problem);
+        return ended.contains(wait.origin()) && !witness.failed(wait.check().name())
+                && occurrences(witness, wait) < occurrences(waiting, wait);
     }
 
     private static void confirm(Suspect suspect, Sighting seen, TestExecutor executor) {
@@ -155,11 +159,9 @@ final class ThreadWarnings {
         return executed.progress().threadProblems();
     }
 
-    /** Records the replay of a saved schedule. */
+    /** Records a problem in the replay of a saved schedule. */
     void addKept(TestCheck check, SuiteExecution executed) {
-        if (check.isWarning() && executed.failed(check.name())) {
-            suspect(check).tally.addKept(check.name(), executed);
-        }
+        suspect(check).tally.addKept(check.name(), executed);
     }
 
     boolean isConfirmed(TestCheck check) {

@@ -24,9 +24,10 @@ public final class SharedCauses {
     }
 
     private static List<Object> causeOf(TestVerdict verdict) {
-        if (!verdict.warnings().isEmpty()) {
-            // Each question has its own accepting line.
-            return List.of(verdict.status(), verdict.name());
+        if (verdict.warnings().stream().anyMatch(question -> question.reason().equals(verdict.reason()))) {
+            // Each accepting line has to be shown. The results of older releases have none.
+            return List.of(verdict.status(), verdict.warnings().stream()
+                    .map(question -> question.accept().orElse(verdict.name())).toList());
         }
         return switch (verdict.status()) {
             case INCONCLUSIVE -> List.of(verdict.status(), verdict.message());

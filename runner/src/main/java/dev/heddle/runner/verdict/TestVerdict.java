@@ -2,6 +2,7 @@ package dev.heddle.runner.verdict;
 
 import dev.heddle.harness.support.text.InertText;
 import dev.heddle.report.text.TextLayout;
+import dev.heddle.system.suite.ThreadProblem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,13 @@ public record TestVerdict(
 
         /** Returns true for the signature of a question about a test, and false for that of a failure. */
         public static boolean isQuestion(String signature) {
-            return signature.matches("(thread-[a-z]+|data-race|" + LONG_DELAY + ")( .*)?");
+            String type = signature.split(" ", 2)[0];
+            return type.equals(LONG_DELAY) || ThreadProblem.Type.of(type).isPresent();
+        }
+
+        /** Returns true for the signature of a race, which is accepted for all tests at once. */
+        public static boolean isRace(String signature) {
+            return signature.startsWith(ThreadProblem.Type.RACED.id() + " ");
         }
     }
 
@@ -149,6 +156,26 @@ public record TestVerdict(
 
     public TestVerdict withWarnings(List<Warning> others) {
         return new TestVerdict(className, test, status, executions, reason, files, others);
+    }
+
+    /** Returns this verdict with a reference to another test in place of the explanation of a question. */
+    public TestVerdict referringTo(String otherTest, Warning question) {
+        Reason brief = new Reason(question.reason.message, List.of("the same question as for " + otherTest
+                + ", which has the explanation and the line that accepts it"));
+        Warning shortened = new Warning(question.type, question.executions, brief, question.files, question.accept);
+        return with(status, reason.equals(question.reason) ? brief : reason)
+                .withWarnings(warnings.stream().map(one -> one.equals(question) ? shortened : one).toList());
+    }
+
+    /** Returns the number of questions about some tests. Those that one line accepts count once. */
+    public static long countQuestions(List<TestVerdict> tests) {
+        return tests.stream().flatMap(test -> test.warnings.stream())
+                .map(question -> question.accept.isPresent() ? question.accept : question).distinct().count();
+    }
+
+    /** Returns true if a regression schedule names this test, but it does not exist. */
+    public boolean isMissing() {
+        return status == Status.INCONCLUSIVE && executions.equals(Executions.NONE);
     }
 
     /**

@@ -91,7 +91,7 @@ public record Verdict(Status status, String reason) {
             return new Verdict(Status.UNSUPPORTED, Quantity.of(unsupported, "test is", "tests are")
                     + " unsupported and therefore not checked; " + howToAccept(setting));
         }
-        int questions = tests.stream().mapToInt(test -> test.warnings().size()).sum();
+        long questions = TestVerdict.countQuestions(tests);
         if (questions > 0) {
             return inconclusive(Quantity.of(questions, "question is", "questions are")
                     + " open: a correct test might do this, so fix it or accept it");

@@ -77,6 +77,12 @@ class AssertsElsewhere {
     }
 
     @Test
+    void expectsItBehindACallback() {
+        assertThrows(CompletionException.class,
+                CompletableFuture.runAsync(() -> fail("expected")).whenComplete((any, thrown) -> {})::join);
+    }
+
+    @Test
     void expectsItInTheState() throws InterruptedException {
         CompletableFuture<Void> future = CompletableFuture.runAsync(() -> fail("expected"));
         TimeUnit.SECONDS.sleep(1);
@@ -105,6 +111,11 @@ class AssertsElsewhere {
     @Test
     void losesItInASharedPool() {
         SHARED.execute(() -> fail("lost"));
+    }
+
+    @Test
+    void losesItInAParallelStream() {
+        SHARED.submit(() -> IntStream.range(0, 8).parallel().forEach(i -> fail("lost")));
     }
 
     @Test

@@ -9,11 +9,12 @@ import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.harness.world.thread.LoopThrottle;
 import dev.heddle.runner.RunControl;
 import dev.heddle.runner.save.AcceptedFailures;
+import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.system.suite.TestSelection;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,8 @@ class ClassSearchTest {
 
     private static ClassSearch search(String name, int executions, Schedule... kept) {
         SuiteOptions options = new SuiteOptions(CLASSES,
-                new InterleavingPlan(1, null, executions, InterleavingPlan.UNTIMED), List.of(kept),
+                new InterleavingPlan(1, null, executions, InterleavingPlan.UNTIMED),
+                Stream.of(kept).map(one -> ScheduleFile.of(Path.of("unused"), one)).toList(),
                 AcceptedFailures.NONE, Path.of("unused"), Path::toString);
         ClassSearch search = new ClassSearch(select(name), options, () -> false);
         IntStream.range(0, executions).forEach(number -> search.run(EXECUTOR, number));
@@ -77,8 +79,7 @@ class ClassSearchTest {
         Interleaving all = Interleaving.fixed(select("HangsFirst"));
         ClassSearch search = search("HangsFirst", 1, all.schedule("passes"), all.schedule("deleted"));
 
-        assertFalse(search.remarks().contains(Orphans.remark(all.selection().className() + "#passes")));
-        assertTrue(search.remarks().contains(Orphans.remark(all.selection().className() + "#deleted")));
+        assertFalse(search.tallies(EXECUTOR).containsKey("deleted"));
         assertTrue(search.tallies(EXECUTOR).get("passes").rejection.what().endsWith("hangs"));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.runner.embedded.EmbeddedSuite;
+import dev.heddle.runner.save.AcceptingLine;
 import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ class ThreadAssertionsTest {
         Files.createFile(list());
         List<TestVerdict> verdicts = run("AssertsElsewhere", List.of(), false);
 
-        assertEquals(16, verdicts.size());
+        assertEquals(18, verdicts.size());
         for (TestVerdict verdict : verdicts) {
             boolean isFlaky = List.of("losesItInSomeSchedules", "losesItBesideAQuestion").contains(verdict.test());
             Status ofLoser = isFlaky ? Status.FLAKY : Status.FAILED;
@@ -46,6 +47,20 @@ class ThreadAssertionsTest {
                     verdict::toString);
             assertFalse(verdict.details().toString().contains("It also fails"), verdict::toString);
         }
+    }
+
+    @Test
+    void whatACorrectTestMightLeaveInAFutureIsAtMostAQuestion() throws Exception {
+        Files.createFile(list());
+        List<TestVerdict> verdicts = run("UnreadFutures", List.of(), false);
+
+        assertEquals(17, verdicts.size());
+        for (TestVerdict verdict : verdicts) {
+            assertEquals(verdict.test().startsWith("asks") ? Status.INCONCLUSIVE : Status.PASSED, verdict.status(),
+                    verdict::toString);
+        }
+        assertTrue(verdicts.toString().contains(
+                ".accepts(\"unread-future with NumberFormatException at UnreadFutures.asksAboutAnException+0\")"));
     }
 
     @Test
@@ -67,6 +82,32 @@ class ThreadAssertionsTest {
         assertFalse(Files.readString(list()).contains("AssertionFailedError"));
         assertTrue(Files.readString(list()).contains("thread-died with NumberFormatException"));
         assertEquals(Status.PASSED, run("GetsFixed", List.of("after"), false).get(0).status());
+    }
+
+    @Test
+    void anAssertionThatAlwaysFailsCannotBeAccepted() throws Exception {
+        String test = "losesItInASharedPool";
+        Files.createFile(list());
+        TestVerdict failed = run("AssertsElsewhere", List.of(test), false).get(0);
+        assertFalse(failed.details().toString().contains(".accepts("), failed::toString);
+
+        Files.writeString(list(), new AcceptingLine(failed.name(),
+                failed.executions().signatures().iterator().next()).toString());
+        assertEquals(Status.FAILED, run("AssertsElsewhere", List.of(test), false).get(0).status());
+    }
+
+    @Test
+    void aReplayFailsForEachAssertionThatItSees() throws Exception {
+        Files.createFile(list());
+        List<String> tests = List.of("losesItInACompletableFuture", "losesItInASharedPool");
+        String saved = Files.readString(run("AssertsElsewhere", tests, false).get(1).files().schedule());
+        Path moved = Files.writeString(directory.resolve("moved.schedule"),
+                saved.replaceAll("\\.java:\\d+", ".java:1"));
+
+        List<TestVerdict> replayed = EmbeddedSuite.simulate(Class.forName(PACKAGE + "AssertsElsewhere"), List.of(), 1,
+                Map.of("heddle.schedule", moved.toString())::get);
+
+        assertEquals(tests, replayed.stream().filter(TestVerdict::isFailure).map(TestVerdict::test).toList());
     }
 
     @Test

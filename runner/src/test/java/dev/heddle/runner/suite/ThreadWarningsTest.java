@@ -10,7 +10,9 @@ import dev.heddle.runner.process.ExitCode;
 import dev.heddle.runner.result.ResultFile;
 import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.result.SuiteSummary;
+import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.verdict.SharedCauses;
 import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.runner.verdict.TestVerdict.Warning;
@@ -20,10 +22,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The questions about threads that die, stay blocked or race. */
 class ThreadWarningsTest {
@@ -67,7 +72,7 @@ class ThreadWarningsTest {
     void eachFindingIsOneQuestion() {
         assertEquals(4, verdict("diesInFourWays").warnings().size());
         assertEquals(1, verdict("deadlocks").warnings().size());
-        assertEquals(".accepts(\"data-race on FailingThreads.count\") // " + CLASS + "#racesOnAField",
+        assertEquals(".accepts(\"data-race on FailingThreads.count\") // all tests",
                 warning("racesOnAField").accept().orElseThrow());
     }
 
@@ -121,6 +126,59 @@ class ThreadWarningsTest {
         assertEquals("has a thread that dies in its saved schedule", replayed.message());
     }
 
+    /** Returns the schedule of a test's question, as if the line that it names had moved since. */
+    private static String moved(String test, Path out) throws IOException {
+        String saved = Files.readString(warning(test).files().schedule());
+        return Files.writeString(out.resolve("moved.schedule"), saved.replaceAll("\\.java:\\d+", ".java:1")).toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sometimesDies", "sometimesMissesItsSignal", "deadlocks"})
+    void aReplayShowsAQuestionWhoseLineHasMoved(String test, @TempDir Path out) throws Exception {
+        assertTrue(run(List.of(test), Map.of("heddle.schedule", moved(test, out))).get(0).isFailure());
+    }
+
+    @Test
+    void aReplayShowsItsOwnQuestionAndTheOpenOnes(@TempDir Path out) throws Exception {
+        List<String> lines = verdict("diesInFourWays").warnings().stream().map(one -> one.accept().orElseThrow())
+                .toList();
+        Path list = Files.write(out.resolve("list.txt"), lines.subList(0, 2));
+
+        TestVerdict replayed = run(List.of("diesInFourWays"), Map.of("heddle.accept", list.toString(),
+                "heddle.schedule", warning("diesInFourWays").files().schedule().toString())).get(0);
+
+        assertEquals(List.of(lines.get(0), lines.get(2), lines.get(3)),
+                replayed.warnings().stream().map(one -> one.accept().orElseThrow()).toList());
+    }
+
+    @Test
+    void aRaceIsExplainedOnceAndOneLineAcceptsItForAllTests(@TempDir Path out) throws Exception {
+        Path list = Files.createFile(out.resolve("list.txt"));
+        SuiteSummary asked = runRaces(list, false);
+        SharedCauses terminal = new SharedCauses();
+        List<String> printed = asked.verdicts().stream().map(terminal::add).flatMap(List::stream).toList();
+
+        assertEquals("4 tests, 12 schedules each: 4 inconclusive; 1 question",
+                new RunSummary(asked.verdicts(), out).summary());
+        assertEquals(1, asked.verdicts().stream().filter(one -> one.details().size() > 1).count());
+        assertEquals(asked.verdicts().get(0).lines(), printed);
+
+        Files.write(list, printed.stream().filter(line -> line.contains(".accepts(")).toList());
+        assertTrue(runRaces(list, false).verdicts().stream().allMatch(TestVerdict::hasPassed));
+
+        Files.delete(list);
+        runRaces(list, true);
+        assertEquals(Set.of(AcceptedFailures.ALL_TESTS), AcceptedFailures.read(list, false).entries().keySet());
+    }
+
+    private static SuiteSummary runRaces(Path list, boolean writes) throws ClassNotFoundException {
+        String name = "dev.heddle.awkward.threads.SharesARace";
+        Map<String, String> settings = Map.of("heddle.executions", "12", "heddle.jobs", "1",
+                "heddle.accept", list.toString(), "heddle.writeAccepted", String.valueOf(writes));
+        return EmbeddedSuite.start(Map.of(Class.forName(name), List.of(), Class.forName(name + "$Again"), List.of()),
+                List.of(), settings::get).result().join().suite().orElseThrow();
+    }
+
     @Test
     void aSettingMakesQuestionsFail() throws ClassNotFoundException {
         assertEquals(Status.FLAKY, run(List.of("sometimesDies"),
@@ -136,7 +194,7 @@ class ThreadWarningsTest {
         RunSummary.writeXml(read, out);
 
         assertEquals("14 tests, 12 schedules each: 7 inconclusive, 7 passed; 10 questions", summary.summary());
-        for (Path report : List.of(summary.writePage(verdict), summary.writeMarkdown(verdict),
+        for (Path report : List.of(summary.writePage(verdict, List.of()), summary.writeMarkdown(verdict, List.of()),
                 out.resolve("TEST-" + CLASS + ".xml"))) {
             String text = Files.readString(report);
             assertTrue(text.contains("worker throws IllegalStateException: late"), report::toString);

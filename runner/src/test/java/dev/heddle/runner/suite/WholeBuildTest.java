@@ -1,11 +1,13 @@
 package dev.heddle.runner.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.invariant.coverage.ChangedLines;
 import dev.heddle.harness.schedule.Schedule;
+import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.search.strategy.NumberedExecution;
 import dev.heddle.harness.world.thread.TestNode;
@@ -19,6 +21,7 @@ import dev.heddle.runner.result.RunResult;
 import dev.heddle.runner.result.SuiteSummary;
 import dev.heddle.runner.save.AcceptedFailures;
 import dev.heddle.runner.save.RunSummary;
+import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.settings.InterleavingPlan;
 import dev.heddle.runner.settings.SuiteBudget;
 import dev.heddle.runner.verdict.Status;
@@ -86,7 +89,8 @@ class WholeBuildTest {
     }
 
     private SuiteOptions options(InterleavingPlan plan, AcceptedFailures known, Schedule... kept) {
-        return new SuiteOptions(new TestClasses(TestClassPath.of(getClass()), true), plan, List.of(kept), known,
+        return new SuiteOptions(new TestClasses(TestClassPath.of(getClass()), true), plan,
+                Stream.of(kept).map(one -> ScheduleFile.of(directory.resolve("kept.schedule"), one)).toList(), known,
                 directory.resolve("out"), Path::toString);
     }
 
@@ -278,7 +282,7 @@ class WholeBuildTest {
     @Test
     void concurrentTestsThatGotNoTimeAreInconclusive() throws IOException {
         List<TestVerdict> verdicts = List.copyOf(run("Mixed", new InterleavingPlan(1, null, 30, 1)).values());
-        String markdown = Files.readString(new RunSummary(verdicts, directory).writeMarkdown(Verdict.PASS));
+        String markdown = Files.readString(new RunSummary(verdicts, directory).writeMarkdown(Verdict.PASS, List.of()));
 
         assertEquals(2, verdicts.stream().filter(test -> test.status() == Status.INCONCLUSIVE).count());
         assertTrue(markdown.contains("2 inconclusive") && markdown.contains("the time ran out"), markdown);
@@ -430,14 +434,14 @@ class WholeBuildTest {
     }
 
     @Test
-    void theScheduleOfATestThatDoesNotExistIsReported() {
-        for (String test : List.of("Mixed#renamed", "Renamed#joins")) {
-            TestSelection gone = TestSelection.parse(PACKAGE + test);
-            run("Mixed", options(new InterleavingPlan(1, null, 1, InterleavingPlan.UNTIMED), AcceptedFailures.NONE,
-                    Interleaving.fixed(gone).schedule(gone.tests().get(0))), 1);
-        }
+    void theAcceptedFailureOfATestThatDoesNotExistIsOnlyReported() throws IOException {
+        TestSelection gone = TestSelection.parse(PACKAGE + "Mixed#renamed");
+        Files.writeString(directory.resolve("accepted-failures.txt"), PACKAGE + "Mixed#renamed\n"
+                + ScheduleFormat.write(Interleaving.fixed(gone).schedule("renamed")).indent(4));
 
-        assertEquals(2, notes.stream().filter(note -> note.contains("a saved schedule for the missing test")).count(),
+        assertFalse(run("Mixed", new InterleavingPlan(1, null, 1, InterleavingPlan.UNTIMED), accepted(false), 1)
+                .containsKey("renamed"));
+        assertEquals(1, notes.stream().filter(note -> note.contains("lists the missing test")).count(),
                 notes::toString);
     }
 

@@ -19,6 +19,7 @@ import dev.heddle.harness.world.disk.ProcessEnded;
 import dev.heddle.harness.world.error.HookError;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.harness.world.log.Note;
+import dev.heddle.jvm.process.FailedFutures.State;
 import dev.heddle.jvm.process.SimulatedProcess;
 import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.system.command.ClientCommands;
@@ -125,10 +126,10 @@ public final class Sessions {
     /** Reports a client's assertions that failed unnoticed, at the end of an execution. */
     public void reportLostAssertions(SimulatedProcess client) {
         String name = client.node().name();
-        client.futures().lost().ifPresent(thrown -> port.violated(violation(client.node(), describe(thrown, client),
-                " in a future", "a future of " + name + " that was never read")));
+        client.futures().first(State.LOST).ifPresent(thrown -> port.violated(violation(client.node(),
+                describe(thrown, client), " in a future", "a future of " + name + " that was never read")));
         if (!hasFailedSession) {
-            client.futures().perhapsLost().ifPresent(thrown -> port.question(violation(client.node(),
+            client.futures().first(State.DOUBTFUL).ifPresent(thrown -> port.question(violation(client.node(),
                     describe(thrown, client), " perhaps unnoticed",
                     "a future of " + name + " that may not have been read")));
         }

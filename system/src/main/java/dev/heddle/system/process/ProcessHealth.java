@@ -9,6 +9,7 @@ import dev.heddle.harness.support.text.StableText;
 import dev.heddle.harness.world.World;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.jvm.process.ExpectedPeers;
+import dev.heddle.jvm.process.FailedFutures;
 import dev.heddle.system.definition.Definition;
 import java.net.HttpURLConnection;
 import java.util.Collection;
@@ -270,7 +271,7 @@ final class ProcessHealth {
     }
 
     private Optional<String> lostException() {
-        Optional<Throwable> lost = host.process().futures().lost();
+        Optional<Throwable> lost = host.process().futures().first(FailedFutures.State.LOST);
         if (lost.isEmpty() || isObserved()) {
             return Optional.empty();
         }

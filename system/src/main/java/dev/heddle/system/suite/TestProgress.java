@@ -21,6 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The tests of a class in one execution: those that are planned, the running test, and the results so far. Thread-safe,
@@ -53,8 +54,8 @@ public final class TestProgress {
     private String running;
     /** The test name for each reported result. */
     private final List<String> reported = new ArrayList<>();
-    /** The symptoms other than waits, by the number of results before their test, and by id. */
-    private final Map<Integer, Map<String, Symptom>> symptoms = new TreeMap<>();
+    /** The symptoms other than waits, by the number of results before their test. */
+    private final Map<Integer, List<Supplier<Optional<Symptom>>>> symptoms = new TreeMap<>();
     private ThreadReport threads;
     private volatile int count;
     private UncontrolledBehavior uncontrolled;
@@ -319,17 +320,11 @@ public final class TestProgress {
      * Records a symptom, unless a blocked call or an exceeded limit may have caused it.
      *
      * @param position the {@link #count} of results before the test that it belongs to
+     * @param symptom returns the symptom as it stands, because a test may read a future long after it has failed
      */
-    public synchronized void observed(int position, Symptom symptom) {
+    public synchronized void observed(int position, Supplier<Optional<Symptom>> symptom) {
         if (threads == null && uncontrolled == null && !hasUncontrolledResult()) {
-            symptoms.computeIfAbsent(position, any -> new LinkedHashMap<>()).putIfAbsent(symptom.id(), symptom);
-        }
-    }
-
-    /** Removes a symptom that the test has turned out to expect. */
-    public synchronized void withdraw(int position, String id) {
-        if (symptoms.containsKey(position)) {
-            symptoms.get(position).remove(id);
+            symptoms.computeIfAbsent(position, any -> new ArrayList<>()).add(symptom);
         }
     }
 
@@ -350,7 +345,8 @@ public final class TestProgress {
     /** Returns the problems of the tests that have passed. A future is unread only once all tests have run. */
     public synchronized List<ThreadProblem> threadProblems() {
         List<ThreadProblem> problems = new ArrayList<>();
-        symptoms.forEach((position, byId) -> passedTestAt(position).ifPresent(test -> byId.values().stream()
+        symptoms.forEach((position, ofTest) -> passedTestAt(position).ifPresent(test -> ofTest.stream()
+                .flatMap(symptom -> symptom.get().stream())
                 .filter(symptom -> complete || (position < count && symptom.type() != ThreadProblem.Type.UNREAD))
                 .forEach(symptom -> problems.add(new ThreadProblem(test, "", symptom)))));
         threads().ifPresent(report -> problems.addAll(report.waits()));

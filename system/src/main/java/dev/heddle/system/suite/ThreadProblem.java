@@ -16,8 +16,8 @@ public record ThreadProblem(String test, String origin, Symptom symptom) {
     public enum Type {
         /** No handler received the exception that terminated the thread. */
         DIED("thread-died", "a thread that dies"),
-        /** An assertion failed in a future, and nothing has looked at the outcome. */
-        UNREAD("unread-assertion", "an assertion that fails in an unread future"),
+        /** An exception stays in a future that nothing reads. */
+        UNREAD("unread-future", "an exception in an unread future"),
         /** The thread waits in a cycle of threads, or for a lock whose owner has ended. */
         DEADLOCKED("thread-deadlocked", "a thread that stays blocked"),
         /** The thread waits without a timeout. */
@@ -37,12 +37,11 @@ public record ThreadProblem(String test, String origin, Symptom symptom) {
             return id;
         }
 
-        /** Returns a noun phrase for what the test has. */
-        public String words() {
+        String words() {
             return words;
         }
 
-        static Optional<Type> of(String id) {
+        public static Optional<Type> of(String id) {
             return Stream.of(values()).filter(type -> type.id.equals(id)).findAny();
         }
     }

@@ -161,7 +161,7 @@ abstract sealed class TestSystem implements TargetSystem permits SingleJvmSystem
         process.runsAlone(Map.of());
         process.trackLeftovers(progress.leftovers());
         process.threads().listen(watch);
-        process.futures().listen(new UnreadAssertions(progress, watch));
+        process.futures().listen(watch);
         plugin.accept(process, program);
         if (program.isDockerHidden()) {
             DockerPresence.hideFrom(process);

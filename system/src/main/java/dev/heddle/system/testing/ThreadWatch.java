@@ -4,6 +4,7 @@ import dev.heddle.harness.invariant.CauseChain;
 import dev.heddle.harness.invariant.FailedExit;
 import dev.heddle.harness.world.error.InjectedException;
 import dev.heddle.harness.world.error.UncontrolledBehavior;
+import dev.heddle.jvm.process.FailedFutures;
 import dev.heddle.jvm.thread.ApplicationThreads;
 import dev.heddle.jvm.thread.Carrier;
 import dev.heddle.jvm.thread.SimulatedThread;
@@ -32,7 +33,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The threads that the tests of one execution start, and the problems that they have. */
-final class ThreadWatch implements ApplicationThreads.Listener {
+final class ThreadWatch implements ApplicationThreads.Listener, FailedFutures.Listener {
     /** The number of recent tasks whose tests are remembered. */
     private static final int MAX_TASKS = 1_000;
 
@@ -41,6 +42,8 @@ final class ThreadWatch implements ApplicationThreads.Listener {
     private final Consumer<TestFailure> onProblem;
     private final Map<SimulatedThread, Start> starts = new LinkedHashMap<>();
     private final Set<SimulatedThread> dead = new HashSet<>();
+    /** The positions and ids of the symptoms so far. A race may recur in every step. */
+    private final Set<String> recorded = new HashSet<>();
     /** The recent tasks, latest first. A map would assign identity hashes, which would change the execution. */
     private final Deque<Submission> submissions = new ArrayDeque<>();
     /** For the threads of each {@code ThreadPoolExecutor}, which tests may share, the position of their last task. */
@@ -86,13 +89,31 @@ final class ThreadWatch implements ApplicationThreads.Listener {
     public boolean died(SimulatedThread thread, Throwable thrown) {
         describe(Type.DIED, thread, thrown).ifPresent(death -> {
             dead.add(thread);
-            record(positionOf(thread), death);
+            // A correct test may stop a thread that fails an assertion if it is interrupted.
+            record(positionOf(thread), thread.wasInterrupted() ? death : failingFor(thrown, death));
         });
         return progress.isComplete();
     }
 
+    @Override
+    public void added(SimulatedThread thread, FailedFutures.Group group) {
+        describe(Type.UNREAD, thread, group.first()).ifPresent(doubtful -> {
+            Symptom lost = failingFor(group.first(), doubtful);
+            progress.observed(positionOf(thread), () -> switch (group.state()) {
+                case LOST -> Optional.of(lost);
+                case DOUBTFUL -> Optional.of(doubtful);
+                case HANDLED -> Optional.empty();
+            });
+            onProblem.accept(lost.failure());
+        });
+    }
+
+    private static Symptom failingFor(Throwable thrown, Symptom question) {
+        return Carrier.withoutEffect(() -> question.failingFor(thrown));
+    }
+
     /** Returns the symptom for an exception that nothing has handled, unless it has only stopped its thread. */
-    Optional<Symptom> describe(Type type, SimulatedThread thread, Throwable thrown) {
+    private Optional<Symptom> describe(Type type, SimulatedThread thread, Throwable thrown) {
         return Carrier.withoutEffect(() -> isIntended(thrown)
                 ? Optional.empty()
                 : Optional.of(Symptom.ofException(type, thread.name(), thrown, program)));
@@ -105,8 +126,8 @@ final class ThreadWatch implements ApplicationThreads.Listener {
                 || CauseChain.anyMatch(thrown, InterruptedException.class::isInstance);
     }
 
-    /** Returns the number of results before the test that a running thread works for. */
-    int positionOf(SimulatedThread thread) {
+    @Override
+    public int positionOf(SimulatedThread thread) {
         Start start = starts.get(thread);
         if (start == null || thread.realThread() instanceof ForkJoinWorkerThread) {
             return progress.leftovers().positionOf(thread);
@@ -115,7 +136,9 @@ final class ThreadWatch implements ApplicationThreads.Listener {
     }
 
     void record(int position, Symptom symptom) {
-        progress.observed(position, symptom);
+        if (recorded.add(position + " " + symptom.id())) {
+            progress.observed(position, () -> Optional.of(symptom));
+        }
         onProblem.accept(symptom.failure());
     }
 

@@ -22,6 +22,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import scala.concurrent.ExecutionContext;
+import scala.concurrent.Future$;
+import scala.concurrent.Promise$;
 
 /** Clients that are code, and that hide a failure or only seem to have one. */
 final class Shoppers {
@@ -107,6 +111,37 @@ final class Shoppers {
             CompletableFuture.runAsync(() -> assertEquals(201, status));
             Thread.sleep(1_000);
             CompletableFuture.failedFuture(new IOException()).exceptionally(thrown -> null);
+        });
+    }
+
+    Scenario waitsForAFailedFuture() {
+        return with(session -> {
+            int status = session.http().get("/200").status();
+            CountDownLatch done = new CountDownLatch(1);
+            CompletableFuture.runAsync(() -> assertEquals(201, status)).whenComplete((any, thrown) -> done.countDown());
+            done.await();
+        });
+    }
+
+    Scenario waitsForAFailedScalaFuture() {
+        return with(session -> {
+            int status = session.http().get("/200").status();
+            CountDownLatch done = new CountDownLatch(1);
+            Future$.MODULE$.apply(() -> {
+                assertEquals(201, status);
+                return null;
+            }, ExecutionContext.global()).onComplete(result -> {
+                done.countDown();
+                return null;
+            }, ExecutionContext.global());
+            done.await();
+        });
+    }
+
+    Scenario failsAScalaPromise() {
+        return with(session -> {
+            session.http().get("/200");
+            Promise$.MODULE$.apply().failure(new AssertionError("unexpected"));
         });
     }
 

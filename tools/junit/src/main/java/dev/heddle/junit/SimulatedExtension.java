@@ -51,7 +51,7 @@ final class SimulatedExtension implements BeforeTestExecutionCallback, Invocatio
         // The build may have excluded the other tests in the class, so only this one may run without Heddle.
         List<TestVerdict> own = verdicts(type, test, context).stream()
                 .filter(verdict -> TestSelection.method(verdict.test()).equals(test)
-                        || verdict.test().equals(TestProgress.FIXTURE))
+                        || verdict.test().equals(TestProgress.FIXTURE) || verdict.isMissing())
                 .toList();
         Class<?> outer = type;
         TestVerdict worst = once(List.of(outer, test), context,

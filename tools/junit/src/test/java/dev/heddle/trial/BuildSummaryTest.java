@@ -50,6 +50,17 @@ class BuildSummaryTest {
     }
 
     @Test
+    void theSummaryStatesTheBoundOfAnEarlierSearch() throws IOException {
+        EmbeddedSuite.start(Map.of(One.class, List.of()), List.of(), Map.of("heddle.executions", "2")::get).result()
+                .join();
+        run("1/1", Two.class);
+
+        for (String page : List.of("summary.md", "index.html")) {
+            assertTrue(Files.readString(OUT.resolve(page)).contains("60 ms"), page);
+        }
+    }
+
+    @Test
     void thePartsCanBeMergedEvenIfOneIsEmpty() {
         run("1/2", One.class);
         run("2/2", One.class);

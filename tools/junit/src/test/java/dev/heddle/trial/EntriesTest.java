@@ -285,6 +285,17 @@ class EntriesTest {
     }
 
     @Test
+    @SetSystemProperty(key = "heddle.executions", value = "1")
+    @ClearSystemProperty(key = "heddle.regressions")
+    void theAnnotationFailsForTheScheduleOfAMissingTest(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("other.schedule"),
+                "heddle-schedule 2\ntarget: test:Other#test\nnodes: 1\nnetwork: fifo\nseed: 0\n\n");
+        System.setProperty("heddle.regressions", directory.toString());
+
+        assertEquals("FAILED", launch(Annotated.class).get("passes"));
+    }
+
+    @Test
     @SetSystemProperty(key = "heddle.acceptUnsupported", value = "true")
     void theAnnotationRunsTheSelectedTests() {
         assertEquals(Map.of("passes", "SUCCESSFUL", "races", "FAILED", "isRejected", "SUCCESSFUL"),

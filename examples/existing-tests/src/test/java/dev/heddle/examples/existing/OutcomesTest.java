@@ -114,7 +114,7 @@ class OutcomesTest {
         TestVerdict found = judge("ordinary.R03NameReuse#racy", 30).get("racy");
         assertSays("Rooms$a gets \"lobby\" from the test, and sends \"taken\" to testProbe-1", found);
         assertSays("R03NameReuse.java:25", found);
-        assertEquals(1, SuiteOptions.read(found.files().schedule().toString()).events().size() - 1);
+        assertEquals(1, SuiteOptions.read(found.files().schedule().toString()).schedule().events().size() - 1);
         assertTrue(Files.readString(found.files().page()).contains("taken"));
 
         TestVerdict again = judge("ordinary.R03NameReuse", 30, "heddle.schedule", found.files().schedule().toString())

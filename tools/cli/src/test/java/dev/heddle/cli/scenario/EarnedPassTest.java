@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A search passes only if the application came up and its properties were decided. */
 @Tag("long")
@@ -269,8 +270,22 @@ class EarnedPassTest {
 
     @Test
     void anAssertionThatMayBeLostIsAQuestion() {
-        expect("Shoppers#readsAnotherFailedFuture", "--executions 3", ExitCode.INCONCLUSIVE,
+        expect("Shoppers#waitsForAFailedFuture", "--executions 3", ExitCode.INCONCLUSIVE,
                 "a future of shopper that may not have been read");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"waitsForAFailedScalaFuture", "failsAScalaPromise"})
+    void anAssertionThatMayBeLostIsAQuestionWithScala213And212(String scenario) {
+        for (String library : List.of("", " --classpath ../../aspects/akka/target/oldest/*")) {
+            expect("Shoppers#" + scenario, "--executions 1" + library, ExitCode.INCONCLUSIVE, "may not have been read");
+        }
+    }
+
+    @Test
+    void readingOneFutureDoesNotExcuseAnother() {
+        expect("Shoppers#readsAnotherFailedFuture", "--executions 3", ExitCode.VIOLATION,
+                "a future of shopper that was never read");
     }
 
     @Test

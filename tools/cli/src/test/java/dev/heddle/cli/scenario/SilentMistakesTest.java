@@ -80,6 +80,9 @@ class SilentMistakesTest {
         String asked = fuzz("plainField", ExitCode.INCONCLUSIVE, "");
         List<String> lines = asked.lines().filter(line -> line.contains(".accepts(")).toList();
         assertEquals(1, lines.size(), asked);
+        try (Stream<Path> pages = Files.find(out, 2, (file, attributes) -> file.endsWith("index.html"))) {
+            expect(Files.readString(pages.findAny().orElseThrow()), "<li data-outcome=\"question\">");
+        }
         expect(lines.get(0), ".accepts(\"no-data-race on SilentMistakes$Statistics.requests\")");
         fuzz("plainField", ExitCode.OK, " --accept " + Files.write(resources.resolve("list.txt"), lines));
 
@@ -187,6 +190,6 @@ class SilentMistakesTest {
         CliRun run = CliRun.distribution("test", "GuestsTest", "--classpath", out.toString(), "--classpath",
                 TestCommandTest.JUNIT, "--executions", "30", "--out", out.resolve("runs").toString());
         expect(run.out(), "flaky: GuestsTest#inProduct", "at Guests.add(GuestsTest.java:4)", "1 flaky, 1 inconclusive",
-                ".accepts(\"data-race on GuestsTest.java:3\") // GuestsTest#inTest");
+                ".accepts(\"data-race on GuestsTest.java:3\") // all tests");
     }
 }
