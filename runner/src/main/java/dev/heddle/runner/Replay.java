@@ -1,6 +1,8 @@
 package dev.heddle.runner;
 
 import dev.heddle.harness.inject.command.SentRequests;
+import dev.heddle.harness.inject.command.Workload;
+import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.coverage.Caveats;
 import dev.heddle.harness.run.Coordinator;
@@ -45,6 +47,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
      * @param record the steps of the first run, or null if they were not recorded
      * @param executed the events of the first run, or null if it hung
      * @param differing the number of the earliest run that differs from run 1, or 0
+     * @param questions the questions that the first run has gone past
      */
     public record Result(
             Outcome outcome,
@@ -53,14 +56,15 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
             @Nullable ExecutionRecord record,
             @Nullable Schedule executed,
             int differing,
-            Caveats caveats) {
+            Caveats caveats,
+            List<Finding> questions) {
         /** Returns the result for a target that showed uncontrolled behavior before anything was recorded. */
         public static Result rejected(Outcome.Unsupported outcome, long deliveries) {
-            return new Result(outcome, List.of(), deliveries, null, null, 0, new Caveats(Set.of()));
+            return new Result(outcome, List.of(), deliveries, null, null, 0, new Caveats(Set.of()), List.of());
         }
 
         private Result differing(int run) {
-            return new Result(outcome, skippedEvents, deliveries, record, executed, run, caveats);
+            return new Result(outcome, skippedEvents, deliveries, record, executed, run, caveats, questions);
         }
 
         /** Returns a note if the schedule was recorded with different server versions, or an empty list otherwise. */
@@ -149,7 +153,8 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
     }
 
     private static void remarkOnObsoleteCommand(Coordinator coordinator) {
-        new SentRequests(coordinator.world(), coordinator.target().workload().catalog()).obsoleteCommand()
+        Workload workload = coordinator.target().workload();
+        new SentRequests(coordinator.world(), workload.catalog()).obsoleteCommand(workload)
                 .ifPresent(kind -> coordinator.world().port().remark(new Remark(Remark.Topic.OBSOLETE_COMMAND, kind)));
     }
 
@@ -167,7 +172,7 @@ public record Replay(Schedule schedule, boolean lenient, int times, boolean reco
         }
         return new Result(result.outcome(), result.skippedEvents(), world.deliveries(),
                 recorded ? recorder.record() : null, new Schedule(schedule.header(), executed), 0,
-                new Caveats(world.port().takeRemarks()));
+                new Caveats(world.port().takeRemarks()), replayer.checker().questions());
     }
 
     private static boolean same(Result a, Result b) {

@@ -326,7 +326,7 @@ class HeddleTestTest {
                 "when src/test/corpora/kept/spills-again.schedule is replayed", "drops from 3 to 4",
                 "-Dheddle.schedule=");
         assertHas(all.get(1), TestExecutionResult.Status.ABORTED, "because a regression schedule fails");
-        assertHas(all.get(2), TestExecutionResult.Status.FAILED, "the scenario com.example.Another does not exist");
+        assertHas(all.get(2), TestExecutionResult.Status.FAILED, "com.example.Another is not on the classpath");
         assertHas(run(Kept.class, Map.of("heddle.keepGoing", "true")).get(1), TestExecutionResult.Status.SUCCESSFUL);
     }
 

@@ -1,6 +1,7 @@
 package dev.heddle.harness.invariant;
 
 import dev.heddle.harness.support.secret.Secrets;
+import java.util.function.Predicate;
 
 /**
  * A violation that ends neither its execution nor its search: that of a {@link SelfCheck}, which is known only once
@@ -21,6 +22,11 @@ public record Finding(Violation violation, Weight weight, String difference, Str
     public Finding exactly() {
         return new Finding(violation, weight, difference);
     }
+
+    /** Returns this finding in the form in which the user has accepted it, if so: by its topic, or {@link #exactly}. */
+    public Finding asAccepted(Predicate<Finding> isAccepted) {
+        return !isAccepted.test(this) && isAccepted.test(exactly()) ? exactly() : this;
+    }
     /** The effect of a finding on the verdict. */
     public enum Weight {
         /** No correct program does this. */
@@ -36,13 +42,10 @@ public record Finding(Violation violation, Weight weight, String difference, Str
         return weight != Weight.FAILURE;
     }
 
-    /** Returns the remark by which a replay that goes past this question or excused violation names it. */
-    public Remark asRemark() {
-        if (weight == Weight.EXCUSED) {
-            return new Remark(Remark.Topic.EXCUSED,
-                    "excused by the " + violation.defect().orElseThrow().signature() + ": " + violation.detail());
-        }
-        return new Remark(Remark.Topic.QUESTION, signature(), violation.detail());
+    /** Returns the remark by which a replay that goes past this excused violation names it. */
+    public Remark asExcuse() {
+        return new Remark(Remark.Topic.EXCUSED,
+                "excused by the " + violation.defect().orElseThrow().signature() + ": " + violation.detail());
     }
 
     /** Returns the line that stands for this finding in a list of accepted failures. */

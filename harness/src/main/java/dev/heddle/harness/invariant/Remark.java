@@ -12,7 +12,7 @@ import java.util.List;
  * @param subject the property or the process that the remark is about, or an empty string
  */
 public record Remark(Topic topic, String subject, String text) implements Comparable<Remark> {
-    /** The meaning of a remark's text. */
+    /** The meaning of a remark's text. A retired topic stays, with its meaning, because stored searches have it. */
     public enum Topic {
         /** The id of an invariant that was checked non-vacuously and reached a result. */
         CHECKED,
@@ -32,7 +32,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         HELD_BACK,
         /** A session of the subject client reached a server and ran to completion. The text is empty. */
         SESSION_COMPLETED,
-        /** In older result files, the line of an assertion of the subject client that failed in an unread future. */
+        /** Retired: the line of an assertion of the subject client that failed in an unread future. */
         LOST_ASSERTION,
         /** The name of a database that the application is meant to use. */
         DATABASE,
@@ -40,7 +40,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         LOGGED_IN,
         /** The reason why the load is too high even without faults, with a suggested fix. */
         OVERLOADED,
-        /** The kind of a replayed command that the scenario no longer sends, and that the system did not accept. */
+        /** A replayed command, or its kind, that the scenario does not send, and that the system did not accept. */
         OBSOLETE_COMMAND,
         /** A command of the subject kind got a reply that is no error. The text is empty. */
         HAS_REPLIES,
@@ -52,10 +52,10 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         FAULT,
         /** The id of the {@link KnownDefect} at which an execution has ended. */
         KNOWN_DEFECT,
+        /** Retired: the execution had fewer faults than usual, to avoid a known defect. The text is empty. */
+        CAUTIOUS,
         /** The id of an invariant that was violated, even if that is accepted, excused or only a question. */
         VIOLATED,
-        /** The detail of a question that a replay has gone past. The subject is the question's signature. */
-        QUESTION,
         /** A sentence about a violation that a replay has gone past, because a known defect excuses it. */
         EXCUSED,
         /** The execution has left out faults that earlier failures need. The text is empty. */

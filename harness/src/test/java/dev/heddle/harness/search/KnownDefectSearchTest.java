@@ -111,7 +111,7 @@ class KnownDefectSearchTest {
             Schedule unrecorded = new Schedule(found.header().withViolation(""), found.events());
             assertEquals(new Outcome.Passed(), replayer.strict(unrecorded, StepListener.NONE).outcome());
             assertEquals(List.of("may be intended"),
-                    Remark.Topic.QUESTION.textsIn(replayer.coordinator().world().port().takeRemarks()));
+                    replayer.checker().questions().stream().map(asked -> asked.violation().detail()).toList());
         }
     }
 

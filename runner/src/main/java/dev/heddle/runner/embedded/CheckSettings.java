@@ -11,6 +11,7 @@ import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.run.RequestRunner;
 import dev.heddle.runner.run.ScenarioLookup;
+import dev.heddle.runner.run.ScenarioLookup.Presence;
 import dev.heddle.runner.schedule.RegressionSchedules;
 import dev.heddle.runner.schedule.ScenarioName;
 import dev.heddle.runner.settings.BuildProperties;
@@ -133,7 +134,7 @@ public final class CheckSettings implements Fuzzer {
         // If the file is missing or has no target, its test case reports the problem.
         String target = Files.isRegularFile(schedule) ? RegressionSchedules.targetOf(schedule).orElse(scenario.id())
                 : scenario.id();
-        if (scenario.isNamedBy(target) || new ScenarioLookup(host, host.classPath(), schedule).isMissing(target)) {
+        if (scenario.isNamedBy(target) || new ScenarioLookup(host, host.classPath()).of(target) != Presence.PRESENT) {
             return true;
         }
         TestLog.print(schedule + " belongs to " + target + ", so " + scenario.id() + " is checked as usual");

@@ -65,7 +65,7 @@ public sealed interface RunTask {
 
     /** The treatment of the regression directory. */
     enum Regressions {
-        /** Replays the scenario's schedules, and fails for each schedule whose scenario does not exist. */
+        /** Replays the scenario's schedules, and reports those whose scenario is not on the classpath. */
         REPLAY,
         /** Replays nothing, because this build has done so already, or the run only tries to start a service. */
         SKIP

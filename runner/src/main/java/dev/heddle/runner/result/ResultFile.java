@@ -19,7 +19,7 @@ import java.util.Map;
 public final class ResultFile {
     /** The format version. Increase it whenever a record that is part of a result changes. */
     private static final int VERSION = 13;
-    /** The oldest version that {@link Migration} can bring up to date. */
+    /** The oldest version whose members and constants today's records can read. */
     private static final int OLDEST_VERSION = 12;
     private static final String VERSION_KEY = "heddleResult";
 
@@ -67,7 +67,7 @@ public final class ResultFile {
                         + ", but this release of Heddle reads versions " + OLDEST_VERSION + " to " + VERSION
                         + "; use the same version of Heddle for all shards and for 'merge'");
             }
-            return new JsonMapper(file.resolveSibling("")).convert(Migration.of(json.get("result")), RunResult.class);
+            return new JsonMapper(file.resolveSibling("")).convert(json.get("result"), RunResult.class);
         } catch (IOException e) {
             throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
         } catch (IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package dev.heddle.runner.run;
 
+import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
@@ -9,6 +10,7 @@ import dev.heddle.harness.schedule.Event;
 import dev.heddle.harness.schedule.event.At;
 import dev.heddle.harness.schedule.event.Preempt;
 import dev.heddle.harness.support.file.FileErrors;
+import dev.heddle.harness.support.secret.Secrets;
 import dev.heddle.runner.Replay;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.UsageException;
@@ -29,6 +31,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -176,23 +181,25 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, Set<String> accep
     }
 
     private CaseResult byEvidence(Replay.Result replay) {
-        List<Remark> questions = replay.caveats().remarks().stream()
-                .filter(remark -> remark.topic() == Remark.Topic.QUESTION && !accepted.contains(remark.subject()))
-                .sorted().toList();
+        Predicate<Finding> isAccepted = finding -> accepted.contains(finding.signature());
+        SortedMap<String, String> questions = new TreeMap<>();
+        replay.questions().stream().map(question -> question.asAccepted(isAccepted)).filter(isAccepted.negate())
+                .forEach(open -> questions.putIfAbsent(open.signature(), Secrets.mask(open.violation().detail())));
         if (!questions.isEmpty()) {
             List<String> lines = new ArrayList<>();
-            questions.stream().skip(1).forEach(question -> lines.add("and so is another: " + question.text()));
+            questions.values().stream().skip(1).forEach(detail -> lines.add("and so is another: " + detail));
             lines.add(AcceptingLine.advice("a question"));
             String scenario = saved.schedule().header().target();
-            questions.forEach(question -> lines.add("  " + new AcceptingLine(scenario, question.subject())));
-            return CaseResult.of(Status.INCONCLUSIVE, "a question is open: " + questions.get(0).text(), lines);
+            questions.keySet().forEach(signature -> lines.add("  " + new AcceptingLine(scenario, signature)));
+            return CaseResult.of(Status.INCONCLUSIVE, "a question is open: " + questions.get(questions.firstKey()),
+                    lines);
         }
         Verdict verdict = Verdict.ofReplay(replay.caveats().remarks(), waivers);
         if (!verdict.passed()) {
             return CaseResult.of(verdict.status(), verdict.reason(), List.of());
         }
         return Remark.Topic.OBSOLETE_COMMAND.textsIn(replay.caveats().remarks()).stream().findFirst()
-                .map(kind -> stale("the scenario no longer sends '" + kind + "', and the system turns it away"))
+                .map(command -> stale("the scenario does not send '" + command + "', and the system turns it away"))
                 .orElse(CaseResult.passed(Remark.Topic.EXCUSED.textsIn(replay.caveats().remarks())));
     }
 

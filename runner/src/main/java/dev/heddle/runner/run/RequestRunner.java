@@ -51,9 +51,8 @@ public record RequestRunner(RunHost host, RunObserver observer) {
     /** Warns about a missing regression directory, unless it is a module's default one, or the run may create it. */
     private void warnAboutMistypedDirectory(SettingValues values) {
         Path directory = values.get(Settings.REGRESSIONS);
-        boolean isDefault = directory.endsWith(SettingValues.NONE.get(Settings.REGRESSIONS));
         boolean isCreated = values.get(Settings.KEEP) || values.get(Settings.WRITE_ACCEPTED);
-        if (!isDefault && !isCreated && !Files.exists(directory)) {
+        if (!values.isDefault(Settings.REGRESSIONS) && !isCreated && !Files.exists(directory)) {
             host.context().listener().note(values.spelling(Settings.REGRESSIONS) + " " + directory
                     + " is not a directory, so no schedule is replayed; correct the path");
         }

@@ -4,7 +4,6 @@ import dev.heddle.loading.LoadingException;
 import dev.heddle.loading.PlainClassLoader;
 import dev.heddle.loading.TargetClassPath;
 import dev.heddle.runner.schedule.ScenarioName;
-import dev.heddle.runner.schedule.ScenarioSources;
 import dev.heddle.runner.suite.TestSource;
 import dev.heddle.system.definition.ScenarioMethods;
 import java.io.IOException;
@@ -15,53 +14,61 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A lookup that tells whether the scenario of a schedule still exists. It runs none of the user's code. */
+/** A lookup of the scenario of a schedule on a classpath. It runs none of the user's code. */
 public final class ScenarioLookup {
     private final RunHost host;
     private final List<Path> classPath;
-    private final ScenarioSources sources;
-    private final Map<String, Boolean> existing = new HashMap<>();
+    private final Map<String, Presence> known = new HashMap<>();
 
-    /** @param schedules a schedule or a directory of schedules, which shows where the project's sources are */
-    public ScenarioLookup(RunHost host, List<Path> classPath, Path schedules) {
+    /** The results of a lookup. */
+    public enum Presence {
+        /** The target is a test, a bundled target, or a scenario on the classpath. */
+        PRESENT,
+        /** The class is there, so the scenario no longer exists. */
+        NO_METHOD,
+        /** The class may be gone, or on another classpath. */
+        NO_CLASS
+    }
+
+    public ScenarioLookup(RunHost host, List<Path> classPath) {
         this.host = host;
         this.classPath = classPath;
-        sources = ScenarioSources.around(schedules);
     }
 
-    /** Returns true if a schedule's target is neither a test, nor a bundled target, nor a scenario that exists. */
-    public boolean isMissing(String target) {
+    /** Looks for a schedule's target. */
+    public Presence of(String target) {
         if (TestSource.names(target) || host.mayBundle(target)) {
-            return false;
+            return Presence.PRESENT;
         }
-        return !existing.computeIfAbsent(target, unknown -> exists(ScenarioName.parse(target)));
+        return known.computeIfAbsent(target, unknown -> lookUp(ScenarioName.parse(target)));
     }
 
-    private boolean exists(ScenarioName scenario) {
+    private Presence lookUp(ScenarioName scenario) {
         try (PlainClassLoader loader = new PlainClassLoader(classPath)) {
-            return isDefinedIn(loader, scenario);
+            return lookUp(scenario, loader);
         } catch (LinkageError needsLibrary) {
-            return existsWithBundledLibrary(scenario);
+            return lookUpWithBundledLibrary(scenario);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private boolean existsWithBundledLibrary(ScenarioName scenario) {
+    private Presence lookUpWithBundledLibrary(ScenarioName scenario) {
         try (TargetClassPath opened = TargetClassPath.open(classPath, getClass().getClassLoader())) {
-            return isDefinedIn(opened.loader(), scenario);
+            return lookUp(scenario, opened.loader());
         } catch (LinkageError | LoadingException needsOtherLibrary) {
             // The class exists, and runs with another classpath.
-            return true;
+            return Presence.PRESENT;
         }
     }
 
-    private boolean isDefinedIn(ClassLoader loader, ScenarioName scenario) {
+    private static Presence lookUp(ScenarioName scenario, ClassLoader loader) {
         try {
             Set<String> methods = ScenarioMethods.of(Class.forName(scenario.type(), false, loader)).keySet();
-            return scenario.method().isEmpty() ? !methods.isEmpty() : methods.contains(scenario.method());
+            boolean hasMethod = scenario.method().isEmpty() ? !methods.isEmpty() : methods.contains(scenario.method());
+            return hasMethod ? Presence.PRESENT : Presence.NO_METHOD;
         } catch (ClassNotFoundException notOnClassPath) {
-            return sources.declare(scenario);
+            return Presence.NO_CLASS;
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.heddle.harness.search.watchdog.WallClock;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.Shard;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.obligation.Waivers;
 import dev.heddle.runner.pipeline.FuzzRun;
 import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
@@ -92,7 +93,8 @@ final class ScenarioRun {
         observer.caseEnded(searchCase);
         cases.add(searchCase);
         if (replays) {
-            cases.addAll(schedules.rejectOrphans(scenario));
+            Waivers waivers = search.map(ended -> ended.evidence().scenario().search().waivers()).orElse(Waivers.NONE);
+            cases.addAll(schedules.reportOrphans(scenario, waivers));
         }
 
         RunResult result = RunResult.ofCases(values.shard(), cases, search);

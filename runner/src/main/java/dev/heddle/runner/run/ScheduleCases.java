@@ -7,11 +7,14 @@ import dev.heddle.report.page.ReportPage;
 import dev.heddle.runner.ResolvedTarget;
 import dev.heddle.runner.RunListener;
 import dev.heddle.runner.UsageException;
+import dev.heddle.runner.obligation.ObligationType;
+import dev.heddle.runner.obligation.Waivers;
 import dev.heddle.runner.request.RunRequest;
 import dev.heddle.runner.request.RunTask;
 import dev.heddle.runner.result.CaseResult;
 import dev.heddle.runner.result.Problem;
 import dev.heddle.runner.result.TestCase;
+import dev.heddle.runner.run.ScenarioLookup.Presence;
 import dev.heddle.runner.save.RunFiles;
 import dev.heddle.runner.schedule.RegressionSchedules;
 import dev.heddle.runner.schedule.ScenarioName;
@@ -95,23 +98,46 @@ record ScheduleCases(RunRequest request, RunHost host, RunObserver observer) {
         });
     }
 
-    /** Returns an error for each regression schedule whose scenario does not exist, for example after a rename. */
-    List<TestCase> rejectOrphans(ScenarioName replayed) {
-        ScenarioLookup lookup = new ScenarioLookup(host, request.classPath(), regressions());
+    /** Returns a case for each regression schedule whose scenario is not on the classpath, as after a rename. */
+    List<TestCase> reportOrphans(ScenarioName searched, Waivers waivers) {
+        if (host.mayBundle(searched.id())) {
+            // A bundled target runs without the project's classes.
+            return List.of();
+        }
+        ScenarioLookup lookup = new ScenarioLookup(host, request.classPath());
         RegressionSchedules orphans = new RegressionSchedules(
-                regressions(), target -> !replayed.isNamedBy(target) && lookup.isMissing(target));
+                regressions(), target -> !searched.isNamedBy(target) && lookup.of(target) != Presence.PRESENT);
         List<TestCase> cases = new ArrayList<>();
         for (Path file : orphans.schedules()) {
-            RegressionSchedules.targetOf(file)
-                    .ifPresent(target -> cases.add(testCase(orphans.name(file), file, () -> orphan(file, target))));
+            RegressionSchedules.targetOf(file).ifPresent(target -> cases.add(testCase(orphans.name(file), file,
+                    () -> lookup.of(target) == Presence.NO_METHOD
+                            ? withoutMethod(file, target)
+                            : withoutClass(file, ScenarioName.parse(target), searched, waivers))));
         }
         return cases;
     }
 
-    private static CaseResult orphan(Path file, String target) {
+    private static CaseResult withoutMethod(Path file, String target) {
         return CaseResult.invalid(new Problem.Mistake(file + " is never replayed, because the scenario " + target
-                + " does not exist; correct its target, or delete it;"
-                + " if it belongs to another module, give each module its own regression directory"));
+                + " does not exist; correct its target, or delete it"));
+    }
+
+    private CaseResult withoutClass(Path file, ScenarioName scenario, ScenarioName searched, Waivers waivers) {
+        String reason = file + " is not replayed, because " + scenario.type() + " is not on the classpath";
+        // A module's src/heddle and src/test are compiled without each other, but share the regression directory.
+        Path sources = normal(regressions()).resolveSibling("..").normalize();
+        Path scenarios = sources.resolve("heddle");
+        Path others = searched.hasFileIn(scenarios) ? sources.resolve("test") : scenarios;
+        if (scenario.hasFileIn(others)) {
+            return CaseResult.skipped(reason + "; it is replayed with the scenarios in " + others, List.of());
+        }
+        String name = file.getFileName().toString();
+        if (waivers.cover(ObligationType.REPLAYED, name)) {
+            return CaseResult.skipped(reason, List.of());
+        }
+        return CaseResult.inconclusive(List.of(reason,
+                "if the scenario was renamed or removed, correct the schedule's target, or delete the schedule",
+                "if another run replays it: " + Waivers.advice(List.of(ObligationType.REPLAYED.nameFor(name)))));
     }
 
     /** @param name the schedule's relative path, after which its report page is named */

@@ -5,9 +5,15 @@ import dev.heddle.api.fuzz.ScenarioSupplier;
 import dev.heddle.harness.support.library.ApplicationCode;
 import dev.heddle.runner.UsageException;
 import dev.heddle.system.definition.ScenarioMethods;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The class and method that define a scenario.
@@ -74,6 +80,17 @@ public record ScenarioName(String type, String method) {
     /** Returns true if a schedule's target is this scenario. A class with one scenario is named without a method. */
     public boolean isNamedBy(String target) {
         return target.equals(id()) || target.equals(type) || (method.isEmpty() && target.startsWith(type + "#"));
+    }
+
+    /** Returns true if a file below a directory has the path of the top-level class, such as {@code shop/Main.kt}. */
+    public boolean hasFileIn(Path directory) {
+        String path = type.split("\\$", 2)[0].replace('.', '/');
+        try (Stream<Path> files = Files.isDirectory(directory) ? Files.walk(directory.toRealPath()) : Stream.empty()) {
+            return files.anyMatch(file -> Stream.of(".java", ".scala", ".kt", ".groovy")
+                    .anyMatch(extension -> file.endsWith(path + extension)));
+        } catch (IOException | UncheckedIOException | InvalidPathException e) {
+            return false;
+        }
     }
 
     public String simpleName() {

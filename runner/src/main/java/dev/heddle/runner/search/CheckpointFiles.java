@@ -15,7 +15,6 @@ import dev.heddle.report.json.Json;
 import dev.heddle.report.json.JsonMapper;
 import dev.heddle.runner.UsageException;
 import dev.heddle.runner.result.LastGrowth;
-import dev.heddle.runner.result.Migration;
 import dev.heddle.runner.result.SearchPlan;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -182,7 +181,7 @@ public final class CheckpointFiles implements AutoCloseable {
                 throw new UsageException(file + " was written by a later release of Heddle; resume the search with"
                         + " that release, or start a new one in another directory");
             }
-            return JsonMapper.DEFAULT.convert(Migration.of(json.get(CONTENT_KEY)), type);
+            return JsonMapper.DEFAULT.convert(json.get(CONTENT_KEY), type);
         } catch (IOException e) {
             throw new UsageException("cannot read " + file + ": " + FileErrors.words(e), e);
         } catch (IllegalArgumentException e) {

@@ -30,6 +30,9 @@ public record SettingValues(Map<String, Given> given) {
     /** The seed to use if none is specified or generated. */
     private static final long DEFAULT_SEED = 1;
 
+    /** The spelling of a default path that a build has {@linkplain #withRelocated relocated}. */
+    private static final String DEFAULT_SPELLING = "the default";
+
     /** @param spelling the name that the user specified for the setting, such as {@code HEDDLE_SEED} */
     public record Given(String spelling, List<String> texts) {}
 
@@ -69,6 +72,16 @@ public record SettingValues(Map<String, Given> given) {
     /** Returns a copy in which a setting has a value chosen by Heddle. */
     public SettingValues with(Setting<?> setting, Object value) {
         return with(setting, setting.name(), List.of(value.toString()));
+    }
+
+    /** Returns a copy in which a setting names the same file from another working directory. */
+    public SettingValues withRelocated(Setting<Path> setting, Path path) {
+        return with(setting, isDefault(setting) ? DEFAULT_SPELLING : spelling(setting), List.of(path.toString()));
+    }
+
+    /** Returns true if the user has not specified a setting. */
+    public boolean isDefault(Setting<?> setting) {
+        return !has(setting) || spelling(setting).equals(DEFAULT_SPELLING);
     }
 
     /** Like {@link #with}, for a system property. Commas separate values, and a blank string yields none. */

@@ -2,16 +2,16 @@ package dev.heddle.runner.suite;
 
 import dev.heddle.runner.obligation.ObligationType;
 import dev.heddle.runner.schedule.ScenarioName;
-import dev.heddle.runner.schedule.ScenarioSources;
 import dev.heddle.runner.schedule.ScheduleFile;
 import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
-import dev.heddle.system.suite.MultiJvmSpec;
 import dev.heddle.system.suite.TestProgress;
 import dev.heddle.system.suite.TestSelection;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -26,6 +26,10 @@ import java.util.stream.Stream;
 record Orphans(
         SuiteOptions options, List<TestSelection> classes, List<TestVerdict> verdicts,
         Function<TestSelection, List<String>> lister) {
+    private static final Path SOURCES = Path.of("src");
+    private static final List<String> BUILD_FILES =
+            List.of("pom.xml", "build.sbt", "settings.gradle", "settings.gradle.kts");
+
     /** Returns a verdict for each regression schedule without a test, unless it is waived. */
     List<TestVerdict> ofRegressions() {
         List<TestVerdict> orphans = new ArrayList<>();
@@ -79,13 +83,16 @@ record Orphans(
 
     private boolean isMissing(String className, Path file) {
         List<Path> path = options.classes().path();
-        return !new TestDiscovery(path, path).hasTests(className).orElseGet(() -> isInSources(className, file));
+        return !new TestDiscovery(path, path).hasTests(className)
+                .orElseGet(() -> new ScenarioName(className, "").hasFileIn(sourcesThatShare(file)));
     }
 
-    /** Looks for a class in the modules and source sets that have another classpath, but may share the schedules. */
-    private static boolean isInSources(String className, Path file) {
-        List<ScenarioName> names = Stream.of(className, MultiJvmSpec.firstNodeOf(className))
-                .map(name -> new ScenarioName(name, "")).toList();
-        return ScenarioSources.ofBuild(file).stream().anyMatch(sources -> names.stream().anyMatch(sources::declare));
+    /** Returns the directory with the modules or source sets that have another classpath, but may share a file. */
+    static Path sourcesThatShare(Path file) {
+        Path working = Path.of("").toAbsolutePath();
+        return Stream.iterate(file.toAbsolutePath().normalize(), Objects::nonNull, Path::getParent)
+                .filter(parent -> parent.endsWith(SOURCES) || (working.startsWith(parent)
+                        && BUILD_FILES.stream().map(parent::resolve).anyMatch(Files::exists)))
+                .findFirst().orElse(SOURCES);
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.inject.fault.Crash;
+import dev.heddle.harness.invariant.Finding;
 import dev.heddle.harness.invariant.KnownDefect;
 import dev.heddle.harness.invariant.Remark;
 import dev.heddle.harness.invariant.Violation;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The judge's answers to both of its questions, for replays that are made up. */
 class ReplayJudgeTest {
@@ -71,7 +73,8 @@ class ReplayJudgeTest {
 
     private static Replay.Result replay(Outcome outcome, List<Integer> skipped, Remark... remarks) {
         ExecutionRecord steps = new ExecutionRecord(List.of("n1"), List.of(), List.of());
-        return new Replay.Result(outcome, skipped, 0, steps, schedule(NOTHING), 0, new Caveats(Set.of(remarks)));
+        return new Replay.Result(outcome, skipped, 0, steps, schedule(NOTHING), 0, new Caveats(Set.of(remarks)),
+                List.of());
     }
 
     static Stream<Arguments> replaysWithTheirStatus() {
@@ -111,14 +114,19 @@ class ReplayJudgeTest {
         assertEquals(Status.PASSED, ofAnotherBug.asRegression(replay(PASSED)).status());
     }
 
-    @Test
-    void aQuestionKeepsAReplayFromPassingUntilItIsAccepted() {
-        Replay.Result asks = replay(PASSED, new Remark(Remark.Topic.QUESTION, "exit 1", "n1 exits"));
+    @ParameterizedTest
+    @ValueSource(strings = {"atomicity PUT is half done", "atomicity PUT: trail has the extra row"})
+    void aQuestionKeepsAReplayFromPassingUntilItsTopicOrItsDifferenceIsAccepted(String entry) {
+        Finding question = new Finding(new Violation("atomicity", List.of(), "PUT", "it is half done"),
+                Finding.Weight.QUESTION, "trail has the extra row", "PUT is half done");
+        Replay.Result asks = new Replay.Result(
+                PASSED, List.of(), 0, null, schedule(NOTHING), 0, new Caveats(Set.of()), List.of(question));
+        accepted.add("atomicity PUT: another difference");
         CaseResult open = judge("one-leader").asRegression(asks);
         assertEquals(Status.INCONCLUSIVE, open.status());
-        assertTrue(open.lines().contains("  .accepts(\"exit 1\") // toy"), open.lines().toString());
+        assertTrue(open.lines().contains("  .accepts(\"atomicity PUT is half done\") // toy"), open.lines().toString());
 
-        accepted.add("exit 1");
+        accepted.add(entry);
         assertEquals(Status.PASSED, judge("one-leader").asRegression(asks).status());
     }
 

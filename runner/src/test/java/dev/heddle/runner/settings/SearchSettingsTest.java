@@ -1,10 +1,13 @@
 package dev.heddle.runner.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.search.SearchStatistics;
 import dev.heddle.harness.search.Tally;
 import dev.heddle.harness.search.TimeBudget;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -34,6 +37,15 @@ class SearchSettingsTest {
                 + " does not depend on the speed of this machine"), byDefault.cutShort(tally(11, minute)));
         assertEquals(Optional.empty(), byDefault.cutShort(tally(1_000, minute)));
         assertEquals(TimeBudget.UNLIMITED, fixed.time());
+    }
+
+    @Test
+    void aRelocatedDirectoryIsTheDefaultOnlyIfTheUserHasNamedNone() {
+        Path ofModule = Path.of("shop/src/test/heddle");
+        SettingValues named = SettingValues.NONE.withText(Settings.REGRESSIONS, "--regressions", "src/test/heddle");
+
+        assertTrue(SettingValues.NONE.withRelocated(Settings.REGRESSIONS, ofModule).isDefault(Settings.REGRESSIONS));
+        assertFalse(named.withRelocated(Settings.REGRESSIONS, ofModule).isDefault(Settings.REGRESSIONS));
     }
 
     private static Tally tally(long executions, long nanos) {

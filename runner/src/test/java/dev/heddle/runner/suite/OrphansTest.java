@@ -1,12 +1,12 @@
 package dev.heddle.runner.suite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.heddle.harness.schedule.ScheduleFormat;
 import dev.heddle.runner.embedded.EmbeddedSuite;
 import dev.heddle.runner.schedule.ScenarioName;
-import dev.heddle.runner.schedule.ScenarioSources;
 import dev.heddle.runner.verdict.Status;
 import dev.heddle.runner.verdict.TestVerdict;
 import dev.heddle.system.suite.TestSelection;
@@ -53,7 +53,8 @@ class OrphansTest {
         keep("c.schedule", "Mixed#joins");
         keep("d.schedule", "HangsFirst#passes");
         keep("e.schedule", "OnAnotherClassPath#joins");
-        Files.writeString(module.resolve("src/OnAnotherClassPath.java"),
+        Path otherSources = Files.createDirectories(module.resolve("src/it/java/dev/heddle/awkward"));
+        Files.writeString(otherSources.resolve("OnAnotherClassPath.java"),
                 "package dev.heddle.awkward;\nclass OnAnotherClassPath {}");
 
         assertEquals(List.of("Mixed#renamed", "Renamed#joins"), missing(List.of(), "replayed:c.schedule"));
@@ -64,10 +65,8 @@ class OrphansTest {
     void aDirectoryOutsideTheModuleIsSharedWithTheOtherModules() {
         ScenarioName elsewhere = new ScenarioName("dev.heddle.system.suite.TestSelectionTest", "");
 
-        assertTrue(ScenarioSources.ofBuild(Path.of("../schedules/a.schedule")).stream()
-                .anyMatch(sources -> sources.declare(elsewhere)));
-        assertEquals(List.of(new ScenarioSources(Path.of("src").toAbsolutePath())),
-                ScenarioSources.ofBuild(Path.of("src/test/heddle/a.schedule")));
+        assertTrue(elsewhere.hasFileIn(Orphans.sourcesThatShare(Path.of("../schedules/a.schedule"))));
+        assertFalse(elsewhere.hasFileIn(Orphans.sourcesThatShare(Path.of("src/test/heddle/a.schedule"))));
     }
 
     @Test

@@ -14,16 +14,21 @@ import akka.actor.ActorRef;
 import akka.pattern.Patterns;
 import com.sun.net.httpserver.HttpExchange;
 import dev.heddle.api.Fault;
+import dev.heddle.api.HttpReply;
 import dev.heddle.api.ProcessScenario;
 import dev.heddle.api.Scenario;
 import dev.heddle.api.Setup;
+import dev.heddle.api.http.HttpService;
+import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.HttpURLConnection;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -31,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
@@ -464,6 +470,70 @@ public final class ComparedPrograms {
                 unstashAll();
                 getContext().become(createReceive());
             }).matchAny(other -> stash()).build());
+        }
+    }
+
+    /** The ways in which a worker treats a shipment whose call has failed. */
+    private enum Reaction {
+        RETRY_LATER,
+        DROP,
+        DIE
+    }
+
+    /** Ships late if the connection breaks, and never if the carrier answers with an error. */
+    public static Scenario lateOrDropped() {
+        return shipping(Reaction.RETRY_LATER, Reaction.DROP);
+    }
+
+    /** Loses one shipment if the connection breaks, and all further ones if the carrier answers with an error. */
+    public static Scenario droppedOrDead() {
+        return shipping(Reaction.DROP, Reaction.DIE);
+    }
+
+    private static Scenario shipping(Reaction toBrokenConnection, Reaction toError) {
+        return service(COUNTER, () -> {
+            AtomicInteger orders = new AtomicInteger();
+            Semaphore queued = new Semaphore(0);
+            new Thread(() -> ship(queued, toBrokenConnection, toError)).start();
+            return request -> {
+                if (isPost(request)) {
+                    orders.incrementAndGet();
+                    queued.release();
+                }
+                return ifRead(request, "{\"orders\": " + orders + "}");
+            };
+        }).uses(HttpService.of("http://carrier:8080", request -> new HttpReply(200, "shipped")))
+                .tolerates(Fault.SERVICE, Fault.HTTP_ERROR);
+    }
+
+    private static void ship(Semaphore queued, Reaction toBrokenConnection, Reaction toError) {
+        while (true) {
+            queued.acquireUninterruptibly();
+            Optional<Reaction> reaction;
+            try {
+                reaction = callCarrier() == HttpURLConnection.HTTP_OK ? Optional.empty() : Optional.of(toError);
+            } catch (IOException e) {
+                reaction = Optional.of(toBrokenConnection);
+            }
+            if (reaction.equals(Optional.of(Reaction.DIE))) {
+                return;
+            }
+            if (reaction.equals(Optional.of(Reaction.RETRY_LATER))) {
+                CompletableFuture.delayedExecutor(9, TimeUnit.MINUTES).execute(queued::release);
+            }
+        }
+    }
+
+    private static int callCarrier() throws IOException {
+        var call = (HttpURLConnection) URI.create("http://carrier:8080/shipments").toURL().openConnection();
+        try {
+            call.setReadTimeout(5_000);
+            call.setDoOutput(true);
+            call.setFixedLengthStreamingMode(1);
+            call.getOutputStream().write('1');
+            return call.getResponseCode();
+        } finally {
+            call.disconnect();
         }
     }
 }

@@ -6,7 +6,7 @@ import akka.actor.AbstractActor;
 import akka.actor.Status;
 import dev.heddle.api.Scenario;
 
-/** A counter in a shop, which ignores the commands that it does not know. */
+/** A counter in a shop, which leaves the commands that it does not know unhandled. */
 class Counters {
     private static final class Clerk extends AbstractActor {
         private int stock = 1;
@@ -22,7 +22,8 @@ class Counters {
                     .matchEquals("search", search -> getSelf().forward(questions++ == 0 ? 0 : 100_000, getContext()))
                     .matchEquals(0, done -> getSender().tell("found", getSelf()))
                     .match(Integer.class, shelves -> getSelf().forward(shelves - 1, getContext()))
-                    .matchAny(other -> {})
+                    .matchEquals("look", look -> {})
+                    .matchEquals("wave", wave -> {})
                     .build();
         }
 
@@ -42,6 +43,10 @@ class Counters {
 
     Scenario oversells() {
         return sending("buy tea 1", "look");
+    }
+
+    Scenario tagged() {
+        return sending("look", "wave #friend");
     }
 
     Scenario listed() {

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code heddle fuzz} replays the regression schedules first. The searches here are without the seeded bug. */
 class KeptScheduleTest {
@@ -105,11 +107,12 @@ class KeptScheduleTest {
         }
     }
 
-    @Test
-    void aMistypedDirectoryIsReported() {
-        CliRun run = CliRun.fuzzToy(out, "--executions=10", "--regressions=" + out.resolve("typo"));
+    @ParameterizedTest
+    @ValueSource(strings = {"typo", "wrong/src/test/heddle"})
+    void aMistypedDirectoryIsReported(String directory) {
+        CliRun run = CliRun.fuzzToy(out, "--executions=10", "--regressions=" + out.resolve(directory));
 
-        assertTrue(run.err().contains("typo is not a directory"), run.err());
+        assertTrue(run.err().contains(directory + " is not a directory"), run.err());
     }
 
     @Test

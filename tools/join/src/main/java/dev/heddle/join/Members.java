@@ -21,8 +21,9 @@ final class Members {
     private final HazelcastInstance hazelcast;
     private final IMap<String, String> search;
     private final String id;
-    /** The last state that this process has seen. */
-    private String last;
+    /** The last state that this process has seen, and its text. Most polls find it unchanged, and change nothing. */
+    private SharedProgress last;
+    private String lastText;
 
     /**
      * @param search the search's id. It keeps searches apart if processes each started their own before connecting.
@@ -32,7 +33,8 @@ final class Members {
         this.hazelcast = hazelcast;
         this.search = hazelcast.getMap(search);
         id = hazelcast.getCluster().getLocalMember().getAttribute(ID);
-        last = JsonMapper.DEFAULT.write(begin);
+        last = begin;
+        lastText = JsonMapper.DEFAULT.write(begin);
     }
 
     /** Returns the id of this process. */
@@ -68,15 +70,19 @@ final class Members {
      */
     synchronized SharedProgress update(UnaryOperator<SharedProgress> change) {
         while (true) {
-            String old = connected(() -> search.get(STATE), last);
-            SharedProgress changed =
-                    change.apply(JsonMapper.DEFAULT.read(old == null ? last : old, SharedProgress.class));
-            String text = JsonMapper.DEFAULT.write(changed);
+            String old = connected(() -> search.get(STATE), lastText);
+            if (old != null && !old.equals(lastText)) {
+                last = JsonMapper.DEFAULT.read(old, SharedProgress.class);
+                lastText = old;
+            }
+            SharedProgress changed = change.apply(last);
+            String text = changed.equals(last) ? lastText : JsonMapper.DEFAULT.write(changed);
             boolean done = text.equals(old) || connected(
                     () -> old == null ? search.putIfAbsent(STATE, text) == null : search.replace(STATE, old, text),
                     !hazelcast.getLifecycleService().isRunning());
             if (done) {
-                last = text;
+                last = changed;
+                lastText = text;
                 return changed;
             }
         }

@@ -78,7 +78,9 @@ final class SharedQueue implements ExecutionQueue {
     /** @param running the ids of the connected processes. A worker's name begins with such an id and a slash. */
     private SearchState assign(SearchState search, Request request, Set<String> running) {
         boolean isTimeUp = request.nanos() > timeNanos;
-        SearchState current = isTimeUp ? search.stopAssigning(request.nanos()) : search;
+        // The time is recorded once, so that the workers that wait for the last blocks write nothing.
+        boolean hasStopped = search.nanos() > timeNanos && search.frontier() >= search.bound();
+        SearchState current = isTimeUp && !hasStopped ? search.stopAssigning(request.nanos()) : search;
         return current.assign(request, worker -> running.contains(worker.replaceFirst("/.*", "")));
     }
 

@@ -1,6 +1,7 @@
 package dev.heddle.join;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -208,9 +209,11 @@ class JoinedSearchTest {
         ExecutionQueue queue = killed.queue(options(false));
         LongStream.generate(queue::next).limit(1_000).forEach(execution -> queue.count(execution, ONE_EXECUTION));
         killed.processes(new Tally(1_000, 0, 0, 0, SearchStatistics.NONE, 0));
+        // The survivor reads the state first, because Hazelcast may not have made a backup yet.
+        ExecutionQueue remaining = survivor.queue(options(false));
         killed.hazelcast().getLifecycleService().terminate();
 
-        long own = executionsOf(survivor.queue(options(false)));
+        long own = executionsOf(remaining);
 
         assertTrue(own >= 49_001 && own < 50_000, "only the unfinished block is repeated");
         assertEquals(50_000, survivor.total(new Tally(own, 0, 0, 0, SearchStatistics.NONE, 0)).executions());
@@ -352,6 +355,49 @@ class JoinedSearchTest {
 
         assertEquals(10, executionsOf(member.queue(options(false))));
         assertEquals(50_000, member.total(Tally.NONE).executions());
+    }
+
+    @Test
+    void aCheckpointWithCautiousExecutionsIsRead() {
+        String period = """
+                "periods":{"0":{"all":{"counted":4,"discarded":1},"ordinary":{"counted":3,"discarded":1},
+                "defectFaults":[],"failures":{}}}""";
+        String tally = JsonMapper.DEFAULT.write(new Tally(4, 0, 0, 0, SearchStatistics.NONE, 0))
+                .replace("\"periods\":{}", period)
+                .replaceFirst("\"remarks\":\\{}", """
+                        "remarks":[[{"topic":"CAUTIOUS","subject":"","text":""},1]]""");
+        JoinedSearch member = join();
+        member.restore("""
+                {"position":{"state":{"frontier":4,"bound":50000,"nanos":0,"blocks":[],"failures":{}},
+                "finished":{"a":4}},"statuses":{"a":%s}}
+                """.formatted(JsonMapper.DEFAULT.write("{\"tally\":" + tally + "}")));
+        member.queue(options(false));
+
+        SearchStatistics restored = member.total(Tally.NONE).statistics();
+        assertEquals(4, restored.history().before(Long.MAX_VALUE).executions());
+        assertEquals(List.of(1L), List.copyOf(restored.remarks().values()));
+    }
+
+    @Test
+    void aStateThatHasNotChangedIsNotParsedAgain() {
+        Members shared = new Members(join().hazelcast(), "x", new SharedProgress(SearchState.begin(9), ONE_EXECUTION));
+        Tally before = shared.update(progress -> progress).results();
+
+        assertSame(before, shared.update(progress -> progress.with(state -> state.upTo(9))).results());
+    }
+
+    @Test
+    void theEndOfTheTimeIsWrittenOnce() {
+        JoinedSearch member = join();
+        SearchOptions unlimited = options(false);
+        ExecutionQueue queue = member.queue(new SearchOptions(
+                null, Set.of(), unlimited.run(), null, unlimited.executions(), TimeBudget.of(0), 1, false));
+        Map<String, String> shared = member.hazelcast().getMap("state " + settings("1").id());
+        assertEquals(-1, queue.next());
+        String stopped = shared.get("state");
+
+        assertEquals(-1, queue.next());
+        assertEquals(stopped, shared.get("state"));
     }
 
     @Test

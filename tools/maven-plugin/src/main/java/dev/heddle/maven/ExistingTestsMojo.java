@@ -235,7 +235,7 @@ abstract class ExistingTestsMojo extends HeddleMojo {
             throws IOException {
         boolean relative = modules().size() == 1 && Path.of(launch.directory()).equals(base());
         Function<Path, Path> shown = path -> relative ? relative(path) : base().resolve(path);
-        SettingValues own = values().with(Settings.REGRESSIONS, shown.apply(regressions()));
+        SettingValues own = values().withRelocated(Settings.REGRESSIONS, shown.apply(regressions()));
         if (own.has(Settings.TIME)) {
             own = own.with(Settings.TIME, timeLeft(remaining));
         }

@@ -152,7 +152,8 @@ abstract class HeddleMojo extends AbstractMojo {
 
     /** Runs a task on the test classpath, in a JVM of its own. */
     final RunResult run(RunTask task, SettingValues given) throws IOException {
-        RunRequest request = new RunRequest(task, classPath(), given.with(Settings.REGRESSIONS, regressions()), out());
+        SettingValues relocated = given.withRelocated(Settings.REGRESSIONS, regressions());
+        RunRequest request = new RunRequest(task, classPath(), relocated, out());
         return jvm().run(request, getLog()::info);
     }
 

@@ -36,7 +36,7 @@ private final case class HeddleJvm(project: ProjectRef, base: File, jars: Seq[Fi
   def settings(arguments: Seq[String], supported: java.util.List[Setting[_]]): SettingValues = HeddleJvm.checked {
     val options = SettingArguments.parse(arguments.filterNot(HeddleJvm.isProperty).asJava, supported)
     val regressions = path(SettingValues.NONE.get(Settings.REGRESSIONS).toString)
-    SettingValues.NONE.`with`(Settings.REGRESSIONS, regressions)
+    SettingValues.NONE.withRelocated(Settings.REGRESSIONS, regressions)
       .overriddenBy(settingsOfBuild.restrictedTo(supported)).overriddenBy(options)
   }
 

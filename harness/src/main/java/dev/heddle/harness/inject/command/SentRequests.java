@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** The requests of an execution that has ended, and the rules for which of them succeeded. */
 public final class SentRequests {
@@ -42,14 +43,19 @@ public final class SentRequests {
         }
     }
 
-    /** Returns the kind of a command that the workload does not send, and that the system has not accepted. */
-    public Optional<String> obsoleteCommand() {
-        if (catalog.entries().isEmpty()) {
-            return Optional.empty();
-        }
-        return sent(ClientEvent.Role.COMMAND).stream()
-                .filter(command -> catalog.kindOf(command.text()).isEmpty() && !wasAccepted(command))
-                .map(command -> RequestKinds.of(command.text())).findFirst();
+    /**
+     * Returns a command that the workload does not send, and that the system has not accepted: its kind, or its whole
+     * text if that ends in what its author may have taken for a comment.
+     */
+    public Optional<String> obsoleteCommand(Workload workload) {
+        List<String> turnedAway = sent(ClientEvent.Role.COMMAND).stream().filter(command -> !wasAccepted(command))
+                .map(ClientEvent::text).toList();
+        Optional<String> ofOtherKind = turnedAway.stream()
+                .filter(text -> !catalog.entries().isEmpty() && catalog.kindOf(text).isEmpty())
+                .map(RequestKinds::of).findFirst();
+        Predicate<String> hasComment = text -> text.contains(" #");
+        return ofOtherKind.or(() -> turnedAway.stream().filter(hasComment).findFirst()
+                .filter(any -> WorkloadSample.of(workload).stream().noneMatch(hasComment)));
     }
 
     private boolean wasAccepted(ClientEvent command) {

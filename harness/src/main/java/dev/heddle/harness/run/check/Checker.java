@@ -70,6 +70,8 @@ public final class Checker {
     /** The comparison of the last transcript, once it is known. */
     private final IdentityHashMap<Transcript, Comparison> decided = new IdentityHashMap<>();
 
+    private List<Finding> questions = List.of();
+
     public Checker(Coordinator coordinator) {
         this.coordinator = coordinator;
         scripts = new ScriptRunner(coordinator);
@@ -85,6 +87,11 @@ public final class Checker {
         return scripts;
     }
 
+    /** Returns the questions that the last {@link #replay} has gone past. */
+    public List<Finding> questions() {
+        return questions;
+    }
+
     /**
      * Replays a schedule. A finding is a violation if the schedule has recorded it, or if it is a failure.
      *
@@ -92,6 +99,7 @@ public final class Checker {
      */
     public Outcome replay(Schedule schedule, Strategy strategy, StepListener listener) {
         long seed = schedule.header().seed();
+        questions = List.of();
         coordinator.goPast(schedule.header().checks().goesPast());
         coordinator.endAt(schedule.header().violation());
         if (!Script.isScript(schedule.events())) {
@@ -166,7 +174,9 @@ public final class Checker {
             return outcome;
         }
         List<Finding> all = isWanted ? findings() : findingsOfSteps();
-        all.stream().filter(Finding::isWarning).map(Finding::asRemark).forEach(coordinator.world().port()::remark);
+        questions = all.stream().filter(finding -> finding.weight() == Weight.QUESTION).toList();
+        all.stream().filter(finding -> finding.weight() == Weight.EXCUSED).map(Finding::asExcuse)
+                .forEach(coordinator.world().port()::remark);
         boolean hasNoReplies = coordinator.loadWatch().filter(watch -> watch.result() == Result.ONE_WAY).isPresent();
         if (hasNoReplies && recorded.equals(SelfCheck.RECOVERS_UNDER_LOAD.id())) {
             LoadVerdict.undecided("no request gets a reply").remarks().forEach(coordinator.world().port()::remark);

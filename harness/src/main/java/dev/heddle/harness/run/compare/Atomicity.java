@@ -161,7 +161,8 @@ final class Atomicity extends SerialOrders {
         }
         LostEffect effect = new LostEffect(run.transcript(), references.runOf(done).orElseThrow(),
                 followUps.get(undone), references.masks());
-        Optional<String> ofSuccess = effect.ofSuccess(differenceFrom(done, references));
+        Optional<String> ofSuccess =
+                effect.ofSuccess(differenceFrom(done, references), run.script().traits().unread().isEmpty());
         Transcript twice = followUps.get(inOrder(resent.slots()));
         Transcript afterFault = followUps.get(run.script().with(resent));
         if (ofSuccess.isPresent() || twice == null || afterFault == null || !hasWaited(afterFault)) {

@@ -7,6 +7,7 @@ import dev.heddle.harness.invariant.outcome.FieldPath;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.invariant.outcome.Observation;
 import dev.heddle.harness.invariant.outcome.OutcomeDiff;
+import dev.heddle.harness.run.script.CallRecord;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
 import java.util.Collections;
@@ -30,8 +31,9 @@ record LostEffect(Transcript trial, Transcript done, Transcript undone, Masks ma
      * can read. Other parts may be written with best effort, as statistics and notifications are.
      *
      * @param difference the difference between the trial and the run without the fault
+     * @param hasAllReads false if the runs have left out a read, which may show an effect in memory
      */
-    Optional<String> ofSuccess(OutcomeDiff difference) {
+    Optional<String> ofSuccess(OutcomeDiff difference, boolean hasAllReads) {
         if (!hasUsualSuccess()) {
             return Optional.empty();
         }
@@ -39,11 +41,11 @@ record LostEffect(Transcript trial, Transcript done, Transcript undone, Masks ma
         // A service without a store has its whole effect in calls, in files or in memory.
         Predicate<FactSource> isEffect =
                 source -> lacksData ? source.kind().isLasting() : source.kind() != SourceKind.PRIVATE_STATE;
-        if (!difference.only(isEffect).isEmpty() && between(trial, undone, isEffect).isEmpty()) {
+        boolean seesEffect = lacksData || hasAllReads;
+        if (seesEffect && !difference.only(isEffect).isEmpty() && between(trial, undone, isEffect).isEmpty()) {
             return Optional.of(lacksData ? "but nothing is stored" : "but has no effect");
         }
-        boolean isSeen = difference.sources().stream()
-                .anyMatch(source -> source.kind().isReply() || source.kind() == SourceKind.SELECTED_STATE);
+        boolean isSeen = difference.sources().stream().anyMatch(LostEffect::isShown);
         return lacksData && isSeen && isPartOf(trial, done)
                 ? Optional.of("but a part of its effect is never stored")
                 : Optional.empty();
@@ -91,19 +93,37 @@ record LostEffect(Transcript trial, Transcript done, Transcript undone, Masks ma
     }
 
     /**
-     * Returns true if clients can read that the failed request has taken effect, and a retry does not supply the rest.
-     * A partial import is completed by its retry, and no client depends on an audit log that nothing reads. A call that
-     * is missing after a refused retry may be one that is made at most once.
+     * Returns true if clients can read one part of the failed request, and that another part is missing even after the
+     * retry, although one transaction could have stored both. No client depends on an audit log that nothing shows,
+     * and a client may send the rest of a partial import by itself. A missing call is no such part: it may be a
+     * notification that is sent at most once, or is queued with best effort.
      */
     private boolean leavesHole(Transcript resent, Transcript twice) {
         Predicate<FactSource> isRead = source -> isRead(source, twice);
-        if (between(trial, undone, isRead).isEmpty() || !isPartOf(resent, twice)) {
+        List<FactSource> begun = between(trial, undone, isRead).sources().stream().map(FactSource::whole).toList();
+        if (begun.isEmpty() || !usesOnlyOneStore() || !isPartOf(resent, twice)) {
             return false;
         }
-        boolean isAcknowledged = resent.compared().get(1).fate() == Exchange.Fate.ACKNOWLEDGED;
-        Predicate<FactSource> isPromised = isRead.or(source -> isAcknowledged && source.kind() == SourceKind.CALL);
-        return !Collections.disjoint(
-                between(resent, done, isPromised).missing(), between(resent, twice, isPromised).missing());
+        Predicate<FactSource> isRest = isRead.and(source -> !begun.contains(source.whole()));
+        boolean lacksRest = !Collections.disjoint(
+                between(resent, done, isRest).missing(), between(resent, twice, isRest).missing());
+        return lacksRest && !masks.difference(shownBy(resent, twice), shownBy(twice, resent)).isEmpty();
+    }
+
+    /** What follows a call to a partner cannot share a transaction with what precedes it, and may be its record. */
+    private boolean usesOnlyOneStore() {
+        long peers = done.compared().get(0).details().calls().stream().filter(CallRecord::isOfRequest)
+                .map(call -> call.id().route().peer()).distinct().count();
+        return peers <= 1 && between(done, undone, source -> source.kind() == SourceKind.CALL).isEmpty();
+    }
+
+    /** Returns the reads, the selected state, and the replies to the probes that another run has sent too. */
+    private static Observation shownBy(Transcript run, Transcript other) {
+        return run.last().outcome().only(LostEffect::isShown).plus(ComparedRun.probeReplies(run, other));
+    }
+
+    private static boolean isShown(FactSource source) {
+        return source.kind().isReply() || source.kind() == SourceKind.SELECTED_STATE;
     }
 
     /** Returns true for events, from which a service computes its state, and for a table that a read queries. */

@@ -60,12 +60,18 @@ final class SurvivesRestart implements Expectation {
      * A way in which the run after the restart differs from the reference.
      *
      * @param kind the words that tell this kind of loss from the others
-     * @param topic the topic of the question, or an empty string for a failure
      */
-    private record Loss(OutcomeDiff difference, String claim, String kind, String topic) {
+    private record Loss(OutcomeDiff difference, Headline headline, String kind) {
+        static Loss failure(OutcomeDiff difference, String claim, String kind) {
+            return new Loss(difference, Headline.failure(SelfCheck.SURVIVES_RESTART, claim), kind);
+        }
+
+        static Loss question(OutcomeDiff difference, String claim, String kind, String topic) {
+            return new Loss(difference, Headline.question(SelfCheck.SURVIVES_RESTART, claim, topic), kind);
+        }
 
         boolean isFailure() {
-            return topic.isEmpty();
+            return headline.weight() == Finding.Weight.FAILURE;
         }
     }
 
@@ -205,13 +211,13 @@ final class SurvivesRestart implements Expectation {
                     .min(Comparator.comparing(path -> !path.field().equals(ReadFacts.STATUS)))
                     .map(FieldPath::plainName).filter(name -> !name.isEmpty()).orElse("a reply");
             String kind = (difference.isSurplus() ? "too much in " : "too little in ") + place;
-            return new Loss(difference, crash + " and a restart undo an acknowledged request", kind, "");
+            return Loss.failure(difference, crash + " and a restart undo an acknowledged request", kind);
         }
         return lossOfMemory(difference, reference);
     }
 
     private static Loss lossOfMemory(OutcomeDiff difference, Transcript reference) {
-        return new Loss(difference, "a crash loses state that is never stored", "state kept in memory",
+        return Loss.question(difference, "a crash loses state that is never stored", "state kept in memory",
                 topicOfMemory(ComparedRun.places(difference), reference));
     }
 
@@ -230,9 +236,9 @@ final class SurvivesRestart implements Expectation {
         boolean lacksRecords = !missingRecords(reference).isEmpty();
         boolean mayFollowLoss = hasLostMemory && !failed.isBroken();
         if ((isBroken || lacksRecords) && !mayFollowLoss) {
-            return new Loss(OutcomeDiff.NONE, claim, "later request", "");
+            return Loss.failure(OutcomeDiff.NONE, claim, "later request");
         }
-        return new Loss(OutcomeDiff.NONE, claim, "later request kept in memory",
+        return Loss.question(OutcomeDiff.NONE, claim, "later request kept in memory",
                 topicOfMemory("what " + run.routeOf(failed.send()) + " needs", reference));
     }
 
@@ -243,7 +249,7 @@ final class SurvivesRestart implements Expectation {
                 .difference(storedAt(0, run.transcript()).only(isShort), storedAt(0, reference).only(isShort));
         String claim = "a crash loses what " + run.compared().get(0).send().name() + " stores after its reply";
         String topic = "stored after the reply: " + ComparedRun.places(difference);
-        return Optional.of(new Loss(difference, claim, "unread state", topic))
+        return Optional.of(Loss.question(difference, claim, "unread state", topic))
                 .filter(any -> !difference.isEmpty());
     }
 
@@ -315,8 +321,6 @@ final class SurvivesRestart implements Expectation {
     private Finding findingOf(Loss loss) {
         List<String> sentences = loss.difference.isEmpty() ? List.of()
                 : List.of("Compared with a run without the crash: " + ComparedRun.words(loss.difference) + ".");
-        Headline headline = loss.isFailure() ? Headline.failure(SelfCheck.SURVIVES_RESTART, loss.claim)
-                : Headline.question(SelfCheck.SURVIVES_RESTART, loss.claim, loss.topic);
-        return run.finding(headline, loss.kind, loss.difference, sentences);
+        return run.finding(loss.headline, loss.kind, loss.difference, sentences);
     }
 }

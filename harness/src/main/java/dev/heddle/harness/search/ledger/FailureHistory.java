@@ -33,11 +33,18 @@ public record FailureHistory(SortedMap<FailureKind, Occurrences> kinds, SortedMa
      *
      * @param failures the number of executions that each kind of failure has ended
      */
-    public record Period(long executions, SortedMap<FailureKind, Long> failures) {
-        public static final Period EMPTY = new Period(0, new TreeMap<>());
+    public record Period(Count all, SortedMap<FailureKind, Long> failures) {
+        public static final Period EMPTY = new Period(new Count(0), new TreeMap<>());
+
+        /** A number of executions, in the form in which stored searches have it. */
+        public record Count(long counted) {}
+
+        public long executions() {
+            return all.counted;
+        }
 
         public Period plus(Period other) {
-            return new Period(executions + other.executions, sum(failures, other.failures, Long::sum));
+            return new Period(new Count(executions() + other.executions()), sum(failures, other.failures, Long::sum));
         }
     }
 

@@ -25,14 +25,18 @@ import dev.heddle.harness.invariant.outcome.FactSource.SourceKind;
 import dev.heddle.harness.invariant.outcome.Leniency;
 import dev.heddle.harness.invariant.outcome.Masks;
 import dev.heddle.harness.invariant.outcome.Observation;
+import dev.heddle.harness.run.script.CallRecord;
 import dev.heddle.harness.run.script.Exchange;
 import dev.heddle.harness.run.script.Transcript;
 import dev.heddle.harness.schedule.event.CallId;
+import dev.heddle.harness.world.call.CallPurpose;
+import dev.heddle.harness.world.call.CallSite;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -419,29 +423,59 @@ class ComparisonTest {
             marked failed   | QUESTION | 640 | 200 200 | ROW:a READ      | -               | ROW:err | -
             dead worker     | FAILURE  | 640 | 200 200 | CALL:a          | CALL:a CALL:a   | ROW:job | ROW:job ROW:job
             one stuck job   | QUESTION | 640 | 200 200 | CALL:a          | CALL:a CALL:a   | ROW:job | ROW:job CALL:a
-            hole            | FAILURE  | 640 | 500 409 | EVENT:a EVENT:b | EVENT:a EVENT:b | EVENT:a | EVENT:a
-            unread hole     | QUESTION | 640 | 500 409 | EVENT:a ROW:log | EVENT:a ROW:log | EVENT:a | EVENT:a
-            burnt token     | QUESTION | 640 | 500 409 | ROW:a EVENT:b   | ROW:a EVENT:b   | ROW:a   | ROW:a
             partial import  | QUESTION | 640 | 500 200 | EVENT:a EVENT:b | EVENT:a EVENT:b | EVENT:a | EVENT:a EVENT:b
-            at most once    | QUESTION | 640 | 500 409 | EVENT:a CALL:b  | EVENT:a CALL:b  | EVENT:a | EVENT:a
-            false success   | FAILURE  | 640 | 500 200 | EVENT:a CALL:b  | EVENT:a CALL:b  | EVENT:a | EVENT:a
             """)
     void aFaultFailsOnlyIfAnEffectIsLostForGood(String story, Weight weight, long seconds, String statuses,
             String once, String twice, String withFault, String resent) {
+        assertEquals(weight, weightOfFault(statuses, List.of(),
+                (facts, replies) -> leaving(seconds, facts, replies), List.of(once, twice, withFault, resent)), story);
+    }
+
+    /** The request fails, and its retry changes nothing. It calls the given peers. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            hole                       | FAILURE  | 500 409 | db db     | EVENT:a EVENT:b READ        | EVENT:a
+            hole after a success       | FAILURE  | 500 200 | db db     | EVENT:a EVENT:b READ        | EVENT:a
+            unread table               | QUESTION | 500 409 | db db     | EVENT:a ROW:log READ        | EVENT:a
+            event that nothing shows   | QUESTION | 500 409 | db db     | EVENT:a EVENT:viewed        | EVENT:a
+            burnt token                | QUESTION | 500 409 | db db     | ROW:a EVENT:b READ          | ROW:a
+            rest of an import          | QUESTION | 500 409 | db db     | EVENT:a EVENT:a READ        | EVENT:a
+            notification at most once  | QUESTION | 500 409 | db mail   | EVENT:a CALL:b              | EVENT:a
+            best-effort notification   | QUESTION | 500 200 | db mail   | EVENT:a CALL:b              | EVENT:a
+            best-effort queue for mail | QUESTION | 500 200 | db db     | EVENT:a CALL:b              | EVENT:a
+            record of a notification   | QUESTION | 500 200 | db db     | EVENT:a CALL:b EVENT:c READ | EVENT:a
+            preview from a partner     | QUESTION | 500 409 | db web db | EVENT:a EVENT:b READ        | EVENT:a
+            """)
+    void aFailedRequestFailsOnlyIfOneTransactionCouldHaveStoredWhatClientsMiss(
+            String story, Weight weight, String statuses, String peers, String whole, String part) {
+        List<CallRecord> calls = Stream.of(peers.split(" ")).map(peer -> {
+            CallId id = new CallId(new CallId.Route("n1", peer, "call"), 1, WRITE.name(), List.of());
+            return new CallRecord(id, new CallSite(id, CallPurpose.Consequence.VISIBLE, "", 0), "", false, Map.of());
+        }).toList();
+
+        assertEquals(weight, weightOfFault(statuses, calls,
+                (facts, replies) -> leaving(HEALING_SECONDS, facts, replies), List.of(whole, whole, part, part)),
+                story);
+    }
+
+    /** @param facts the facts after one request, after two, after the fault, and after the fault and another request */
+    private static Weight weightOfFault(String statuses, List<CallRecord> calls,
+            BiFunction<String, String, Transcript> leaving, List<String> facts) {
         String[] replies = statuses.split(" ");
+        Exchange success = exchange(WRITE, 200, List.of(), new Exchange.Work(calls, List.of(), false));
         FailedCall failed = new FailedCall(
                 WRITE, CallFault.LOST_BEFORE, "fail-call", CallId.parse("n1 -> db insert #1").orElseThrow());
-        Comparison comparison = compare(script(failed), leaving(seconds, withFault, replies[0]), other -> {
+        Comparison comparison = compare(script(failed), leaving.apply(facts.get(2), replies[0]), other -> {
             if (other.perturbation() instanceof Perturbation.ResentAfter) {
-                return leaving(seconds, resent, statuses);
+                return leaving.apply(facts.get(3), statuses);
             }
             return switch (other.perturbation().sends().size()) {
-                case 0 -> run(sample(seconds, Map.of(fact(SourceKind.READ, "shown", false), 1)));
-                case 1 -> leaving(seconds, once, "200");
-                default -> leaving(seconds, twice, "200 " + replies[1]);
+                case 0 -> run(leaving.apply("-", "200").last());
+                case 1 -> run(leaving.apply(facts.get(0), "200").last(), List.of(success));
+                default -> leaving.apply(facts.get(1), "200 " + replies[1]);
             };
         });
-        assertEquals(Optional.of(weight), comparison.finding().map(Finding::weight), story);
+        return comparison.finding().orElseThrow().weight();
     }
 
     @ParameterizedTest

@@ -90,6 +90,19 @@ class ExactComparisonTest {
         assertEquals(ExitCode.OK, fuzz("jobs", MISTAKE + accepting).exit());
     }
 
+    @Test
+    void aQuestionAfterOneFaultHidesNoFailureAfterAnother() {
+        CliRun run = fuzz("droppedOrDead", "");
+        assertEquals(ExitCode.VIOLATION, run.exit(), run::toString);
+        assertTrue(run.out().replaceAll("\\s+", " ").contains("is never completed either"), run::toString);
+    }
+
+    @Test
+    void aLateEffectAfterOneFaultHidesNoLossAfterAnother() throws IOException {
+        acceptingLinesOf(fuzz("lateOrDropped", ""),
+                ".accepts(\"atomicity POST /count succeeds, but differs in POST carrier/shipments\")");
+    }
+
     /** Checks that a run asks only one question, and returns the option that accepts it. */
     private String acceptingLinesOf(CliRun run, String expected) throws IOException {
         assertEquals(ExitCode.INCONCLUSIVE, run.exit(), run::toString);

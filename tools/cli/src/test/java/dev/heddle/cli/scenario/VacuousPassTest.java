@@ -8,6 +8,7 @@ import dev.heddle.runner.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,19 +68,18 @@ class VacuousPassTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            violation: in-stock | 'buy tea 1 '        | 10 | in-stock violated
-            violation: in-stock | ' buy tea 1'        | 10 | in-stock violated
-            violation: in-stock | 'buy tea 1 # again' | 14 | kept.schedule:10
-            violation: in-stock | buy  tea 1          | 14 | the scenario sends no command like that
-            violation: in-stock | byu tea 1           | 14 | the scenario sends no command like that
-            violation: in-stock | buy tae 1           | 14 | the scenario sends no command like that
-            violation: in-stock | look                |  0 | passed
-            violation: in-stock | buy tea 0           |  0 | passed
-            origin: edited      | 'buy tea 1 # again' | 14 | give a comment a line of its own
-            origin: edited      | count               |  0 | passed
+            oversells | 'buy tea 1 '        | 10 | in-stock violated
+            oversells | ' buy tea 1'        | 10 | in-stock violated
+            oversells | 'buy tea 1 # again' | 14 | does not send 'buy tea 1 # again'
+            oversells | byu tea 1           | 14 | does not send 'byu'
+            oversells | look                |  0 | passed
+            oversells | buy tea 0           |  0 | passed
+            oversells | buy two coffees     |  0 | passed
+            oversells | count               |  0 | passed
+            tagged    | 'wave #stranger'    |  0 | passed
             """)
-    void anEditedCommandIsNotJustIgnored(String header, String command, int exit, String words) throws IOException {
-        Path file = keep(COUNTERS + "#oversells", header, command);
+    void anEditedCommandIsNotJustIgnored(String scenario, String command, int exit, String words) throws IOException {
+        Path file = keep(COUNTERS + "#" + scenario, "violation: in-stock", command);
 
         expect(CliRun.withTestClasses("replay", "--as-test", file.toString()), exit, words);
     }
@@ -96,16 +96,50 @@ class VacuousPassTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            dev.heddle.cases.Counters#oversells | 0 | no violation
-            raft                                | 0 | no violation
-            test:shop.CartTest#empties          | 0 | no violation
-            dev.heddle.cases.Counters#renamed   | 2 | kept.schedule is never replayed
-            dev.heddle.cases.Renamed            | 2 | kept.schedule is never replayed
-            rafts                               | 2 | kept.schedule is never replayed
+            dev.heddle.cases.Counters#oversells |  0 | no violation
+            raft                                |  0 | no violation
+            test:shop.CartTest#empties          |  0 | no violation
+            dev.heddle.cases.Counters#renamed   |  2 | kept.schedule is never replayed
+            dev.heddle.cases.Renamed            | 14 | dev.heddle.cases.Renamed is not on the classpath
+            rafts                               | 14 | .waives("replayed:kept.schedule")
             """)
     void theScenarioOfEachScheduleMustExist(String target, int exit, String words) throws IOException {
         keep(target, "violation: in-stock", "buy tea 1");
 
         expect(fuzz("mostlyOneWay", "--executions 10"), exit, words);
+    }
+
+    @Test
+    void aScheduleForAnotherClasspathCanBeWaived() throws IOException {
+        keep("shop.Elsewhere", "violation: in-stock", "buy tea 1");
+
+        expect(fuzz("mostlyOneWay", "--executions 10 --waive replayed:kept.schedule"), ExitCode.OK, "is not replayed");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            src/heddle    | src/test/scala |  0 | it is replayed with the scenarios in
+            src/test/java | src/heddle     |  0 | it is replayed with the scenarios in
+            src/heddle    | src/heddle     | 14 | if the scenario was renamed
+            src/test/java | src/test/scala | 14 | if the scenario was renamed
+            """)
+    void theTestsAndSrcHeddleLeaveEachOthersSchedules(String searched, String other, int exit, String words)
+            throws IOException {
+        Path module = regressions;
+        regressions = Files.createDirectories(module.resolve("src/test/heddle"));
+        for (String source : List.of(searched + "/dev/heddle/cases/Counters.java", other + "/shop/Sale.scala")) {
+            Files.createDirectories(module.resolve(source).getParent());
+            Files.createFile(module.resolve(source));
+        }
+        keep("shop.Sale$Winter#sells", "violation: in-stock", "buy tea 1");
+
+        expect(fuzz("mostlyOneWay", "--executions 10"), exit, words);
+    }
+
+    @Test
+    void aBundledTargetLeavesTheSchedulesOfAProject() throws IOException {
+        keep("shop.Sale", "violation: in-stock", "buy tea 1");
+
+        expect(CliRun.fuzzToy(out, "--executions=10", "--regressions=" + regressions), ExitCode.OK, "no violation");
     }
 }

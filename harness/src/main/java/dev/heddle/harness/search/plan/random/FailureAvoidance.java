@@ -95,6 +95,6 @@ final class FailureAvoidance {
     static FailureHistory historyOf(NumberedExecution execution, Optional<FailureKind> failure) {
         SortedMap<FailureKind, Long> failures = new TreeMap<>();
         failure.ifPresent(kind -> failures.put(kind, 1L));
-        return FailureHistory.of(periodOf(execution.number()), new Period(1, failures));
+        return FailureHistory.of(periodOf(execution.number()), new Period(new Period.Count(1), failures));
     }
 }

@@ -22,7 +22,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The runs from a fresh start in one batch of comparisons. Each kind of suspected finding needs only one. */
+/**
+ * The runs from a fresh start in one batch of comparisons. Each kind of suspected finding needs only one, unless it
+ * follows a fault: what looks alike at first may be late after one fault, lost once after another, and the end of a
+ * worker after a third. So only a failure stands for other faults.
+ */
 final class Confirmations {
     /** The time for which a confirmed difference may heal. It outlasts the longest cache, and a read after that. */
     private static final int HEALING_SECONDS = (int) TrialDurations.LONGEST_DELAY.plusSeconds(40).toSeconds();
@@ -43,9 +47,9 @@ final class Confirmations {
     }
 
     /** Records a suspected failure. Returns true if none of its kind has been suspected or confirmed before. */
-    boolean announce(ComparedScript trial, Suspicion suspicion) {
-        boolean isFirst = announcedKinds.add(kindOf(suspicion.finding()));
-        return isFirst && knownResult(trial, suspicion).isEmpty();
+    boolean announce(ComparedScript trial, Finding suspected) {
+        boolean isFirst = announcedKinds.add(kindOf(suspected));
+        return isFirst && knownResult(trial, suspected).isEmpty();
     }
 
     /** Runs a confirmation unless its result is known, and reports what it shows. */
@@ -57,7 +61,7 @@ final class Confirmations {
             return run.report(trial);
         }
         Suspicion suspicion = confirmation.suspicion().get();
-        return knownResult(trial, suspicion).orElseGet(() -> confirm(trial, suspicion));
+        return knownResult(trial, suspicion.finding()).orElseGet(() -> confirm(trial, suspicion));
     }
 
     /** Runs a script for a trial from a fresh start, and reports what it shows. */
@@ -79,13 +83,11 @@ final class Confirmations {
             FreshRun withAllReads = whole.get();
             status = withAllReads.hasFailure() ? withAllReads.report(trial) : status;
         }
-        List<Finding> standing = run.findingsLike(suspected).filter(this::standsForKind).toList();
-        if (!standing.isEmpty()) {
-            String scope = standing.stream().allMatch(Finding::isWarning) ? suspicion.scope() : "";
-            byKind.putIfAbsent(kindOf(suspected) + scope, status);
+        if (run.findingsLike(suspected).anyMatch(finding -> standsForKind(finding, trial))) {
+            byKind.putIfAbsent(kindOf(suspected), status);
             return status;
         }
-        byDifference.put(differenceOf(trial, suspicion), status);
+        byDifference.put(differenceOf(trial, suspected), status);
         if (status == TrialStatus.PASSED) {
             trust.refuted();
         }
@@ -99,27 +101,21 @@ final class Confirmations {
                 .filter(request -> request.isRead() && sent.containsAll(request.links().needs())).count();
     }
 
-    /** Returns false if the user has accepted a finding by a line that covers less than its kind. */
-    private boolean standsForKind(Finding finding) {
-        return !context.reporter().accepts(finding.exactly())
-                || (finding.isWarning() && context.reporter().accepts(finding));
-    }
-
-    /** Returns a finding in the form in which the user has accepted it, if so. */
-    private Finding asAccepted(Finding finding) {
-        return context.reporter().accepts(finding) || !context.reporter().accepts(finding.exactly())
-                ? finding
-                : finding.exactly();
+    /** A finding that is accepted with its exact difference says nothing about the others of its kind. */
+    private boolean standsForKind(Finding finding, ComparedScript trial) {
+        if (!finding.isWarning()) {
+            return !context.reporter().accepts(finding);
+        }
+        return !trial.hasFault() && finding.asAccepted(context.reporter()::accepts).equals(finding);
     }
 
     private static Script withHealing(Script script, int seconds) {
         return script.with(script.waits().withHealing(seconds));
     }
 
-    private Optional<TrialStatus> knownResult(ComparedScript trial, Suspicion suspicion) {
-        String kind = kindOf(suspicion.finding());
-        return Optional.ofNullable(byKind.get(kind)).or(() -> Optional.ofNullable(byKind.get(kind + suspicion.scope())))
-                .or(() -> Optional.ofNullable(byDifference.get(differenceOf(trial, suspicion))));
+    private Optional<TrialStatus> knownResult(ComparedScript trial, Finding suspected) {
+        return Optional.ofNullable(byKind.get(kindOf(suspected)))
+                .or(() -> Optional.ofNullable(byDifference.get(differenceOf(trial, suspected))));
     }
 
     /** A failure needs only one example, but each question needs its accepting line. */
@@ -127,11 +123,11 @@ final class Confirmations {
         return finding.weight() + " " + (finding.isWarning() ? finding.signature() : finding.violation().signature());
     }
 
-    /** Returns the key of the findings with just this difference. A finding without one is specific to its trial. */
-    private static String differenceOf(ComparedScript trial, Suspicion suspicion) {
-        Finding finding = suspicion.finding();
-        return finding.difference().isEmpty() ? trial.script().events().toString()
-                : finding.exactly().signature() + suspicion.scope();
+    /** Returns the key of the findings with just this difference. A fault, or a finding without one, has its own. */
+    private static String differenceOf(ComparedScript trial, Finding finding) {
+        return trial.hasFault() || finding.difference().isEmpty()
+                ? trial.script().events().toString()
+                : finding.exactly().signature();
     }
 
     private FreshRun play(Script script, boolean comparesOutcome) {
@@ -172,7 +168,8 @@ final class Confirmations {
             if (!(outcome instanceof Outcome.Passed)) {
                 return context.trials().conclude(outcome, TrialWords.of(script));
             }
-            findings.forEach(finding -> context.reporter().report(asAccepted(finding), TrialWords.of(script)));
+            findings.stream().map(finding -> finding.asAccepted(context.reporter()::accepts))
+                    .forEach(finding -> context.reporter().report(finding, TrialWords.of(script)));
             context.reporter().keepEvidence();
             comparison.ifPresent(context::recordLeniencies);
             // Only an overlap or a restart can be excused from being compared, and not a single call.

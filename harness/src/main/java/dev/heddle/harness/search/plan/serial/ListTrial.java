@@ -60,12 +60,11 @@ sealed interface ListTrial {
      *
      * @param shortest the smallest script that seems to show it
      * @param isAboutOutcome false if the outcome was as expected, so that only errors and exceptions are left to judge
-     * @param scope the words that tell this suspicion from equal ones for which its result cannot stand
      */
-    record Suspicion(Finding finding, Script shortest, boolean isAboutOutcome, String scope) {
+    record Suspicion(Finding finding, Script shortest, boolean isAboutOutcome) {
 
         Suspicion with(Script shorter) {
-            return new Suspicion(finding, shorter, isAboutOutcome, scope);
+            return new Suspicion(finding, shorter, isAboutOutcome);
         }
     }
 

@@ -168,20 +168,15 @@ final class Screening implements Inquiry {
         return new Finding(new Violation(SelfCheck.NO_SERVER_ERROR.id(), List.of(), kind, ""), weight, "");
     }
 
-    /** Returns the failed call of a request that has succeeded. At one call its effect may be late, at another lost. */
-    private String scope() {
-        boolean hasSucceeded = own.transcript().orElseThrow().compared().stream().allMatch(Exchange::succeeded);
-        return hasSucceeded && trial.script().perturbation() instanceof Perturbation.FailedCall failed
-                ? " at " + failed.call().line()
-                : "";
-    }
-
     /** @param reads the reads that must stay possible in a shorter script */
     private Attempt<ListTrial> suspect(Finding finding, List<String> reads, boolean isAboutOutcome) {
         RequestList list = batch.context().list();
-        Script sliced = batch.planner().footprints.slice(trial.script(), list, reads);
-        suspicion = Optional.of(new Suspicion(finding, sliced, isAboutOutcome, scope()));
-        boolean isNew = batch.confirmations().announce(trial, suspicion.get());
+        boolean isNew = batch.confirmations().announce(trial, finding);
+        // Each fault gets a confirmation. Only one that may need a schedule is worth a run of a shorter script first.
+        Script sliced = trial.hasFault() && !isNew
+                ? trial.script()
+                : batch.planner().footprints.slice(trial.script(), list, reads);
+        suspicion = Optional.of(new Suspicion(finding, sliced, isAboutOutcome));
         boolean restoresRows = trust.reset() == DataReset.ROWS && trial.script().stateless();
         if (isNew && isAboutOutcome && restoresRows && !hasSpoiledSystem()) {
             shrinking = Optional.of(new ScriptShrinking(suspicion.get(), trial.script(), list, this::pending));
