@@ -49,8 +49,8 @@ public aspect ScalaCalls {
     }
 
     @Advises(value = PROMISE, method = {"result", "value"}, optional = true)
-    before(AtomicReference promise) : (execution(* scala.concurrent.impl..*.result(..))
+    after(AtomicReference promise) : (execution(* scala.concurrent.impl..*.result(..))
             || execution(* scala.concurrent.impl..*.value())) && this(promise) {
-        ScalaFutures.beforeRead(promise);
+        ScalaFutures.afterRead(promise);
     }
 }

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import scala.Function1;
 import scala.PartialFunction;
 import scala.util.Failure;
-import scala.util.Success;
 
 /** The hooks that detect when an application reads a Scala future's exception; see {@link FutureCalls}. */
 public final class ScalaFutures {
@@ -33,13 +32,13 @@ public final class ScalaFutures {
         }
     }
 
-    /** Records that a failure was read, unless the future has succeeded. */
-    public static void beforeRead(AtomicReference<?> promise) {
+    /** Records that a failure was read, if the future has one. */
+    public static void afterRead(AtomicReference<?> promise) {
         Object state = promise.getPlain();
         if (state instanceof AtomicReference<?> link) {
-            beforeRead(link);
-        } else if (!(state instanceof Success)) {
-            FutureCalls.beforeFailureIsRead(state instanceof Failure<?> failure ? failure.exception() : null);
+            afterRead(link);
+        } else if (state instanceof Failure<?> failure) {
+            FutureCalls.beforeFailureIsRead(failure.exception());
         }
     }
 

@@ -40,7 +40,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         LOGGED_IN,
         /** The reason why the load is too high even without faults, with a suggested fix. */
         OVERLOADED,
-        /** A replayed command, or its kind, that the scenario does not send, and that the system did not accept. */
+        /** A replayed command, or its kind, that the scenario does not send, and that may have had no effect. */
         OBSOLETE_COMMAND,
         /** A command of the subject kind got a reply that is no error. The text is empty. */
         HAS_REPLIES,

@@ -244,11 +244,12 @@ public final class FutureCalls {
         advance(result, State.DOUBTFUL);
     }
 
-    /** Records that an outcome is no longer wanted, as for the losers of {@code invokeAny}. */
-    @Intercept.BeforeBody({TASK + ".cancel", FORK_JOIN + ".cancel", COMPLETABLE + ".cancel"})
+    /** Excuses the losers of {@code invokeAny}. Whoever else cancels a failed task believes that it still runs. */
+    @Intercept.BeforeBody({TASK + ".cancel", FORK_JOIN + ".cancel"})
     public static void beforeCancel(Object future) {
-        // A periodic task is cancelled in the belief that it still runs.
-        if (SimulatedProcess.current() != null && !isPeriodic(future)) {
+        SimulatedProcess process = SimulatedProcess.current();
+        if (process != null && !process.futures().isEmpty()
+                && Unsimulated.call(() -> HeldExceptions.isCalledBy("invokeAny"))) {
             advance(future, State.DOUBTFUL);
         }
     }

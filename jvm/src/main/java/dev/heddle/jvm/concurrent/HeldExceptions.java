@@ -27,7 +27,8 @@ final class HeldExceptions {
         for (int depth = 0; depth < MAX_DEPTH && content != null && !(content instanceof Throwable); depth++) {
             content = contentOf(content);
         }
-        if (content instanceof Throwable thrown && !(holder instanceof FutureTask<?> && isReadByInvokeAll())) {
+        // invokeAll reads its futures only to wait for them, and drops exceptions.
+        if (content instanceof Throwable thrown && !(holder instanceof FutureTask<?> && isCalledBy("invokeAll"))) {
             return Optional.of(thrown);
         }
         return Optional.empty();
@@ -43,11 +44,11 @@ final class HeldExceptions {
         return null;
     }
 
-    /** Returns true within {@code invokeAll}, which reads its futures only to wait for them, and drops exceptions. */
-    private static boolean isReadByInvokeAll() {
+    /** Returns true if a method of one of the JDK's executors has called the intercepted method of a future. */
+    static boolean isCalledBy(String method) {
         return StackWalker.getInstance().walk(frames -> frames
-                .dropWhile(frame -> !frame.getClassName().equals(FutureTask.class.getName()))
+                .dropWhile(frame -> !frame.getClassName().startsWith("java.util.concurrent."))
                 .takeWhile(frame -> frame.getClassName().startsWith("java.util.concurrent."))
-                .anyMatch(frame -> frame.getMethodName().equals("invokeAll")));
+                .anyMatch(frame -> frame.getMethodName().equals(method)));
     }
 }

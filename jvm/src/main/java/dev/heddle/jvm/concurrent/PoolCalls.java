@@ -263,6 +263,14 @@ public final class PoolCalls {
         }
     }
 
+    @Intercept.BeforeBody("java.util.concurrent.ForkJoinPool$WorkQueue.topLevelExec")
+    public static void beforeForkJoinTask(Object queue) {
+        SimulatedThread thread = SimulatedThread.current();
+        if (thread != null) {
+            thread.beginTask();
+        }
+    }
+
     /** Records for explanations that a library cancels such a timer. */
     @Intercept.BeforeCall(value = {"java.util.concurrent.Future.cancel", "java.util.concurrent.ScheduledFuture.cancel"},
             by = Callers.CODE_UNDER_TEST)

@@ -199,7 +199,7 @@ public record ReplayJudge(ScheduleFile saved, Waivers waivers, Set<String> accep
             return CaseResult.of(verdict.status(), verdict.reason(), List.of());
         }
         return Remark.Topic.OBSOLETE_COMMAND.textsIn(replay.caveats().remarks()).stream().findFirst()
-                .map(command -> stale("the scenario does not send '" + command + "', and the system turns it away"))
+                .map(command -> stale("the scenario does not send '" + command + "'"))
                 .orElse(CaseResult.passed(Remark.Topic.EXCUSED.textsIn(replay.caveats().remarks())));
     }
 

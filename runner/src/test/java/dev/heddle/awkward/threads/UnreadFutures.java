@@ -1,5 +1,6 @@
 package dev.heddle.awkward.threads;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -44,6 +45,28 @@ class UnreadFutures {
         earlier.cancel(true);
         single.submit(() -> Integer.parseInt("one"));
         single.shutdown();
+    }
+
+    @Test
+    void asksAboutAnExceptionAfterAnEarlierForkJoinTaskWasInterrupted() throws InterruptedException {
+        ForkJoinPool single = new ForkJoinPool(1);
+        CompletableFuture<Thread> worker = new CompletableFuture<>();
+        Future<?> earlier = single.submit(() -> {
+            worker.complete(Thread.currentThread());
+            untilInterrupted(() -> {});
+        });
+        worker.join().interrupt();
+        assertDoesNotThrow(() -> earlier.get());
+        single.submit(() -> Integer.parseInt("one"));
+        single.shutdown();
+        single.awaitTermination(1, TimeUnit.MINUTES);
+    }
+
+    @Test
+    void asksAboutAnExceptionBeforeACancellation() throws InterruptedException {
+        Future<?> worker = pool.submit(() -> Integer.parseInt("one"));
+        close();
+        worker.cancel(true);
     }
 
     @Test

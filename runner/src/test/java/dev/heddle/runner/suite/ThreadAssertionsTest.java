@@ -54,7 +54,7 @@ class ThreadAssertionsTest {
         Files.createFile(list());
         List<TestVerdict> verdicts = run("UnreadFutures", List.of(), false);
 
-        assertEquals(17, verdicts.size());
+        assertEquals(19, verdicts.size());
         for (TestVerdict verdict : verdicts) {
             assertEquals(verdict.test().startsWith("asks") ? Status.INCONCLUSIVE : Status.PASSED, verdict.status(),
                     verdict::toString);

@@ -23,7 +23,7 @@ class Counters {
                     .matchEquals(0, done -> getSender().tell("found", getSelf()))
                     .match(Integer.class, shelves -> getSelf().forward(shelves - 1, getContext()))
                     .matchEquals("look", look -> {})
-                    .matchEquals("wave", wave -> {})
+                    .match(String.class, text -> text.startsWith("wave"), wave -> {})
                     .build();
         }
 

@@ -4,6 +4,7 @@ import static dev.heddle.api.Property.linearizable;
 import static dev.heddle.api.Property.repliesToEachCommand;
 import static dev.heddle.api.Property.staysAvailable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.heddle.api.Fault;
@@ -23,9 +24,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import scala.concurrent.Await;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future$;
 import scala.concurrent.Promise$;
+import scala.concurrent.duration.FiniteDuration;
 
 /** Clients that are code, and that hide a failure or only seem to have one. */
 final class Shoppers {
@@ -135,6 +139,17 @@ final class Shoppers {
                 return null;
             }, ExecutionContext.global());
             done.await();
+        });
+    }
+
+    Scenario awaitsAFailedScalaFuture() {
+        return with(session -> {
+            int status = session.http().get("/200").status();
+            var failing = Future$.MODULE$.apply(() -> {
+                assertEquals(201, status);
+                return null;
+            }, ExecutionContext.global());
+            assertThrows(ExecutionException.class, () -> Await.result(failing, FiniteDuration.create(1, "minute")));
         });
     }
 

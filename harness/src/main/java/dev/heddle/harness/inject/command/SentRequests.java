@@ -44,17 +44,16 @@ public final class SentRequests {
     }
 
     /**
-     * Returns a command that the workload does not send, and that the system has not accepted: its kind, or its whole
-     * text if that ends in what its author may have taken for a comment.
+     * Returns a command that the workload does not send: its kind if the system has not accepted it, or its whole text
+     * if that ends in what its author may have taken for a comment.
      */
     public Optional<String> obsoleteCommand(Workload workload) {
-        List<String> turnedAway = sent(ClientEvent.Role.COMMAND).stream().filter(command -> !wasAccepted(command))
-                .map(ClientEvent::text).toList();
-        Optional<String> ofOtherKind = turnedAway.stream()
+        List<ClientEvent> commands = sent(ClientEvent.Role.COMMAND);
+        Optional<String> ofOtherKind = commands.stream().filter(command -> !wasAccepted(command)).map(ClientEvent::text)
                 .filter(text -> !catalog.entries().isEmpty() && catalog.kindOf(text).isEmpty())
                 .map(RequestKinds::of).findFirst();
         Predicate<String> hasComment = text -> text.contains(" #");
-        return ofOtherKind.or(() -> turnedAway.stream().filter(hasComment).findFirst()
+        return ofOtherKind.or(() -> commands.stream().map(ClientEvent::text).filter(hasComment).findFirst()
                 .filter(any -> WorkloadSample.of(workload).stream().noneMatch(hasComment)));
     }
 

@@ -283,6 +283,13 @@ class EarnedPassTest {
     }
 
     @Test
+    void awaitingAScalaFutureReadsIt() {
+        for (String library : List.of("", " --classpath ../../aspects/akka/target/oldest/*")) {
+            expect("Shoppers#awaitsAFailedScalaFuture", "--executions 3" + library, ExitCode.OK, "no violation");
+        }
+    }
+
+    @Test
     void readingOneFutureDoesNotExcuseAnother() {
         expect("Shoppers#readsAnotherFailedFuture", "--executions 3", ExitCode.VIOLATION,
                 "a future of shopper that was never read");

@@ -71,6 +71,7 @@ class VacuousPassTest {
             oversells | 'buy tea 1 '        | 10 | in-stock violated
             oversells | ' buy tea 1'        | 10 | in-stock violated
             oversells | 'buy tea 1 # again' | 14 | does not send 'buy tea 1 # again'
+            oversells | 'wave # again'      | 14 | does not send 'wave # again'
             oversells | byu tea 1           | 14 | does not send 'byu'
             oversells | look                |  0 | passed
             oversells | buy tea 0           |  0 | passed
