@@ -42,7 +42,7 @@ public record Remark(Topic topic, String subject, String text) implements Compar
         OVERLOADED,
         /** A replayed command, or its kind, that the scenario does not send, and that may have had no effect. */
         OBSOLETE_COMMAND,
-        /** A command of the subject kind got a reply that is no error. The text is empty. */
+        /** A command of the subject kind got a reply that is neither an error nor a refusal. The text is empty. */
         HAS_REPLIES,
         /** A command of the subject kind got a reply in an execution without faults. It is counted for each command. */
         REPLIED,

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The obligation that most commands got a reply in the executions without faults. Only kinds of command that have ever
- * got a reply other than an error count: the others are one-way, or fail {@link RequestServed}.
+ * got a reply other than an error or a refusal count: the others are one-way, or fail {@link RequestServed}.
  *
  * @param subject a kind of command. It is to blame only if most of its own commands got no reply either.
  */

@@ -282,8 +282,12 @@ class PostgresTest {
             }
         }).uses(Postgres.at(URL)).runsFor(Duration.ofSeconds(20))
                 .tolerates(Fault.PARTITION, Fault.SLOW_SERVICE, Fault.SERVICE, Fault.TOO_MANY_CONNECTIONS)
-                .accepts("no-uncaught-exception exit by exception@" + PostgresTest.class.getName()
-                        + ".aMainMethodThatLosesItsConnectionStartsAgain"));
+                .accepts(exitIn("dev.heddle.sql.Jdbc.run")).accepts(exitIn("org.postgresql.Driver.connect")));
+    }
+
+    private static String exitIn(String method) {
+        return "no-uncaught-exception exit by exception@" + method + " from " + PostgresTest.class.getName()
+                + ".aMainMethodThatLosesItsConnectionStartsAgain";
     }
 
     @Test

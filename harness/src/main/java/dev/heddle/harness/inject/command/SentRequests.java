@@ -83,7 +83,7 @@ public final class SentRequests {
         for (ClientEvent command : sent(ClientEvent.Role.COMMAND)) {
             String kind = catalog.entryFor(command.text(), world.name(command.node())::equals).map(CommandKind::name)
                     .orElseGet(() -> RequestKinds.of(Secrets.mask(command.text())));
-            if (repliesTo(command).stream().anyMatch(reply -> !reply.error())) {
+            if (repliesTo(command).stream().anyMatch(reply -> !reply.error() && reply.status() != Reply.REFUSAL)) {
                 counts.put(new Remark(Remark.Topic.HAS_REPLIES, kind, ""), 1L);
             }
             boolean isRetry = !operations.add(command.operation());
