@@ -73,7 +73,7 @@ final class SharedMemory {
         }), "go");
     }
 
-    @Allows({"1", "2"})
+    @Allows(value = {"1", "2"}, racesOnPurpose = true)
     static Object twoThreads(Host host) throws Exception {
         Counter counter = new Counter();
         twice(counter::increment);
@@ -95,7 +95,7 @@ final class SharedMemory {
     }
 
     /** Synchronizing on two different monitors gives no protection. */
-    @Allows({"1", "2"})
+    @Allows(value = {"1", "2"}, racesOnPurpose = true)
     static Object differentMonitors(Host host) throws Exception {
         Counter counter = new Counter();
         both(counter::incrementSynchronized, () -> {
