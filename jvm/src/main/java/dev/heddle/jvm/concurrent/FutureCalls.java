@@ -176,9 +176,14 @@ public final class FutureCalls {
         if (process.futures().hasListener()) {
             return true;
         }
-        return process.node().isClient()
+        Node node = process.node();
+        if (node == null) {
+            // Heddle's own background work, such as ending the asks of the last execution.
+            return false;
+        }
+        return node.isClient()
                 ? FailedFutures.assertionIn(thrown).isPresent()
-                : !process.jvm().port().excuses().isAffected(process.node());
+                : !process.jvm().port().excuses().isAffected(node);
     }
 
     private static List<String> applicationFrames(Throwable thrown, SimulatedProcess process) {
