@@ -54,9 +54,23 @@ public final class FutureCalls {
         }
     }
 
-    /** Ignores an exception that a future only propagates, and that may have been read already. */
+    /**
+     * Ignores an exception that a future only propagates, and that may have been read already. A callback of {@code
+     * whenComplete} fails in this way too. If its source has failed as well, its own exception is only suppressed.
+     */
     @Intercept.BeforeBody(COMPLETABLE + ".encodeThrowable")
-    public static void beforeFuturePassesOn(Throwable thrown, Object source) {}
+    public static void beforeFuturePassesOn(Throwable thrown, Object source) {
+        if (SimulatedThread.current() == null) {
+            return;
+        }
+        if (Unsimulated.call(() -> HeldExceptions.seenIn(source)).orElse(null) != thrown) {
+            recordFailure(null, thrown);
+        } else {
+            for (Throwable suppressed : Unsimulated.call(thrown::getSuppressed)) {
+                beforeHandOver(source, suppressed);
+            }
+        }
+    }
 
     @Intercept.BeforeBody(COMPLETABLE + ".encodeThrowable")
     public static void beforeFutureFails(Throwable thrown) {

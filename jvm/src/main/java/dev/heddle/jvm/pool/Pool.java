@@ -117,6 +117,9 @@ public final class Pool implements Executor, WorkerPool {
         SimulatedThread caller = SimulatedThread.current();
         // A task is not named after the thread that submits it, because that thread would seem to run the task.
         boolean isFromWorker = caller != null && caller.process() == process && !caller.isApplicationThread();
+        if (caller != null) {
+            process.threads().listener().ifPresent(listener -> listener.submits(caller, task));
+        }
         execute(isFromWorker ? caller.owner() : process.endpoint(), task, false);
     }
 
@@ -140,7 +143,9 @@ public final class Pool implements Executor, WorkerPool {
                 if (!internal) {
                     port.enters();
                 }
-                SimulatedThread.current().runTask(task);
+                SimulatedThread worker = SimulatedThread.current();
+                process.threads().listener().ifPresent(listener -> listener.takes(worker, task));
+                worker.runTask(task);
             }
         });
     }

@@ -36,7 +36,7 @@ public final class ApplicationThreads {
         /** @param origin the top stack frames of the code that started the thread */
         void started(SimulatedThread thread, String origin);
 
-        /** Called when a thread hands a task to a {@code ThreadPoolExecutor}. */
+        /** Called when a thread hands a task to a {@code ThreadPoolExecutor}, or to a simulated pool. */
         void submits(SimulatedThread thread, Object task);
 
         /** Called when the thread of such a pool is about to run a task. */

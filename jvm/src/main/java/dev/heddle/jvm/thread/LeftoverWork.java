@@ -4,6 +4,7 @@ import dev.heddle.harness.world.delivery.Pending;
 import dev.heddle.harness.world.thread.TestNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 
 /**
@@ -36,6 +37,9 @@ public final class LeftoverWork {
         /** The serial number of the event that a pool's worker handles. */
         private long taskSerial = stepSerial;
 
+        /** The number of tests before the one that submitted a worker's task, or -1 if that is unknown. */
+        private int taskPosition = -1;
+
         private Membership() {}
 
         public boolean isLeftover() {
@@ -53,6 +57,7 @@ public final class LeftoverWork {
         public void reassign() {
             serial = 0;
             taskSerial = stepSerial;
+            taskPosition = -1;
             inherit();
         }
 
@@ -116,7 +121,18 @@ public final class LeftoverWork {
         lastRunning.inherit();
     }
 
-    /** Returns the number of tests before the one that last started or woke a thread, or gave it its task. */
+    /** Records the number of tests before the one that submitted a worker's task. */
+    public void assign(SimulatedThread worker, int position) {
+        worker.membership.taskPosition = position;
+    }
+
+    /** Returns the position that was {@linkplain #assign assigned} for a thread's current task. */
+    public OptionalInt positionOfTask(SimulatedThread thread) {
+        int position = thread.membership.taskPosition;
+        return position < 0 ? OptionalInt.empty() : OptionalInt.of(position);
+    }
+
+    /** Returns the number of tests before the one that last started or woke a thread, or queued its work. */
     public int positionOf(SimulatedThread thread) {
         long serial = Math.max(thread.membership.serial, thread.membership.taskSerial);
         return (int) endSerials.stream().filter(end -> end <= serial).count();

@@ -104,6 +104,11 @@ class AssertsElsewhere {
     }
 
     @Test
+    void losesItInACallback() {
+        CompletableFuture.supplyAsync(() -> 1).whenComplete((value, thrown) -> assertEquals(2, value));
+    }
+
+    @Test
     void losesItInACompletableFuture() {
         CompletableFuture.runAsync(() -> fail("lost"));
     }
@@ -136,6 +141,11 @@ class AssertsElsewhere {
     @Test
     void losesItInTheCommonPool() {
         ForkJoinPool.commonPool().execute(() -> fail("lost"));
+    }
+
+    @Test
+    void losesItWhileTheNextTestRuns() {
+        CompletableFuture.runAsync(() -> fail("lost"), CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS));
     }
 
     @Test

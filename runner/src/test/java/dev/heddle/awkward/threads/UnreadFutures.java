@@ -76,6 +76,11 @@ class UnreadFutures {
     }
 
     @Test
+    void asksAboutAnAssertionInTheCallbackOfAFailedStage() {
+        CompletableFuture.failedFuture(new IOException("closed")).whenComplete((any, thrown) -> fail("lost"));
+    }
+
+    @Test
     void asksAboutAnAssertionThatIsHandedOver() {
         CompletableFuture<Void> result = new CompletableFuture<>();
         pool.execute(() -> {

@@ -39,7 +39,7 @@ class ThreadAssertionsTest {
         Files.createFile(list());
         List<TestVerdict> verdicts = run("AssertsElsewhere", List.of(), false);
 
-        assertEquals(18, verdicts.size());
+        assertEquals(20, verdicts.size());
         for (TestVerdict verdict : verdicts) {
             boolean isFlaky = List.of("losesItInSomeSchedules", "losesItBesideAQuestion").contains(verdict.test());
             Status ofLoser = isFlaky ? Status.FLAKY : Status.FAILED;
@@ -54,7 +54,7 @@ class ThreadAssertionsTest {
         Files.createFile(list());
         List<TestVerdict> verdicts = run("UnreadFutures", List.of(), false);
 
-        assertEquals(19, verdicts.size());
+        assertEquals(20, verdicts.size());
         for (TestVerdict verdict : verdicts) {
             assertEquals(verdict.test().startsWith("asks") ? Status.INCONCLUSIVE : Status.PASSED, verdict.status(),
                     verdict::toString);

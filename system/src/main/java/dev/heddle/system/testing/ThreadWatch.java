@@ -7,6 +7,7 @@ import dev.heddle.harness.world.error.UncontrolledBehavior;
 import dev.heddle.jvm.process.FailedFutures;
 import dev.heddle.jvm.thread.ApplicationThreads;
 import dev.heddle.jvm.thread.Carrier;
+import dev.heddle.jvm.thread.LeftoverWork;
 import dev.heddle.jvm.thread.SimulatedThread;
 import dev.heddle.jvm.thread.Unsimulated;
 import dev.heddle.system.suite.Symptom;
@@ -46,8 +47,6 @@ final class ThreadWatch implements ApplicationThreads.Listener, FailedFutures.Li
     private final Set<String> recorded = new HashSet<>();
     /** The recent tasks, latest first. A map would assign identity hashes, which would change the execution. */
     private final Deque<Submission> submissions = new ArrayDeque<>();
-    /** For the threads of each {@code ThreadPoolExecutor}, which tests may share, the position of their last task. */
-    private final Map<SimulatedThread, Integer> taskPositions = new HashMap<>();
 
     private record Submission(WeakReference<Object> task, int position) {}
 
@@ -82,7 +81,7 @@ final class ThreadWatch implements ApplicationThreads.Listener, FailedFutures.Li
     @Override
     public void takes(SimulatedThread worker, Object task) {
         Unsimulated.run(() -> submissions.stream().filter(submission -> submission.task.refersTo(task)).findFirst()
-                .ifPresent(submission -> taskPositions.put(worker, submission.position)));
+                .ifPresent(submission -> progress.leftovers().assign(worker, submission.position)));
     }
 
     @Override
@@ -129,10 +128,11 @@ final class ThreadWatch implements ApplicationThreads.Listener, FailedFutures.Li
     @Override
     public int positionOf(SimulatedThread thread) {
         Start start = starts.get(thread);
+        LeftoverWork work = progress.leftovers();
         if (start == null || thread.realThread() instanceof ForkJoinWorkerThread) {
-            return progress.leftovers().positionOf(thread);
+            return work.positionOfTask(thread).orElseGet(() -> work.positionOf(thread));
         }
-        return taskPositions.getOrDefault(thread, start.position);
+        return work.positionOfTask(thread).orElse(start.position);
     }
 
     void record(int position, Symptom symptom) {
