@@ -263,8 +263,8 @@ final class ComparisonPlayer implements TrialPlayer<ListTrial> {
 
         private void accept(Transcript transcript) {
             Script script = playing.orElseThrow();
-            if (trust.reset() == DataReset.NEW_VALUES && batch.planner().survey.isContradictedBy(script, transcript)) {
-                // The trials share something that new values do not renew. This one must run from a fresh start.
+            if (batch.planner().survey.isContradictedBy(script, transcript)) {
+                // New values do not renew all that trials share, and restored rows may have expired. Start afresh.
                 return;
             }
             playing = Optional.empty();
