@@ -180,7 +180,9 @@ public final class FutureCalls {
             boolean isTrimmed = own.isEmpty() && FailedFutures.assertionIn(thrown).isPresent();
             boolean isStopped = thread.wasInterrupted()
                     || CauseChain.distinct(thrown).stream().anyMatch(FutureCalls::stopsTask);
-            process.futures().add(thread, thrown, isTrimmed ? frames : own, isStopped ? State.DOUBTFUL : state);
+            List<String> taskFrames = isTrimmed ? frames : own;
+            State initial = isStopped ? State.DOUBTFUL : state;
+            process.futures().add(thread, thrown, taskFrames, initial);
             return null;
         });
     }

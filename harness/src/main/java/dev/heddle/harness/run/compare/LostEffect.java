@@ -110,7 +110,7 @@ record LostEffect(Transcript trial, Transcript done, Transcript undone, Masks ma
         return lacksRest && !masks.difference(shownBy(resent, twice), shownBy(twice, resent)).isEmpty();
     }
 
-    /** What follows a call to a partner cannot share a transaction with what precedes it, and may be its record. */
+    /** Returns true if the request calls one store and no partner, so that one transaction could hold its writes. */
     private boolean usesOnlyOneStore() {
         long peers = done.compared().get(0).details().calls().stream().filter(CallRecord::isOfRequest)
                 .map(call -> call.id().route().peer()).distinct().count();
